@@ -15,7 +15,8 @@ public struct JSONObject: Sendable {
 
     public subscript(key: String) -> JSON? {
         get {
-            for member in members where member.key == key { return member.value }
+            // By index: a member that is passed over is not copied.
+            for index in members.indices where members[index].key == key { return members[index].value }
             return nil
         }
         set {

@@ -2,6 +2,7 @@ import ArgumentParser
 import MockServer
 
 /// The command `scheduler0-mock`. Its subcommands, each in a file of its own, are listed here and nowhere else.
+/// Each says its own name: to derive it from the type would cost every start some milliseconds.
 struct Scheduler0Mock: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "scheduler0-mock",

@@ -11,7 +11,7 @@ import WireJSON
     private static let endOfAnAdvance = "endAdvance"
 
     @Test func nothingInItGoesUnchecked() throws {
-        let document = try ControlDocument.builtIn.contract
+        let document = try OpenAPIDocument(parsing: ControlDocument.builtIn.bytes)
         #expect(document.findings == [])
         #expect(document.operations.count > 25)
     }

@@ -21,8 +21,9 @@ import WireJSON
 
     /// Every example of a JSON response is right; without a member that its schema requires, or with one of another
     /// kind, it is wrong.
-    @Test func examplesAreRightAndSpoiledExamplesAreWrong() throws {
-        let (json, document) = try Self.load()
+    @Test(arguments: [false, true]) func examplesAreRightAndSpoiledExamplesAreWrong(compiledAtUse: Bool) throws {
+        let (json, whole) = try Self.load()
+        let document = compiledAtUse ? try OpenAPIDocument(proven: json) : whole
         var checked = 0
         var missed: [String] = []
         for operation in document.operations {

@@ -17,10 +17,10 @@ public struct ControlDocument: Sendable {
         get throws(ControlError) { do { return try embedded.get() } catch { throw .ours(error) } }
     }
 
-    public init(bytes: [UInt8]) throws {
+    private init(bytes: [UInt8]) throws {
         self.bytes = bytes
         let json = try JSON.parse(bytes)
-        contract = try OpenAPIDocument(json)
+        contract = try OpenAPIDocument(proven: json)
         reader = ValueReader(document: json)
     }
 

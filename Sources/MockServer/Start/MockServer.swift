@@ -60,7 +60,10 @@ extension MockServer {
     /// first and do something else meanwhile.
     public static func prepare() {
         Task.detached { _ = APIDocument.builtIn }
-        Task.detached { World.prepareTables() }
+        Task.detached {
+            World.prepareTables()
+            _ = try? ControlDocument.builtIn
+        }
     }
 }
 

@@ -89,7 +89,7 @@ extension DocumentReader {
             var schemes: [String: [String]] = [:]
             for (name, scopes) in alternative.members {
                 schemes[name] = texts(scopes)
-                if root["components"]?["securitySchemes"]?[name] == nil {
+                if root.json["components"]?["securitySchemes"]?[name] == nil {
                     finding(.malformedField, scopes, "security scheme \(name) is not among the components")
                 }
             }

@@ -4,7 +4,7 @@ import WireJSON
 final class DocumentReader {
     let root: DocumentPart
     let compiler: SchemaCompiler
-    let table = SchemaTable()
+    let table: SchemaTable
     private var partByReference: [String: DocumentPart] = [:]
     /// What was read already, by pointer: shared parts are read, and what is odd about them named, once.
     var readParameters: [String: Parameter] = [:]
@@ -17,6 +17,7 @@ final class DocumentReader {
     init(_ json: JSON, dialect: Dialect, resources: [String: JSON]) {
         root = DocumentPart(json: json, pointer: "")
         compiler = SchemaCompiler(dialect: dialect, assertsFormats: true, document: json, uri: "", others: resources)
+        table = SchemaTable(compiler)
     }
 
     func problem(_ part: DocumentPart, _ message: String) { compiler.problem(part.display, message) }
@@ -40,14 +41,14 @@ final class DocumentReader {
     func resolved(_ part: DocumentPart) -> DocumentPart? {
         var part = part
         for _ in 0..<Self.maximumHops {
+            if let known = part.json["$ref"]?.stringValue.flatMap({ partByReference[$0] }) {
+                part = known
+                continue
+            }
             guard let reference = part["$ref"] else { return part }
             guard let text = reference.json.stringValue else {
                 problem(reference, "$ref must be a string, not \(reference.json.shortDescription)")
                 return nil
-            }
-            if let known = partByReference[text] {
-                part = known
-                continue
             }
             guard text.hasPrefix("#") else {
                 finding(

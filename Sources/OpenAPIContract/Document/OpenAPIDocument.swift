@@ -36,6 +36,14 @@ public struct OpenAPIDocument: Sendable {
     /// Throws every problem at once: a wrong version, missing paths, references that lead nowhere or in a circle,
     /// repeated operationIds, paths that exclude each other.
     public init(_ json: JSON, resources: [String: JSON] = [:]) throws(DocumentError) {
+        try self.init(json, resources: resources, compilesAll: true)
+    }
+
+    /// Reads a document that a test has shown to be right, in half the time: a schema is compiled at its first use, and
+    /// what might be wrong with one is neither thrown nor among the findings.
+    package init(proven json: JSON) throws(DocumentError) { try self.init(json, resources: [:], compilesAll: false) }
+
+    private init(_ json: JSON, resources: [String: JSON], compilesAll: Bool) throws(DocumentError) {
         (openAPIVersion, dialect) = try Self.dialect(of: json)
         let reader = DocumentReader(json, dialect: dialect, resources: resources)
         reader.checkFields(of: reader.root, DocumentFields.root)
@@ -49,7 +57,7 @@ public struct OpenAPIDocument: Sendable {
         extensions = reader.root.extensions
         routes = reader.routes(of: operations)
         placeById = Dictionary(zip(operations.map(\.id), operations.indices), uniquingKeysWith: { first, _ in first })
-        reader.table.seal(reader.compiler.finish())
+        if compilesAll { reader.compiler.finish() }
         findings = reader.compiler.findings
         guard reader.compiler.problems.isEmpty else { throw DocumentError(problems: reader.compiler.problems) }
     }

@@ -104,7 +104,7 @@ struct SchemaShape {
 }
 
 extension Schema {
-    var rules: SchemaRules { table.nodes[index].rules }
+    var rules: SchemaRules { nodes[index].rules }
 
     /// Another schema of the same table.
     subscript(index: Int) -> Schema { Schema(table: table, index: index) }

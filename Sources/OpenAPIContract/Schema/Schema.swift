@@ -25,18 +25,20 @@ public struct Schema: Sendable {
         let compiler = SchemaCompiler(
             dialect: dialect, assertsFormats: assertsFormats, document: json, uri: uri, others: resources)
         index = compiler.schema(at: SchemaLocation(document: 0, pointer: ""), json)
-        table = SchemaTable()
-        table.seal(compiler.finish())
+        table = SchemaTable(compiler)
+        compiler.finish()
         findings = compiler.findings
         guard compiler.problems.isEmpty else { throw DocumentError(problems: compiler.problems) }
     }
 
+    var nodes: [SchemaNode] { table.nodes(from: index) }
+
     /// Where in the document the schema stands: `#/components/schemas/Job`.
-    public var pointer: String { table.nodes[index].pointer }
+    public var pointer: String { nodes[index].pointer }
 
     /// Whether `value` meets the schema.
     public func isValid(_ value: JSON) -> Bool {
-        var evaluator = SchemaEvaluator(nodes: table.nodes, direction: .none)
+        var evaluator = SchemaEvaluator(nodes: nodes, direction: .none)
         return evaluator.verdict(on: value, index) == .valid
     }
 
@@ -49,11 +51,11 @@ public struct Schema: Sendable {
         _ value: JSON, location: Violation.Location, direction: Direction,
         maximumSteps: Int = SchemaEvaluator.maximumSteps
     ) -> [Violation] {
-        var plain = SchemaEvaluator(nodes: table.nodes, direction: direction, maximumSteps: maximumSteps)
+        var plain = SchemaEvaluator(nodes: nodes, direction: direction, maximumSteps: maximumSteps)
         let verdict = plain.verdict(on: value, index)
         if verdict == .valid { return [] }
         let explaining = SchemaEvaluator(
-            nodes: table.nodes, direction: direction, explaining: location, maximumSteps: maximumSteps)
+            nodes: nodes, direction: direction, explaining: location, maximumSteps: maximumSteps)
         return verdict == .exhausted
             ? explaining.exhaustion(of: value, index) : explaining.violations(of: value, index)
     }

@@ -2,7 +2,7 @@ import WireJSON
 
 /// Turns schemas into a table of nodes.
 ///
-/// A schema asked for gets its index at once and is compiled later, in `finish`, so that recursion and references
+/// A schema asked for gets its index at once and is compiled later, so that recursion and references
 /// forward are no special case. Everything that is not understood becomes a finding, everything broken a problem.
 final class SchemaCompiler {
     let dialect: Dialect
@@ -16,8 +16,14 @@ final class SchemaCompiler {
     private var indexByReference: [String: Int] = [:]
     /// What is to be compiled, by index; nil is the schema that accepts nothing.
     private var sources: [(location: SchemaLocation, json: JSON)?] = []
+    /// By index; `uncompiled` where nobody has needed it yet.
+    private var nodes: [SchemaNode] = []
+    /// What has been reached while compiling, in that order.
+    private var reached: [Int] = []
     private var neverIndex: Int?
     private var isCompiling = false
+
+    private static let uncompiled = SchemaNode(rules: SchemaRules(always: false), pointer: "#", resource: 0)
 
     init(dialect: Dialect, assertsFormats: Bool, document: JSON, uri: String, others: [String: JSON]) {
         self.dialect = dialect
@@ -29,38 +35,61 @@ final class SchemaCompiler {
 
     /// The index of the schema `json`, which stands at `location`.
     func schema(at location: SchemaLocation, _ json: JSON) -> Int {
-        if let index = indexByLocation[location] { return index }
-        let index = sources.count
-        sources.append((location, json))
-        indexByLocation[location] = index
+        if let index = indexByLocation[location] { return reach(index) }
+        indexByLocation[location] = sources.count
         if isCompiling, dialect == .jsonSchema202012 { resources.scan(location) }
-        return index
+        return add((location, json))
     }
 
     /// The schema that no value meets, for dialects that cannot write it as `false`.
     func neverSchema() -> Int {
-        if let neverIndex { return neverIndex }
-        neverIndex = sources.count
-        sources.append(nil)
-        return sources.count - 1
+        let index = neverIndex ?? add(nil)
+        neverIndex = index
+        return index
     }
 
-    /// Compiles all that was asked for and all that is reached from there.
-    func finish() -> [SchemaNode] {
-        if dialect == .jsonSchema202012 {
+    private func add(_ source: (location: SchemaLocation, json: JSON)?) -> Int {
+        sources.append(source)
+        nodes.append(Self.uncompiled)
+        return reach(sources.count - 1)
+    }
+
+    private func reach(_ index: Int) -> Int {
+        if isCompiling { reached.append(index) }
+        return index
+    }
+
+    /// Compiles all that was asked for and all that is reached from there: findings and problems are complete after it.
+    func finish() {
+        compile(from: Array(sources.indices))
+        for pointer in SchemaCycles(nodes: nodes).pointers {
+            problem(pointer, "this schema includes itself, so that no value could ever be checked against it")
+        }
+    }
+
+    /// The nodes, of which that at `index` and all that it leads to are compiled.
+    func nodes(from index: Int) -> [SchemaNode] {
+        if nodes[index] === Self.uncompiled { compile(from: [index]) }
+        return nodes
+    }
+
+    private func compile(from starts: [Int]) {
+        if !isCompiling, dialect == .jsonSchema202012, resources.hasIdentifiers {
             for document in resources.documents.indices.dropFirst() {
                 resources.scan(SchemaLocation(document: document, pointer: ""))
             }
             for case let source? in sources { resources.scan(source.location) }
         }
         isCompiling = true
-        var compiled: [SchemaNode] = []
-        while compiled.count < sources.count { compiled.append(compile(sources[compiled.count])) }
-        let nodes = compiled.map { $0.linked(in: compiled) }
-        for pointer in SchemaCycles(nodes: nodes).pointers {
-            problem(pointer, "this schema includes itself, so that no value could ever be checked against it")
+        reached = starts
+        var compiled: [Int] = []
+        while !reached.isEmpty {
+            for index in exchange(&reached, with: []) where nodes[index] === Self.uncompiled {
+                nodes[index] = compile(sources[index])
+                compiled.append(index)
+            }
         }
-        return nodes
+        for index in compiled { nodes[index] = nodes[index].linked(in: nodes) }
     }
 
     private func compile(_ source: (location: SchemaLocation, json: JSON)?) -> SchemaNode {

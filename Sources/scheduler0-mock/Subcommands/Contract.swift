@@ -12,6 +12,7 @@ import MockServer
 /// `contract`: tells whether a server, or recorded traffic, keeps the contract.
 struct Contract: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "contract",
         abstract: "Check a server, or recorded traffic, against the contract.",
         discussion: """
             The credentials are also taken from SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET,

@@ -12,6 +12,7 @@ struct CronCommand: ParsableCommand {
 
     struct Next: ParsableCommand {
         static let configuration = CommandConfiguration(
+            commandName: "next",
             abstract: "Print the next runs of a cron spec, one RFC 3339 instant a line, or never.",
             discussion: """
                 With - as SPEC, questions are read from standard input, one a line: spec, timezone, from and count,

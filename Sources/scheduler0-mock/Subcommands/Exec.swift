@@ -7,6 +7,7 @@ import Sockets
 /// `exec`: runs a command beside a server of its own.
 struct Exec: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "exec",
         abstract: "Run a command beside a fresh server on a free port.",
         usage: "scheduler0-mock exec [options] -- command [arguments]",
         discussion: """

@@ -4,6 +4,7 @@ import MockServer
 /// `healthcheck`: one look at a server, for a container's health.
 struct Healthcheck: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "healthcheck",
         abstract: "Exit 0 when the server is healthy, 1 when it is not.")
 
     @OptionGroup var target: TargetFlags

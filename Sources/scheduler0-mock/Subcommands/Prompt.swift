@@ -7,6 +7,7 @@ import WireJSON
 /// `prompt TEXT`: the schedule generator alone, as JSON.
 struct Prompt: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "prompt",
         abstract: "Read a schedule from a sentence and print it as JSON.",
         discussion: """
             Prints the list of job configurations that POST /prompt would answer. A sentence that gives no schedule is

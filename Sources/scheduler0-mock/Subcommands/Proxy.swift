@@ -8,6 +8,7 @@ import Sockets
 /// `proxy`: passes traffic on to a server and checks it, until SIGTERM or SIGINT.
 struct Proxy: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "proxy",
         abstract: "Check what passes between clients and a server.",
         discussion: """
             Every answer carries X-Contract-Violations: the number of faults of the request and the answer. JSON bodies

@@ -6,6 +6,7 @@ import WireJSON
 /// `routes`: what the document serves, one operation a line.
 struct Routes: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "routes",
         abstract: "Print every operation: method, path, operationId, scope.")
 
     func run() throws {

@@ -4,7 +4,7 @@ import Sockets
 
 /// `serve`, the default: runs the server until SIGTERM or SIGINT.
 struct Serve: ParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "Run the server (the default).")
+    static let configuration = CommandConfiguration(commandName: "serve", abstract: "Run the server (the default).")
 
     @Option(help: "The address to listen on. (default: 127.0.0.1)")
     var host: String?

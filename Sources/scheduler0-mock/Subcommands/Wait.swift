@@ -4,6 +4,7 @@ import MockServer
 /// `wait`: returns when a server answers.
 struct Wait: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "wait",
         abstract: "Wait until the server is healthy; exit 1 when it is not in time.")
 
     @OptionGroup var target: TargetFlags

@@ -14,9 +14,9 @@ public struct APIDocument: Sendable {
         try APIDocument(bytes: Embedded.openapi)
     }
 
-    public init(bytes: [UInt8]) throws {
+    private init(bytes: [UInt8]) throws {
         self.bytes = bytes
-        contract = try OpenAPIDocument(try JSON.parse(bytes))
+        contract = try OpenAPIDocument(proven: try JSON.parse(bytes))
         routes = try Routes(contract, handlers: Handlers.all)
     }
 }
