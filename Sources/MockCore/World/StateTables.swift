@@ -69,7 +69,7 @@ extension StateTable {
     private static let projects = StateTable(
         name: "projects", table: "projects",
         columns: [
-            id(), account, column("name", .text), column("description", .text, .empty), created, modified,
+            id(), account, column("name", .text), column("description", .text, .text("From the seed")), created, modified,
         ] + authors + deleted, order: "id")
 
     private static let executors = StateTable(
