@@ -2,3 +2,14 @@
 
 /* Spares every allocation the lock under which SQLite counts them. To be called before the first connection is opened. */
 static inline int sqlite3_do_not_count_memory(void) { return sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); }
+
+/* An open file of a file system that is written in Swift, with the object that stands behind it. */
+typedef struct {
+    sqlite3_file file;
+    void *owner;
+} sqlite3_owned_file;
+
+static inline sqlite3_owned_file *sqlite3_as_owned_file(sqlite3_file *file) { return (sqlite3_owned_file *)file; }
+
+/* Swift does not see the macro. */
+static const int sqlite3_short_read = SQLITE_IOERR_SHORT_READ;

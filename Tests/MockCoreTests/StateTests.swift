@@ -86,12 +86,11 @@ import WireJSON
     /// Worlds use the connections of those that have ended.
     @Test func aNewWorldHasNothingOfOneThatEnded() throws {
         let seed = try TestWorld().control("GET", "state").text
-        for round in 1...20 {
+        for _ in 1...20 {
             let test = try TestWorld()
             #expect(test.control("GET", "state").text == seed)
             try fill(test)
             #expect(test.control("PUT", "snapshots/before").status == 201)
-            if round.isMultiple(of: 2) { test.world.rest() }
         }
     }
 

@@ -169,7 +169,6 @@ struct WorldsTests {
         }
     }
 
-    /// More than are kept awake: the first have been put away, and come back as they were.
     @Test func aWorldThatNobodyUsedForAWhileIsAsItWas() async throws {
         try await withServer { server in
             try await createProject(server, "/worlds/first")
@@ -187,8 +186,19 @@ struct WorldsTests {
         }
     }
 
-    @Test func twoFirstCallsGetTheSameWorld() async throws {
-        try await withServer { server in
+    /// A small seed is planted where the call came in, a large one on another thread.
+    @Test(arguments: [1, 500] as [Int64]) func twoFirstCallsGetTheSameWorld(projects: Int64) async throws {
+        let seed: JSON = [
+            "accounts": [["id": 123, "name": "ours"]],
+            "credentials": [
+                [
+                    "id": 1, "accountId": 123, "apiKey": "api-key", "apiSecret": "api-secret",
+                    "scopes": ["read", "write"],
+                ]
+            ],
+            "projects": .array((1...projects).map { ["id": .int($0), "accountId": 123, "name": .string("\($0)")] }),
+        ]
+        try await withServer({ $0.world.seed = .document(seed, name: "seed") }) { server in
             let seeded = try #require(try await projectCount(server, ""))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for number in 1...8 {
@@ -197,6 +207,9 @@ struct WorldsTests {
                 try await group.waitForAll()
             }
             #expect(try await projectCount(server, "/worlds/race") == seeded + 8)
+            #expect(try await server.send("POST", "/worlds/race/__sink/a").status == 200)
+            #expect(try await server.send("POST", "/worlds/race/__admin/reset").status == 204)
+            #expect(try await projectCount(server, "/worlds/race") == projects)
         }
     }
 

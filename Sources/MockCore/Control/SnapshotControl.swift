@@ -29,7 +29,7 @@ enum SnapshotControl {
     private static func restore(_ request: ControlRequest) throws -> Reply {
         guard let copy = request.world.snapshots[request.name] else { throw missing(request.name) }
         try request.world.mustNotAdvance()
-        try request.world.replaceContents(with: copy.copied())
+        try request.world.replaceContents(with: copy)
         return ControlReply.done
     }
 

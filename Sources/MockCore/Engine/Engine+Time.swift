@@ -21,7 +21,7 @@ extension Engine {
     var nextWakeUp: Instant? {
         if trouble == nil, !clock.isFrozen {
             do {
-                // Most often it is known, and a store that rests is not woken.
+                // Most often it is known without the store.
                 let first = try agenda.firstKnown ?? store.access { db in try agenda.first(db) }
                 return first.flatMap { clock.wall(at: $0.at) }
             } catch {

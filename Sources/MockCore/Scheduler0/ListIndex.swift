@@ -34,8 +34,16 @@ struct ListIndex {
     static let executionsOfJob = ListIndex("executions", ["job_id", "date_created"], live: nil)
     static let executionsOfState = ListIndex("executions", ["state", "date_created"], live: nil)
 
-    /// Does nothing when the index is there.
-    func make(_ db: Database) throws { try db.run(sql) }
+    /// So few rows are sorted in some microseconds.
+    private static let fewRows: Int64 = 200
+
+    /// Does nothing when the index is there, nor for a few rows in memory: a world that has an index of its own needs a
+    /// connection of its own (see `Connections`).
+    func make(_ db: Database) throws {
+        let mostRows = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
+        guard try db.memory == nil || db.count(mostRows) >= Self.fewRows else { return }
+        try db.run(sql)
+    }
 
     private var sql: String {
         let ordered = columns.filter { $0 != "account_id" && $0 != "id" } + ["id"]

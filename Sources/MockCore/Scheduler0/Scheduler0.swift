@@ -67,12 +67,6 @@ final class Scheduler0 {
         timetables = TimetableCache(quirks: quirks)
     }
 
-    /// Caches only: they are filled again as they are needed.
-    func forgetWhatCanBeReadAgain() {
-        credentials.forget()
-        timetables = TimetableCache(quirks: quirks)
-    }
-
     // MARK: The stub of a one-node cluster: every write is an entry of its log
 
     func raftIndex(_ db: Database) throws -> Int64 {

@@ -115,6 +115,9 @@ extension Set<Quirk> {
 extension WorldOptions {
     /// Those of the profile, with what was switched on and off one by one.
     var chosenQuirks: Set<Quirk> {
-        Set(Quirk.allCases.filter { quirks[$0.name] ?? (profile == .server) })
+        quirks.reduce(into: profile == .server ? Set(Quirk.allCases) : []) { chosen, choice in
+            guard let quirk = Quirk(name: choice.key) else { return }
+            if choice.value { chosen.insert(quirk) } else { chosen.remove(quirk) }
+        }
     }
 }

@@ -11,6 +11,15 @@ public struct WorldOptions: Sendable {
         case empty
         /// A seed file, already read; `name` stands in messages.
         case document(JSON, name: String)
+
+        /// Whether it is planted within a millisecond or so.
+        package var isSmall: Bool {
+            switch self {
+            case .quickstart, .empty: true
+            case .document(let json, _):
+                (json.objectValue ?? [:]).reduce(0) { $0 + ($1.value.arrayValue?.count ?? 0) } <= 50
+            }
+        }
     }
 
     public enum ClockSetting: Sendable {

@@ -15,12 +15,14 @@ struct StateDocument {
         "settings", "clock", "tasks", "prompts", "faults", "raftIndex", "createdAt", "flaskScheduler",
     ]
 
+    private static let knownMembers = StateTable.all.map(\.name) + otherMembers
+
     // MARK: Reading
 
     /// Fills empty tables from `source`. Throws `WorldError.seed`; the caller's transaction undoes the rest.
     func read(_ source: StateSource, file: String) throws {
         let reader = StateReader(file: file, now: engine.clock.now)
-        let known = StateTable.all.map(\.name) + Self.otherMembers
+        let known = Self.knownMembers
         for key in source.keys where !known.contains(key) {
             throw reader.fail("/\(key)", "unknown member; known are \(known.joined(separator: ", "))")
         }
@@ -88,15 +90,17 @@ struct StateDocument {
 
     private func insert(_ row: JSON, into table: StateTable, pointer: String, _ reader: StateReader) throws {
         guard let object = row.objectValue else { throw reader.fail(pointer, "is not an object") }
-        for key in object.keys where !table.columns.contains(where: { $0.key == key }) {
+        for key in object.keys where !table.keys.contains(key) {
             let known = table.columns.map(\.key).joined(separator: ", ")
             throw reader.fail("\(pointer)/\(key)", "unknown member; known are \(known)")
         }
         try StateRules(reader: reader, db: db, dialect: scheduler0.quirks.cronDialect).check(
             object, of: table, pointer: pointer)
-        let values = try table.columns.map { try reader.value(object[$0.key], $0, pointer: pointer) }
+        let values = try table.columns.map {
+            try reader.value(object[$0.key], $0, pointer: pointer) ?? Int64?.none as any StoredValue
+        }
         do {
-            try db.run(table.insertion, SQLArguments(values.map { $0 ?? Int64?.none }))
+            try db.run(table.insertion, SQLArguments(values))
         } catch let error as DatabaseError {
             throw reader.fail(pointer, reason(error))
         }

@@ -18,12 +18,13 @@ struct StateReader {
             guard let otherwise = column.otherwise else { throw fail(pointer, "\(column.key) is missing") }
             return fallback(otherwise)
         }
-        let pointer = "\(pointer)/\(column.key)"
+        // Written out only for a message.
+        var place: String { "\(pointer)/\(column.key)" }
         if json.isNull {
-            guard case .null? = column.otherwise else { throw fail(pointer, "may not be null") }
+            guard case .null? = column.otherwise else { throw fail(place, "may not be null") }
             return nil
         }
-        return try value(json, kind: column.kind, pointer: pointer)
+        return try value(json, kind: column.kind, pointer: place)
     }
 
     private func fallback(_ value: StateTable.Default) -> (any StoredValue)? {
@@ -41,49 +42,49 @@ struct StateReader {
     }
 
     private func value(
-        _ json: JSON, kind: StateTable.Kind, pointer: String
+        _ json: JSON, kind: StateTable.Kind, pointer: @autoclosure () -> String
     ) throws -> any StoredValue {
         switch kind {
         case .int(let range):
-            guard let number = json.intValue else { throw fail(pointer, "\(found(json)) is not a whole number") }
+            guard let number = json.intValue else { throw fail(pointer(), "\(found(json)) is not a whole number") }
             guard range.contains(number) else {
-                throw fail(pointer, "\(number) is not a number from \(range.lowerBound) to \(range.upperBound)")
+                throw fail(pointer(), "\(number) is not a number from \(range.lowerBound) to \(range.upperBound)")
             }
             return number
-        case .text: return try text(json, pointer)
+        case .text: return try text(json, pointer())
         case .bool:
-            guard let flag = json.boolValue else { throw fail(pointer, "\(found(json)) is not true or false") }
+            guard let flag = json.boolValue else { throw fail(pointer(), "\(found(json)) is not true or false") }
             return flag
-        case .instant: return try instant(json, pointer)
+        case .instant: return try instant(json, pointer())
         case .texts:
-            return JSON.array(try texts(json, pointer).map(JSON.string)).text
+            return JSON.array(try texts(json, pointer()).map(JSON.string)).text
         case .scopes:
-            let words = try texts(json, pointer)
+            let words = try texts(json, pointer())
             for word in words where Scope(rawValue: word) == nil {
-                throw fail(pointer, "\"\(word)\" is not a scope; known are read, write, execute, admin")
+                throw fail(pointer(), "\"\(word)\" is not a scope; known are read, write, execute, admin")
             }
             return words.joined(separator: ",")
         case .json: return json.text
         }
     }
 
-    private func text(_ json: JSON, _ pointer: String) throws -> String {
-        guard let text = json.stringValue else { throw fail(pointer, "\(found(json)) is not a text") }
-        guard !text.utf8.contains(0) else { throw fail(pointer, "may not contain the character U+0000") }
+    private func text(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> String {
+        guard let text = json.stringValue else { throw fail(pointer(), "\(found(json)) is not a text") }
+        guard !text.utf8.contains(0) else { throw fail(pointer(), "may not contain the character U+0000") }
         return text
     }
 
-    private func texts(_ json: JSON, _ pointer: String) throws -> [String] {
-        guard let elements = json.arrayValue else { throw fail(pointer, "\(found(json)) is not a list of texts") }
-        return try elements.enumerated().map { try text($1, "\(pointer)/\($0)") }
+    private func texts(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> [String] {
+        guard let elements = json.arrayValue else { throw fail(pointer(), "\(found(json)) is not a list of texts") }
+        return try elements.enumerated().map { try text($1, "\(pointer())/\($0)") }
     }
 
     /// An RFC 3339 date, or a signed duration from now: `+1h30m`, `-2d`.
-    private func instant(_ json: JSON, _ pointer: String) throws -> Instant {
-        let text = try text(json, pointer)
+    private func instant(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> Instant {
+        let text = try text(json, pointer())
         if let instant = Instant(rfc3339: text) { return instant }
         if let span = Self.relative(text), let instant = now.adding(span) { return instant }
-        throw fail(pointer, "\"\(text)\" is neither an RFC 3339 date nor a time from now such as +1h or -2d")
+        throw fail(pointer(), "\"\(text)\" is neither an RFC 3339 date nor a time from now such as +1h or -2d")
     }
 
     private static func relative(_ text: String) -> Span? {

@@ -32,12 +32,14 @@ struct StateTable {
     let name: String
     let table: String
     let columns: [Column]
+    let keys: Set<String>
     let order: String
     /// Puts one row in, with a value for each column.
     let insertion: String
 
     init(name: String, table: String, columns: [Column], order: String) {
         (self.name, self.table, self.columns, self.order) = (name, table, columns, order)
+        keys = Set(columns.map(\.key))
         let names = columns.map(\.column).joined(separator: ", ")
         insertion = "INSERT INTO \(table) (\(names)) VALUES (\(columns.map { _ in "?" }.joined(separator: ", ")))"
     }

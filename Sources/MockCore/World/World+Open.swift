@@ -66,9 +66,11 @@ extension World {
         }
     }
 
+    private static let quickstart = Result { try JSON.parse(Embedded.quickstart) }
+
     private func seedDocument() throws -> JSON {
         switch options.seed {
-        case .quickstart: try JSON.parse(Embedded.quickstart)
+        case .quickstart: try Self.quickstart.get()
         case .empty: Accounts.systemSeed
         case .document(let json, _): json
         }

@@ -15,7 +15,7 @@ public final class World {
     var sinkExtent: Sinks.Extent?
     var pastRuns = PastRuns()
     /// How much the store had been written to when the seed was planted.
-    private var changesWhenSown: CInt?
+    private var changesWhenSown: Int64?
 
     private static let blank = Result {
         try Blank(
@@ -29,14 +29,7 @@ public final class World {
     }
 
     /// Makes the tables that all worlds begin with.
-    public static func prepareTables() { _ = blank }
-
-    /// Does beforehand what takes longest about a new world in memory: one that nobody asked for leaves its connection to
-    /// the next. It has the seed `quickstart`, whatever the others have: a large one would only cost time.
-    public static func prepareNext(document: APIDocument, wall: Instant) {
-        guard let blank = try? blank.get(), blank.isOutOfSpares else { return }
-        _ = try? World(options: WorldOptions(), document: document, wall: wall)
-    }
+    public static func prepareTables() { _ = (blank, StateTable.all) }
 
     /// Opens the database at `databasePath` (nil: in memory) and seeds it when it is new.
     public convenience init(
@@ -114,14 +107,6 @@ public final class World {
 
     /// What is there now is no seed, or was not planted here.
     func noteTouched() { changesWhenSown = nil }
-
-    /// Takes as little memory as it can until it is next asked for something; then it is as it was.
-    public func rest() {
-        guard engine.advance == nil, engine.flights.isEmpty else { return }
-        engine.store.fold()
-        for snapshot in snapshots.values { snapshot.fold() }
-        scheduler0.forgetWhatCanBeReadAgain()
-    }
 
     // MARK: What the edge has to know of the engine
 

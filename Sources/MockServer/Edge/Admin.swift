@@ -1,5 +1,6 @@
 import MockCore
 import OpenAPIContract
+import Synchronization
 import WireJSON
 
 /// The control API at the edges: who may use it, the server's health, the worlds. The rest is the world's own.
@@ -52,6 +53,9 @@ struct Admin: Sendable {
         default:
             do throws(WorldProblem) {
                 let world = try await worlds.open(name)
+                let isQuick =
+                    call.operation.id == "resetWorld" && worlds.plantsQuickly && world.lane.withLock { $0 == nil }
+                if isQuick { return await world.control(call) }
                 return await LongWork.run { await world.control(call) }
             } catch { return error.adminReply }
         }

@@ -31,8 +31,6 @@ actor WorldActor {
     nonisolated let requests: Record<RequestRow>
     /// The webhooks that were sent.
     nonisolated let sent: Record<DeliveryRow>
-    /// Whether it is among those used last: see ``AwakeWorlds``.
-    nonisolated let isAwake = Atomic(true)
     /// Where its calls are answered once it is so large that one may take long; nil: where they came in.
     nonisolated let lane = Mutex<LongWork?>(nil)
 
@@ -178,11 +176,7 @@ actor WorldActor {
         if world.isLarge != (lane.withLock(\.self) != nil) {
             lane.withLock { $0 = world.isLarge ? .nextLane() : nil }
         }
-        rest()
     }
-
-    /// Takes little memory until the next call, unless there may be one soon.
-    func rest() { if !isAwake.load(ordering: .relaxed) { world.rest() } }
 
     /// One line for each name, however many worlds and requests meet it.
     private func reportDifferences() {

@@ -22,28 +22,19 @@ final class Worlds: Sendable {
     }
 
     /// A name that somebody has used, and the world that is made for it or there already.
-    private final class Place: Sendable {
-        private let making: Task<Result<WorldActor, WorldProblem>, Never>
-        private let made: Mutex<WorldActor?>
-
-        init(_ world: WorldActor) {
-            making = Task { .success(world) }
-            made = Mutex(world)
-        }
-
-        init(_ make: @escaping @Sendable () -> Result<WorldActor, WorldProblem>) {
-            making = Task(executorPreference: LongWork.threads) { make() }
-            made = Mutex(nil)
-        }
+    private enum Place {
+        case made(WorldActor)
+        case making(Task<Result<WorldActor, WorldProblem>, Never>)
 
         /// The world, if it is there already.
-        var world: WorldActor? { made.withLock(\.self) }
+        var world: WorldActor? { if case .made(let world) = self { world } else { nil } }
 
         /// The world, as soon as it is there.
         func finished() async throws(WorldProblem) -> WorldActor {
-            let world = try await making.value.get()
-            made.withLock { $0 = world }
-            return world
+            switch self {
+            case .made(let world): world
+            case .making(let task): try await task.value.get()
+            }
         }
     }
 
@@ -52,70 +43,61 @@ final class Worlds: Sendable {
         var isStopped = false
     }
 
+    /// Whether the seed is planted in the time of an ordinary request: to hand that to another thread would double it.
+    let plantsQuickly: Bool
     private let recipe: Recipe
     private let shelf = Mutex(Shelf())
-    private let awake = AwakeWorlds()
     private let givesMemoryBack = Atomic(false)
-    private let preparesNext = Atomic(false)
 
     /// Makes the default world. Errors are the core's: an unreadable database, a wrong seed.
     init(_ recipe: Recipe) throws {
         self.recipe = recipe
+        plantsQuickly = recipe.options.seed.isSmall
         let world = try Self.make(.default, recipe)
-        shelf.withLock { $0.places[.default] = Place(world) }
+        shelf.withLock { $0.places[.default] = .made(world) }
         Task { await world.wakeUp() }
     }
 
     /// The world of that name, if there is one.
-    func find(_ name: WorldName) -> WorldActor? {
-        guard let world = shelf.withLock({ $0.places[name] })?.world else { return nil }
-        awake.note(world)
-        return world
-    }
+    func find(_ name: WorldName) -> WorldActor? { shelf.withLock { $0.places[name] }?.world }
 
     /// The world of that name, made now if there is none yet.
     func open(_ name: WorldName) async throws(WorldProblem) -> WorldActor {
         if let world = find(name) { return world }
-        let place = try place(name)
-        do {
-            let world = try await place.finished()
-            awake.note(world)
-            prepareNext()
-            return world
-        } catch {
-            shelf.withLock { if $0.places[name] === place { $0.places[name] = nil } }
-            throw error
-        }
+        let world = try await plantsQuickly ? makeHere(name) : makeAside(name)
+        await world.wakeUp()
+        return world
     }
 
-    private func place(_ name: WorldName) throws(WorldProblem) -> Place {
+    /// Of two first calls each may make one; both get that which was on the shelf first.
+    private func makeHere(_ name: WorldName) async throws(WorldProblem) -> WorldActor {
+        let world = try make(name).get()
+        return try await place(name) { .made(world) }.finished()
+    }
+
+    private func makeAside(_ name: WorldName) async throws(WorldProblem) -> WorldActor {
+        let place = try place(name) { .making(Task(executorPreference: LongWork.threads) { self.make(name) }) }
+        if case .making(let task) = place {
+            let world = try? await place.finished()
+            // Unless it was dropped meanwhile. What could not be made leaves its name free.
+            shelf.withLock { if case .making(task) = $0.places[name] { $0.places[name] = world.map(Place.made) } }
+        }
+        return try await place.finished()
+    }
+
+    private func place(_ name: WorldName, otherwise new: () -> Place) throws(WorldProblem) -> Place {
         try shelf.withLock { shelf throws(WorldProblem) -> Place in
             if let place = shelf.places[name] { return place }
             guard !shelf.isStopped else { throw .stopping }
             guard shelf.places.count <= recipe.limit else { throw .tooMany(limit: recipe.limit) }
-            let place = Place { [recipe] in
-                do {
-                    let world = try Self.make(name, recipe)
-                    Task { await world.wakeUp() }
-                    return .success(world)
-                } catch {
-                    return .failure(.cannotMake(name, "\(error)"))
-                }
-            }
+            let place = new()
             shelf.places[name] = place
             return place
         }
     }
 
-    /// Who makes one world, as each test of a suite does, will soon make another.
-    private func prepareNext() {
-        guard !preparesNext.exchange(true, ordering: .relaxed) else { return }
-        Task(executorPreference: LongWork.threads) { [recipe] in
-            // First the answer that the new world was made for.
-            try? await Task.sleep(for: .milliseconds(1))
-            World.prepareNext(document: recipe.document, wall: recipe.clock.now)
-            self.preparesNext.store(false, ordering: .relaxed)
-        }
+    private func make(_ name: WorldName) -> Result<WorldActor, WorldProblem> {
+        Result { try Self.make(name, recipe) }.mapError { .cannotMake(name, "\($0)") }
     }
 
     /// Every world that is there, the default one first.
@@ -129,7 +111,6 @@ final class Worlds: Sendable {
         guard name != .default, let place = shelf.withLock({ $0.places.removeValue(forKey: name) }),
             let world = try? await place.finished()
         else { return false }
-        awake.forget(world)
         await world.stop(because: .dropped)
         giveMemoryBack()
         return true

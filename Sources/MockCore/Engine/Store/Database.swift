@@ -2,33 +2,44 @@ import CSQLite
 
 /// One connection to SQLite. `Database+Statements.swift` is how everything in this module speaks to it.
 ///
-/// Not `Sendable`: a connection belongs to its world.
+/// Not `Sendable`: a connection serves one world at a time.
 final class Database {
-    enum Access { case readOnly, readWrite, shared }
+    enum Access { case readOnly, readWrite }
 
     private static let library = sqlite3_do_not_count_memory()
 
     let connection: OpaquePointer
+    /// Nil for a file on a disk.
+    let memory: MemoryFile?
     private var statements: [String: OpaquePointer] = [:]
 
-    /// Opens the file at `path`, which is made when it is not there; `:memory:` is a database of its own.
-    ///
-    /// A shared connection may be used by several threads at once: SQLite lets one in after the other.
-    init(path: String, _ access: Access = .readWrite) throws {
+    /// Opens the file at `path`, which is made when it is not there.
+    convenience init(path: String, _ access: Access = .readWrite) throws { try self.init(path, access, pages: nil) }
+
+    /// Opens a database in memory that begins as a copy of `pages`.
+    convenience init(_ pages: Pages) throws {
+        try self.init("memory", .readWrite, pages: pages)
+        try script("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF")
+    }
+
+    private init(_ path: String, _ access: Access, pages: Pages?) throws {
         _ = Self.library
-        let mutex = access == .shared ? SQLITE_OPEN_FULLMUTEX : SQLITE_OPEN_NOMUTEX
         let mode = access == .readOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE
+        let fileSystem = pages == nil ? nil : MemoryFile.system
         var handle: OpaquePointer?
-        let code = sqlite3_open_v2(path, &handle, mode | mutex, nil)
+        let code = sqlite3_open_v2(path, &handle, mode | SQLITE_OPEN_NOMUTEX, fileSystem)
         guard code == SQLITE_OK, let handle else {
             let message = String(cString: handle == nil ? sqlite3_errstr(code) : sqlite3_errmsg(handle))
             sqlite3_close_v2(handle)
             throw DatabaseError(code: code, message: message)
         }
         connection = handle
+        memory = pages == nil ? nil : .of(connection: handle)
+        if let pages { memory?.pages = pages }
         sqlite3_extended_result_codes(connection, 1)
         sqlite3_busy_timeout(connection, 5_000)
-        try script("PRAGMA foreign_keys = ON")
+        // Pages are of one size everywhere, so that any database can be copied over any other.
+        try script("PRAGMA foreign_keys = ON; PRAGMA page_size = \(Pages.size); PRAGMA temp_store = MEMORY")
     }
 
     deinit {
@@ -51,9 +62,6 @@ final class Database {
         return statement
     }
 
-    /// Ends those that somebody has left before their last row.
-    func endStatements() { for statement in statements.values { sqlite3_reset(statement) } }
-
     /// Runs statements whose answers do not matter, one after the other.
     func script(_ sql: String) throws {
         let code = sqlite3_exec(connection, sql, nil, nil, nil)
@@ -68,13 +76,14 @@ final class Database {
         sqlite3_backup_step(backup, -1)
         let code = sqlite3_backup_finish(backup)
         guard code == SQLITE_OK else { throw DatabaseError(code: code, message: String(cString: sqlite3_errstr(code))) }
+        target.memory?.pages.forgetLog()
     }
 
     /// How long a statement waits for another process that holds the file.
     func wait(milliseconds: CInt) { sqlite3_busy_timeout(connection, milliseconds) }
 
     /// How many rows were written since the connection was opened.
-    var totalChanges: CInt { sqlite3_total_changes(connection) }
+    var totalChanges: Int64 { sqlite3_total_changes64(connection) }
 
     var isInsideTransaction: Bool { sqlite3_get_autocommit(connection) == 0 }
 

@@ -1,0 +1,140 @@
+import Testing
+import WireJSON
+
+@testable import MockCore
+
+/// Stores in memory share connections and pages; nobody can tell from what they hold.
+@Suite struct SharedConnectionTests {
+    private struct Undone: Error {}
+
+    /// With connections that no other test has.
+    private let blank: Blank
+
+    init() throws {
+        let tables = "CREATE TABLE notes (id INTEGER PRIMARY KEY, text TEXT NOT NULL)"
+        blank = try Blank(Schema([.init(mark: "notes", sql: [tables])]))
+    }
+
+    private func add(_ text: String, _ db: Database) throws {
+        try db.run("INSERT INTO notes (text) VALUES (?)", [text])
+    }
+
+    private func notes(_ db: Database) throws -> [String] {
+        try db.all("SELECT text FROM notes ORDER BY id") { $0[0] }
+    }
+
+    /// Their headers are the same to the byte, which is all that SQLite looks at before it trusts its cache.
+    @Test func storesWithAsManyCommitsAreToldApart() throws {
+        let (one, other) = (try Store(path: nil, blank), try Store(path: nil, blank))
+        try one.access { try add("one", $0) }
+        try other.access { try add("other", $0) }
+        #expect(try one.access(notes) == ["one"])
+        #expect(try other.access(notes) == ["other"])
+    }
+
+    /// As many changes to their definitions, too.
+    @Test func storesWithOtherIndexesAreToldApart() throws {
+        let stores = try (0...Connections.mostIdle + 2).map { _ in try Store(path: nil, blank) }
+        for (number, store) in stores.enumerated() {
+            try store.access { try $0.script("CREATE INDEX index\(number) ON notes(text)") }
+        }
+        for (number, store) in stores.enumerated() {
+            #expect(try store.access { try $0.count("SELECT COUNT(*) FROM notes INDEXED BY index\(number)") } == 0)
+        }
+    }
+
+    /// More than SQLite's cache holds, so that it has written to the pages before it is undone.
+    @Test func aLongTransactionIsUndone() throws {
+        let store = try Store(path: nil, blank)
+        try store.access { try add("kept", $0) }
+        #expect(throws: Undone.self) {
+            try store.access { db in
+                try db.transaction {
+                    for _ in 1...400 { try add(String(repeating: "x", count: 10_000), db) }
+                    throw Undone()
+                }
+            }
+        }
+        #expect(try notes(store.view()) == ["kept"])
+        #expect(try store.view().first("PRAGMA integrity_check") { $0[0] as String } == "ok")
+    }
+
+    /// Held against lists, in a file and in memory, by several threads that have the same connections.
+    @Test func whateverIsDoneInWhateverOrder() async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for seed: UInt64 in 1...4 { group.addTask { try doAtRandom(seed: seed) } }
+        }
+    }
+
+    private func doAtRandom(seed: UInt64) throws {
+        var chance = SeededNumbers(seed: seed)
+        let stores = try (0..<5).map { try Store(path: StateTests.database($0 == 0), blank) }
+        var lists = stores.map { _ in [String]() }
+        var view = (db: try stores[1].view(), list: lists[1])
+        for step in 1...500 {
+            let (one, other) = (Int.random(in: 0..<5, using: &chance), Int.random(in: 0..<5, using: &chance))
+            let store = stores[one]
+            let text = String(repeating: "\(seed) \(step) ", count: .random(in: 1...600, using: &chance))
+            switch Int.random(in: 0..<16, using: &chance) {
+            case 0:
+                try store.clear()
+                lists[one] = []
+            case 1:
+                try store.take(from: stores[other].copied())
+                lists[one] = lists[other]
+            case 2: try store.access { try $0.script("CREATE INDEX index\(step) ON notes(text)") }
+            case 3:
+                try store.access { try $0.script("DELETE FROM notes WHERE id = (SELECT MIN(id) FROM notes)") }
+                lists[one] = Array(lists[one].dropFirst())
+            case 4:
+                try store.access {
+                    try $0.script("BEGIN; CREATE INDEX undone ON notes(id); DELETE FROM notes; ROLLBACK")
+                }
+            case 5 where store.isInMemory:
+                try #require(try notes(view.db) == view.list, "seed \(seed), step \(step)")
+                view = (try store.view(), lists[one])
+            default:
+                try store.access { try add(text, $0) }
+                lists[one].append(text)
+            }
+            try #require(try stores[other].access(notes) == lists[other], "seed \(seed), step \(step)")
+        }
+        for store in stores {
+            #expect(try store.access { try $0.first("PRAGMA integrity_check") { $0[0] as String } } == "ok")
+        }
+    }
+
+    @Test func aWorldAmongOthersIsAsOneAloneInAFile() throws {
+        func live(_ test: TestWorld, between: () -> Void) throws -> [String] {
+            between()
+            // Still untouched: the seed is planted anew at that instant.
+            _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2026-03-01T00:00:00Z"])
+            between()
+            let job = test.job(["spec": "*/5 * * * *", "executorId": .int(test.webhook()), "retryMax": 2])
+            _ = test.control("PUT", "snapshots/before")
+            try test.advance(by: "PT1H") { $0.id % 2 == 0 }
+            between()
+            let after = test.log(job) + [test.control("GET", "state").text]
+            #expect(test.control("POST", "snapshots/before/restore").status == 204)
+            between()
+            try test.advance(by: "PT2H")
+            return after + [test.control("GET", "state").text]
+        }
+        let other = try TestWorld()
+        let alone = try live(TestWorld(database: StateTests.database(true))) {}
+        #expect(try live(TestWorld()) { _ = other.job(["spec": "0 9 * * *"]) } == alone)
+    }
+
+    @Test func aListGetsItsIndexWhenItHasGrown() throws {
+        let test = try TestWorld()
+        func indexesAfterAList() throws -> Int64 {
+            #expect(test.call("GET", "/jobs").status == 200)
+            return try test.world.engine.store.view().count(
+                "SELECT COUNT(*) FROM sqlite_master WHERE name GLOB 'list_*'")
+        }
+        _ = test.job(["spec": "0 9 * * *"])
+        #expect(try indexesAfterAList() == 0)
+        for _ in 1...200 { _ = test.job(["spec": "0 9 * * *"]) }
+        #expect(try indexesAfterAList() == 1)
+    }
+}
