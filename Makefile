@@ -2,14 +2,18 @@
 
 # For every build, debug and release alike. (Debug builds keep the index store: SwiftPM finds the tests in it.)
 SWIFT_FLAGS   := --explicit-target-dependency-import-check error
-# For Linux one file without shared libraries, which runs anywhere; macOS has those that Swift needs.
-STATIC        := $(if $(filter Linux,$(shell uname)),-Xswiftc -static-executable)
-RELEASE_FLAGS := -c release $(STATIC) -Xlinker -s $(SWIFT_FLAGS)
+# For Linux one file without shared libraries, which runs anywhere; macOS has those that Swift needs. The functions that
+# every server runs lie side by side in it, so that the others stay out of memory: see Benchmarks/order.py.
+LINUX_FLAGS   := -Xswiftc -static-executable -Xswiftc -use-ld=lld -Xswiftc -Xfrontend -Xswiftc -function-sections \
+	-Xcc -ffunction-sections -Xlinker --script=Benchmarks/order.ld \
+	-Xlinker --symbol-ordering-file=Benchmarks/order.txt -Xlinker --no-warn-symbol-ordering
+STRIP         := -Xlinker -s
+RELEASE_FLAGS := -c release $(if $(filter Linux,$(shell uname)),$(LINUX_FLAGS)) $(STRIP) $(SWIFT_FLAGS)
 PRODUCT       := scheduler0-mock
 SOURCES       := Package.swift Sources Tests
 
 .PHONY: help run build debug check test test-document test-cron test-flask test-differences test-sdk test-page \
-	test-schemathesis test-python wheel bench soak lint format packages test-packages
+	test-schemathesis test-python wheel bench soak order lint format packages test-packages
 
 help:
 	@echo "make run [ARGS=…]   build and run the server"
@@ -19,6 +23,7 @@ help:
 	@echo "make test           run all tests"
 	@echo "make bench          print the figures of docs/figures.md"
 	@echo "make soak           use one server for three minutes and print what that costs"
+	@echo "make order          find out anew which functions the linker is to put side by side"
 	@echo "make lint           look for departures from the format"
 	@echo "make format         put the format right"
 
@@ -112,6 +117,13 @@ bench: build
 # Memory, file and latency, at the start as at the end.
 soak: build
 	python3 Benchmarks/soak.py
+
+# The trace needs the names of the functions; valgrind cannot read what else Swift leaves for a debugger.
+order:
+	@bash .ci/packages valgrind
+	@$(MAKE) --no-print-directory build STRIP="-Xlinker --strip-debug"
+	python3 Benchmarks/order.py
+	@$(MAKE) --no-print-directory build
 
 lint:
 	swift format lint --strict --parallel --recursive $(SOURCES)

@@ -6,6 +6,7 @@ Rates are ratios to a server on bare SwiftNIO that answers the same bytes, measu
 rates say more of the machine than of the program. Ends with 1 when a limit is not kept.
 """
 
+import http.client
 import json
 import os
 import pathlib
@@ -23,6 +24,7 @@ BUILD = REPOSITORY / ".build" / os.environ.get("CONFIGURATION", "release")
 HEADERS = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 JOB = {"projectId": 123, "timezone": "UTC", "spec": "@every 24h", "executorId": 456, "data": "payload"}
 ROUNDS, SECONDS, CONNECTIONS = 3, 2, 16
+MEGABYTES = 2**20 / 1e6  # in a mebibyte
 
 failed = False
 
@@ -64,6 +66,30 @@ class Server:
     def resident_mebibytes(self) -> float:
         status = pathlib.Path(f"/proc/{self.process.pid}/status").read_text()
         return int(re.search(r"VmRSS:\s+(\d+)", status).group(1)) / 1024
+
+
+class Client:
+    """One connection for many requests, as an SDK has it."""
+
+    def __init__(self, url: str):
+        self.connection = http.client.HTTPConnection(url.removeprefix("http://"), timeout=60)
+
+    def send(self, method: str, path: str, body=None) -> bytes:
+        data = None if body is None else json.dumps(body)
+        self.connection.request(method, path, data, HEADERS | {"Content-Type": "application/json"})
+        answer = self.connection.getresponse()
+        text = answer.read()
+        if answer.status >= 400:
+            raise SystemExit(f"{method} {path}: {answer.status} {text[:300]!r}")
+        return text
+
+
+def ordinary_test(client: Client, world: str):
+    """What one test does in the world at that path."""
+    client.send("PUT", f"{world}/__admin/clock", {"mode": "frozen", "now": "2026-01-01T00:00:00Z"})
+    client.send("POST", f"{world}/api/v1/jobs", [JOB | {"spec": "0 9 * * *"}])
+    client.send("GET", f"{world}/api/v1/jobs")
+    client.send("POST", f"{world}/__admin/clock/advance", {"by": "P2D"})
 
 
 def serve() -> Server:
@@ -110,10 +136,10 @@ def compare(name: str, server: Server, method: str, path: str, folder: pathlib.P
     report(f"{name} ({ours:,.0f} of {theirs:,.0f} /s)", ours / theirs, "x", limit, at_most=False)
 
 
-def median_milliseconds(action, count: int, pause: float = 0) -> float:
+def median_milliseconds(action, count: int, before=lambda: None) -> float:
     times = []
     for number in range(count):
-        time.sleep(pause)
+        before()
         started = time.perf_counter()
         action(number)
         times.append((time.perf_counter() - started) * 1000)
@@ -122,28 +148,44 @@ def median_milliseconds(action, count: int, pause: float = 0) -> float:
 
 def measure_start():
     times = []
-    for _ in range(10):
+    for _ in range(30):
         with serve() as server:
             server.send("GET", "/api/v1/healthcheck")
             times.append((time.perf_counter() - server.started) * 1000)
-    report("start to first answer", statistics.median(times), "ms", 50, at_most=True)
+    report("start to first answer", statistics.median(times), "ms", 30, at_most=True)
+    with serve() as server:
+        server.send("GET", "/api/v1/healthcheck")
+        time.sleep(0.5)
+        report("resident memory, idle", server.resident_mebibytes() * MEGABYTES, "MB", 20, at_most=True)
+
+
+def measure_worlds():
+    with serve() as server:
+        client = Client(server.url)
+
+        def beyond_plain(name: str, method: str, path: str, before=lambda: None):
+            plain = median_milliseconds(lambda _: client.send("GET", "/api/v1/healthcheck"), 200, before)
+            whole = median_milliseconds(lambda number: client.send(method, path.format(number)), 200, before)
+            report(name, whole - plain, "ms", 0.5, at_most=True)
+
+        beyond_plain("a new world, less a plain request", "GET", "/worlds/w{}/api/v1/healthcheck")
+        # As a suite makes them, whose tests take a few milliseconds each.
+        beyond_plain("… one every 5 ms", "GET", "/worlds/t{}/api/v1/healthcheck", lambda: time.sleep(0.005))
+        beyond_plain(
+            "a reset after a test, less a plain request", "POST", "/__admin/reset",
+            lambda: (client.send("POST", "/__admin/reset"), ordinary_test(client, "")))
+    with serve() as server:
+        client = Client(server.url)
+        for number in range(5_000):
+            ordinary_test(client, f"/worlds/{number}")
+        report("5,000 worlds of ordinary tests", server.resident_mebibytes() * MEGABYTES, "MB", 512, at_most=True)
 
 
 def main():
     measure_start()
+    measure_worlds()
     with tempfile.TemporaryDirectory() as name, serve() as server:
         folder = pathlib.Path(name)
-        time.sleep(0.5)
-        report("resident memory, idle", server.resident_mebibytes(), "MiB", 40, at_most=True)
-        plain = median_milliseconds(lambda _: server.send("GET", "/__admin/health"), 200)
-        world = median_milliseconds(lambda n: server.send("GET", f"/worlds/w{n}/api/v1/healthcheck"), 200)
-        report("a new world, less a plain request", world - plain, "ms", 2, at_most=True)
-        # As a suite makes them, whose tests take a few milliseconds each.
-        rested = median_milliseconds(lambda _: server.send("GET", "/__admin/health"), 200, pause=0.005)
-        world = median_milliseconds(lambda n: server.send("GET", f"/worlds/t{n}/api/v1/healthcheck"), 200, pause=0.005)
-        report("… one every 5 ms", world - rested, "ms", 1, at_most=True)
-        reset = median_milliseconds(lambda _: server.send("POST", "/__admin/reset"), 200)
-        report("a reset, less a plain request", reset - plain, "ms", 1, at_most=True)
         compare("GET /projects/{id}", server, "GET", "/api/v1/projects/123", folder, 0.3)
         fill(server, 1_000)
         compare("GET /jobs?limit=10 of 1,000", server, "GET", "/api/v1/jobs?limit=10", folder, 0.18)

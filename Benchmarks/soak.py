@@ -6,7 +6,6 @@ have to be as flat at the end as at the start.
 """
 
 import argparse
-import http.client
 import json
 import multiprocessing
 import pathlib
@@ -15,26 +14,12 @@ import sys
 import tempfile
 import time
 
-from run import BUILD, HEADERS, Server
+from run import BUILD, Client, Server, ordinary_test
 
 LINES = 10
 EXECUTOR = {"name": "local", "command": "/bin/true", "workingDir": "/", "createdBy": "soak"}
 HOOK = {"name": "hook", "type": "webhook_url", "webhookUrl": "/__sink/soak", "webhookMethod": "POST", "createdBy": "soak"}
 JOB = {"projectId": 123, "timezone": "UTC", "data": "payload"}
-
-
-class Client:
-    def __init__(self, url: str):
-        self.connection = http.client.HTTPConnection(url.removeprefix("http://"), timeout=60)
-
-    def send(self, method: str, path: str, body=None) -> bytes:
-        data = None if body is None else json.dumps(body)
-        self.connection.request(method, path, data, HEADERS | {"Content-Type": "application/json"})
-        answer = self.connection.getresponse()
-        text = answer.read()
-        if answer.status >= 400:
-            raise SystemExit(f"{method} {path}: {answer.status} {text[:300]!r}")
-        return text
 
 
 def pull(client: Client, executor: int, number: int):
@@ -52,10 +37,7 @@ def prompt(client: Client, executor: int, number: int):
 
 def world(client: Client, executor: int, number: int):
     """What one test does, and the fixture that makes it a world."""
-    base = f"/worlds/test%20{number}"
-    client.send("PUT", f"{base}/__admin/clock", {"mode": "frozen", "now": "2026-01-01T00:00:00Z"})
-    client.send("POST", f"{base}/api/v1/jobs", [JOB | {"spec": "0 9 * * *", "executorId": 456}])
-    client.send("POST", f"{base}/__admin/clock/advance", {"by": "P2D"})
+    ordinary_test(client, f"/worlds/test%20{number}")
     client.send("DELETE", f"/__admin/worlds/test%20{number}")
 
 
