@@ -13,7 +13,7 @@ PRODUCT       := scheduler0-mock
 SOURCES       := Package.swift Sources Tests
 
 .PHONY: help run build debug check test test-document test-cron test-flask test-differences test-sdk test-page \
-	test-schemathesis test-python wheel bench soak order lint format packages test-packages
+	test-disk test-schemathesis test-python wheel bench soak order lint format packages test-packages
 
 help:
 	@echo "make run [ARGS=…]   build and run the server"
@@ -54,7 +54,7 @@ test: test-packages debug
 	swift test --skip-build $(SWIFT_FLAGS) --skip '^($(SOCKET_TESTS))\.'
 	swift test --skip-build $(SWIFT_FLAGS) --filter '^($(SOCKET_TESTS))\.' --no-parallel
 	@$(MAKE) --no-print-directory test-document test-cron test-flask test-differences test-sdk test-page \
-		test-schemathesis test-python
+		test-disk test-schemathesis test-python
 
 # The document, by an independent validator and by our own rules.
 test-document:
@@ -92,6 +92,11 @@ test-sdk:
 test-page:
 	@echo "== Tests/page"
 	@python=$$(bash .ci/venv page Tests/page/requirements.txt) && $$python -m unittest discover -s Tests/page
+
+# A disk that is small or full, a file that is locked.
+test-disk:
+	@echo "== Tests/disk"
+	@python3 -m unittest discover -s Tests/disk
 
 # Requests made up from the document.
 test-schemathesis:

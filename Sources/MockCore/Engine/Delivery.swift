@@ -71,6 +71,9 @@ struct Flights {
 
     var isEmpty: Bool { underWay.isEmpty && decided.isEmpty }
 
+    /// False also when outcomes are known and could not be written yet.
+    var awaitsOutcomes: Bool { unsettled > 0 }
+
     func awaits(_ id: Delivery.ID) -> Bool { underWay[id] != nil }
 
     /// What was decided leaves.

@@ -180,5 +180,5 @@ public final class World {
     public func awaits(_ id: Delivery.ID) -> Bool { engine.flights.awaits(id) }
 
     /// Whether the clock stands still until deliveries have landed.
-    public var standsForDeliveries: Bool { engine.clock.isFrozen && !engine.flights.isEmpty }
+    public var standsForDeliveries: Bool { engine.clock.isFrozen && engine.flights.awaitsOutcomes }
 }

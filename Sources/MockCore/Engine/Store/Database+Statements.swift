@@ -87,7 +87,9 @@ extension Database {
         switch sqlite3_step(statement) {
         case SQLITE_ROW: return true
         case SQLITE_DONE: return false
-        case let code: throw failure(code, sqlite3_sql(statement).map { String(cString: $0) })
+        case let code:
+            defer { if code == SQLITE_FULL { emptyLog() } }
+            throw failure(code, sqlite3_sql(statement).map { String(cString: $0) })
         }
     }
 }

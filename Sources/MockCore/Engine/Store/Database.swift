@@ -75,6 +75,7 @@ final class Database {
         }
         sqlite3_backup_step(backup, -1)
         let code = sqlite3_backup_finish(backup)
+        if code == SQLITE_FULL { target.emptyLog() }
         guard code == SQLITE_OK else { throw DatabaseError(code: code, message: String(cString: sqlite3_errstr(code))) }
         target.memory?.pages.forgetLog()
     }

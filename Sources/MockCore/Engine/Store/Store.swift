@@ -26,9 +26,9 @@ final class Store {
         let db = try Database(path: path)
         connection = db
         try DataFile.check(db, blank.schema)
-        try db.script("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL")
-        // A busy world touches some thousand pages an instant: keep them, and copy the log back less often.
-        try db.script("PRAGMA cache_size = -32000; PRAGMA wal_autocheckpoint = 16000")
+        try db.useLog()
+        // A busy world touches some thousand pages an instant: keep them.
+        try db.script("PRAGMA cache_size = -32000")
         try blank.schema.migrate(db)
         try countPages()
         // Who opens a file waits for it; later a thread that serves others does not stand still for it: the call is made
