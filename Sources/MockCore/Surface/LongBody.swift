@@ -29,16 +29,21 @@ public final class BodyFile: Sendable {
         init() { description = String(cString: strerror(errno)) }
     }
 
-    private let descriptor: CInt
+    public typealias Work = @Sendable () -> Void
 
-    public init() throws(Failure) {
+    private let descriptor: CInt
+    private let aside: @Sendable (@escaping Work) -> Void
+
+    /// - Parameter aside: Does work where nobody waits for it: to give back the room of 500 MB takes a third of a second.
+    public init(aside: @escaping @Sendable (@escaping Work) -> Void) throws(Failure) {
+        self.aside = aside
         var path = Array("\(FileManager.default.temporaryDirectory.path)/scheduler0-mock-XXXXXX".utf8CString)
         descriptor = mkstemp(&path)
         guard descriptor >= 0 else { throw Failure() }
         unlink(path)
     }
 
-    deinit { close(descriptor) }
+    deinit { aside { [descriptor] in close(descriptor) } }
 
     public func append(_ bytes: [UInt8]) throws(Failure) {
         var written = 0

@@ -69,7 +69,8 @@ extension StateTable {
     private static let projects = StateTable(
         name: "projects", table: "projects",
         columns: [
-            id(), account, column("name", .text), column("description", .text, .text("From the seed")), created, modified,
+            id(), account, column("name", .text), column("description", .text, .text("From the seed")), created,
+            modified,
         ] + authors + deleted, order: "id")
 
     private static let executors = StateTable(

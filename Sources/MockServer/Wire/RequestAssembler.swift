@@ -54,7 +54,7 @@ struct RequestAssembler {
             return .incomplete
         }
         do throws(BodyFile.Failure) {
-            if file == nil { file = try BodyFile() }
+            if file == nil { file = try BodyFile(aside: LongWork.threads.begin) }
             try file?.append(body)
             body = []
             try file?.append(Array(bytes.readableBytesView))

@@ -21,8 +21,11 @@ final class LongWork: TaskExecutor {
 
     func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
-        pool.submit { _ in job.runSynchronously(on: self.asUnownedTaskExecutor()) }
+        begin { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
     }
+
+    /// Has the work done there, and does not wait for it.
+    func begin(_ work: @escaping @Sendable () -> Void) { pool.submit { _ in work() } }
 
     /// Does the work there.
     static func run<Value: Sendable>(
