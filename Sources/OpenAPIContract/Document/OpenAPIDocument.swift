@@ -39,7 +39,7 @@ public struct OpenAPIDocument: Sendable {
         try self.init(json, resources: resources, compilesAll: true)
     }
 
-    /// Reads a document that a test has shown to be right, in half the time: a schema is compiled at its first use, and
+    /// Reads a document that a test has shown to be right, and spares the start work: a schema is compiled at its first use, and
     /// what might be wrong with one is neither thrown nor among the findings.
     package init(proven json: JSON) throws(DocumentError) { try self.init(json, resources: [:], compilesAll: false) }
 
