@@ -37,14 +37,16 @@ public struct TrustRoots: Sendable {
     }
 
     /// For every TLS connection to another server. Reads all certificates: some milliseconds.
-    func tlsConfiguration() -> TLSConfiguration {
+    func tlsContext() throws -> NIOSSLContext {
         var configuration = TLSConfiguration.makeClientConfiguration()
-        if replacesSystem { configuration.trustRoots = .certificates([]) }
         let paths = files + folders.flatMap(Self.hashedFiles)
         // As OpenSSL does, what cannot be read is passed over: the others may be all that is needed.
         let found = paths.flatMap { (try? NIOSSLCertificate.fromPEMFile($0)) ?? [] }
         configuration.additionalTrustRoots = [.certificates(found + certificates)]
-        return configuration
+        // With those of the system it fails where there are none, as in an empty container: the others count all the same.
+        if !replacesSystem, let context = try? NIOSSLContext(configuration: configuration) { return context }
+        configuration.trustRoots = .certificates([])
+        return try NIOSSLContext(configuration: configuration)
     }
 
     private static func hashedFiles(in folder: String) -> [String] {

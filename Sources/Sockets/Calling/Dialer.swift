@@ -48,8 +48,7 @@ public final class Dialer: Sendable {
     private func context() throws -> NIOSSLContext {
         try tls.withLock { context in
             if let context { return context }
-            let made = try NIOSSLContext(
-                configuration: TrustRoots(caFile: caFile, environment: environment).tlsConfiguration())
+            let made = try TrustRoots(caFile: caFile, environment: environment).tlsContext()
             context = made
             return made
         }
