@@ -1,14 +1,17 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// Every target is built alike: Swift 6 mode, no warnings, explicit imports.
-let strict: [SwiftSetting] = [
-    .swiftLanguageMode(.v6),
-    .enableUpcomingFeature("ExistentialAny"),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .treatAllWarnings(as: .error),
-]
+/// Set by `.ci/run`. A warning from a newer compiler must not fail the build of someone who installs this package.
+let warningsAreErrors = Context.environment["S0MOCK_WARNINGS_AS_ERRORS"] != nil
+
+/// Every target is built alike: Swift 6 mode and explicit imports.
+let strict: [SwiftSetting] =
+    [
+        .swiftLanguageMode(.v6),
+        .enableUpcomingFeature("ExistentialAny"),
+        .enableUpcomingFeature("InternalImportsByDefault"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+    ] + (warningsAreErrors ? [.treatAllWarnings(as: .error)] : [])
 
 func module(_ name: String, _ dependencies: [Target.Dependency] = [], exclude: [String] = []) -> Target {
     .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
@@ -20,6 +23,7 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
 
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
+let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
 let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
@@ -37,18 +41,19 @@ let package = Package(
         .library(name: "Scheduler0Client", targets: ["Scheduler0Client", "Scheduler0API", "CivilTime", "WireJSON"]),
     ],
     dependencies: [
-        .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
-        .package(url: "https://github.com/apple/swift-log", exact: "1.16.2"),
-        .package(url: "https://github.com/apple/swift-nio", exact: "2.101.2"),
-        .package(url: "https://github.com/apple/swift-nio-ssl", exact: "2.37.6"),
+        .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
+        .package(url: "https://github.com/apple/swift-crypto", "3.12.3"..<"5.0.0"),
+        .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
+        .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
+        .package(url: "https://github.com/apple/swift-nio-ssl", from: "2.37.6"),
     ],
     targets: [
         module("WireJSON"),
-        .target(name: "CZones"),
-        module("CivilTime", ["CZones"]),
-        .target(name: "CDocument"),
-        .systemLibrary(name: "CSQLite", providers: [.apt(["libsqlite3-dev"])]),
-        .systemLibrary(name: "CLibrary"),
+        .target(name: "CScheduler0Zones"),
+        module("CivilTime", ["CScheduler0Zones"]),
+        .target(name: "CScheduler0Document"),
+        .systemLibrary(name: "CScheduler0SQLite", providers: [.apt(["libsqlite3-dev"])]),
+        .systemLibrary(name: "CScheduler0Library"),
         module("OpenAPIContract", ["WireJSON"]),
         module("ContractReport", ["CivilTime", "OpenAPIContract", "WireJSON"]),
         module(
@@ -66,14 +71,16 @@ let package = Package(
         module(
             "MockCore",
             [
-                "APSchedulerTriggers", "CDocument", "CSQLite", "CivilTime", "Cron", "OpenAPIContract",
+                "APSchedulerTriggers", "CScheduler0Document", "CScheduler0SQLite", "CivilTime", "Cron",
+                "OpenAPIContract",
                 "ScheduleLanguage",
-                "Scheduler0API", "Suggestions", "WireJSON",
+                "Scheduler0API", "Suggestions", "WireJSON", crypto,
             ], exclude: ["Control/control.json", "FlaskAPScheduler/flask-apscheduler.json"]),
         module(
             "MockServer",
             [
-                "CDocument", "CLibrary", "CivilTime", "ContractReport", "MockCore", "OpenAPIContract", "Sockets",
+                "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "MockCore",
+                "OpenAPIContract", "Sockets",
                 "WireJSON", logging, nioCore, nioHTTP1, nioPosix,
             ], exclude: ["Page"]),
         module(
@@ -82,7 +89,8 @@ let package = Package(
         .executableTarget(
             name: "scheduler0-mock",
             dependencies: [
-                "CLibrary", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CivilTime", "MockCore",
+                "CScheduler0Library", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CivilTime",
+                "MockCore",
                 "MockServer", "OpenAPIContract", "Scheduler0Client", "Sockets", "WireJSON", argumentParser, logging,
             ],
             swiftSettings: strict),
@@ -109,7 +117,7 @@ let package = Package(
         tests("APSchedulerTriggersTests", ["APSchedulerTriggers", "CivilTime"]),
         tests("CronTests", ["CivilTime", "Cron"]),
         tests("SocketsTests", ["Sockets", nioCore, nioPosix, nioSSL]),
-        tests("MockCoreTests", ["CivilTime", "MockCore", "OpenAPIContract", "WireJSON", "CSQLite"]),
+        tests("MockCoreTests", ["CivilTime", "MockCore", "OpenAPIContract", "WireJSON", "CScheduler0SQLite"]),
         tests(
             "MockServerTests",
             ["CivilTime", "MockCore", "MockServer", "Sockets", "WireJSON", logging, nioCore, nioPosix]),

@@ -1,4 +1,4 @@
-private import CZones
+private import CScheduler0Zones
 
 /// The IANA database as it is compiled in; `Fixtures/zones/update.py` writes it and says how a line is read.
 enum ZoneData {

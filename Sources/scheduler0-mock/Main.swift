@@ -1,5 +1,5 @@
 import ArgumentParser
-import CLibrary
+import CScheduler0Library
 import MockServer
 
 /// Runs the command line and turns its outcome into an exit code: 0 fine, 1 a check failed, 2 wrong use or cannot start.

@@ -1,4 +1,4 @@
-import CSQLite
+import CScheduler0SQLite
 import CivilTime
 import Foundation
 import Synchronization

@@ -1,5 +1,5 @@
 import APSchedulerTriggers
-import CDocument
+import CScheduler0Document
 import CivilTime
 import OpenAPIContract
 import WireJSON

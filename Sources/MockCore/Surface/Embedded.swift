@@ -1,4 +1,4 @@
-import CDocument
+import CScheduler0Document
 
 /// The files that the binary carries, byte for byte.
 enum Embedded {

@@ -1,4 +1,4 @@
-import CDocument
+import CScheduler0Document
 
 /// What a browser is given to show a world: three files of the folder `Page`, compiled in. They speak the control API and
 /// nothing else, so they are there when that is.

@@ -1,6 +1,6 @@
 "use strict";
 // What all parts of the page share: the state, elements, calls of the control API, and time in words.
-// The scripts are one to the browser, in the order that Sources/CDocument/document.c gives; live.js, the last, starts.
+// The scripts are one to the browser, in the order that Sources/CScheduler0Document/document.c gives; live.js, the last, starts.
 
 const $ = id => document.getElementById(id);
 const MINUTE = 6e4, HOUR = 36e5, DAY = 864e5;

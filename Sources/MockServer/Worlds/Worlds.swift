@@ -1,4 +1,4 @@
-import CLibrary
+import CScheduler0Library
 import Logging
 import MockCore
 import Synchronization

@@ -1,4 +1,4 @@
-import CSQLite
+import CScheduler0SQLite
 
 #if canImport(Glibc)
     import Glibc

@@ -1,4 +1,4 @@
-import CSQLite
+import CScheduler0SQLite
 
 /// How everything in this module speaks to SQLite: cached statements, arguments bound and rows read by position.
 extension Database {

@@ -1,4 +1,4 @@
-import CSQLite
+import CScheduler0SQLite
 
 /// One connection to SQLite. `Database+Statements.swift` is how everything in this module speaks to it.
 ///

@@ -1,4 +1,4 @@
-import CSQLite
+import CScheduler0SQLite
 
 /// What SQLite takes for the file of a connection in memory. Its pages can be exchanged between two transactions, which
 /// to SQLite looks as if another process had written to the file.

@@ -1,4 +1,4 @@
-import CSQLite
+import CScheduler0SQLite
 import CivilTime
 
 /// What a column can hold and a `?` in a statement can stand for.

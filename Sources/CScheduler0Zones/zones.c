@@ -1,4 +1,4 @@
-#include "CZones.h"
+#include "CScheduler0Zones.h"
 
 /* #embed is C23; this compiler knows it in every mode and would only remark on it. */
 #pragma clang diagnostic ignored "-Wc23-extensions"
