@@ -54,12 +54,14 @@ let package = Package(
         .target(name: "CScheduler0Document"),
         .systemLibrary(name: "CScheduler0SQLite", providers: [.apt(["libsqlite3-dev"])]),
         .systemLibrary(name: "CScheduler0Library"),
+        .systemLibrary(name: "CScheduler0Zlib", providers: [.apt(["zlib1g-dev"])]),
         module("OpenAPIContract", ["WireJSON"]),
         module("ContractReport", ["CivilTime", "OpenAPIContract", "WireJSON"]),
         module(
             "ContractProxy",
             [
-                "CivilTime", "ContractReport", "OpenAPIContract", "Sockets", "WireJSON", logging, nioCore, nioHTTP1,
+                "CScheduler0Zlib", "CivilTime", "ContractReport", "OpenAPIContract", "Sockets", "WireJSON", logging,
+                nioCore, nioHTTP1,
             ]),
         module("Sockets", [nioCore, nioHTTP1, nioPosix, nioSSL]),
         module("Cron", ["CivilTime"]),

@@ -53,10 +53,10 @@ struct CheckingTests {
         }
     }
 
-    @Test func compressedBodiesPassAndAreSaidToBeUnchecked() async throws {
+    @Test func unsupportedCodingsPassAndAreSaidToBeUnchecked() async throws {
         let bytes: [UInt8] = [0x1f, 0x8b, 0x08, 0, 0xff, 0x0d, 0x0a]
         let head =
-            "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Encoding: gzip\r\n"
+            "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Encoding: br\r\n"
             + "Content-Length: \(bytes.count)\r\n\r\n"
         try await withProxy([[.send(head), .sendBytes(bytes)]]) { proxy, _ in
             let client = try await RawClient.open(port: proxy.port)
@@ -65,7 +65,7 @@ struct CheckingTests {
                 atLeast: head.utf8.count + "X-Contract-Violations: 0\r\n".utf8.count + bytes.count)
             #expect(client.bytes.suffix(bytes.count).elementsEqual(bytes))
             #expect(client.text.contains("X-Contract-Violations: 0\r\n"))
-            #expect(proxy.report.unchecked == ["response body: compressed with gzip": 1])
+            #expect(proxy.report.unchecked == ["response body: compressed with br": 1])
         }
     }
 

@@ -1,5 +1,6 @@
 import CivilTime
 import ContractReport
+import OpenAPIContract
 import Sockets
 
 /// What all connections share.
@@ -17,9 +18,20 @@ struct ProxyServices: Sendable {
     }
 
     /// Checks an exchange and records what was found.
+    ///
+    /// - Returns: The result without known deviations, which reach the client unchanged and uncounted.
     func check(_ exchange: RecordedExchange) -> CheckedExchange {
-        let checked = checker.check(exchange)
+        var exchange = exchange
+        let corrupt = exchange.decodeBodies(limitBytes: options.heldBodyLimitBytes)
+        var checked = checker.check(exchange)
+        checked.request += corrupt.request
+        checked.response += corrupt.response
         report.record(checked, of: exchange)
+        guard !options.knownDeviations.isEmpty else { return checked }
+        for finding in checked.answerFindings(exchange)
+        where options.knownDeviations.contains(where: { $0.explains(finding) }) {
+            checked.response.removeAll { finding.violations.contains($0) }
+        }
         return checked
     }
 }

@@ -1,4 +1,5 @@
 public import CivilTime
+package import ContractReport
 public import Logging
 public import OpenAPIContract
 public import WireJSON
@@ -21,6 +22,8 @@ public struct ProxyOptions: Sendable {
     public var answersErrors = false
     /// Whether a request that breaks the document is a breach.
     public var strictRequests = false
+    /// Deviations of the real server that are listed in the report without failing it.
+    package var knownDeviations: [Habit] = []
     /// Findings kept with their exchange; more are only counted.
     public var findingLimit = 200
     /// Of each body of a finding that is kept.

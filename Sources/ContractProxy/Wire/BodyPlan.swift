@@ -9,12 +9,12 @@ enum BodyPlan: Equatable {
 
     /// JSON that can be read and is not too long is held.
     init(_ headers: HTTPHeaders, limitBytes: Int) {
-        let codings = headers[canonicalForm: "content-encoding"].map { $0.lowercased() }.filter { $0 != "identity" }
+        let codings = ContentCoding.names(in: headers)
         let length = headers.first(name: "Content-Length").flatMap { Int($0) }
         let hasBody = length.map { $0 > 0 } ?? true
         if !hasBody {
             self = .hold
-        } else if !codings.isEmpty {
+        } else if !ContentCoding.canDecode(codings) {
             self = .pass(reason: "compressed with \(codings.joined(separator: ", "))")
         } else if let length, length > limitBytes {
             self = .pass(reason: Self.tooLong(limitBytes))

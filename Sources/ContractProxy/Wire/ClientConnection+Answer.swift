@@ -95,7 +95,9 @@ extension ClientConnection {
     /// short ones the way to another thread and back would take longer than the check.
     private func check(_ recorded: RecordedExchange, then next: @escaping (ClientConnection, CheckedExchange) -> Void) {
         let services = services
-        guard recorded.requestBody.bytes.count + recorded.responseBody.bytes.count > Self.promptCheckLimitBytes else {
+        let size = recorded.requestBody.bytes.count + recorded.responseBody.bytes.count
+        // A short compressed body can be a long one.
+        guard size > Self.promptCheckLimitBytes || recorded.isCompressed else {
             return next(self, services.check(recorded))
         }
         let number = number
@@ -217,7 +219,9 @@ extension ClientConnection {
             case .holding(let head, _), .streaming(let head): head
             case .idle, .ownPage, .awaitingAnswer, .checkingHead, .checkingWhole, .answered, .closed: nil
             }
-        let recorded = exchange.recorded(answer, .unread(reason: "broken off"))
+        let body: RecordedBody =
+            if case .brokenOff = fault { .connectionClosed } else { .unread(reason: "not received") }
+        let recorded = exchange.recorded(answer, body)
         let operation = services.checker.operationID(of: recorded)
         services.report.record(fault, of: recorded, operationID: operation, isNew: isNew)
     }

@@ -27,6 +27,7 @@ enum HeaderRules {
                 name: header.name,
                 value: isOwnOrigin ? "\(target.usesTLS ? "https" : "http")://\(target.authority)" : header.value)
         }
+        ContentCoding.restrictOffer(in: &headers)
         if isChunked(head.headers) { headers.add(name: "Transfer-Encoding", value: "chunked") }
         return headers
     }

@@ -28,6 +28,7 @@ public struct Habit: Sendable, Hashable {
     }
 
     public func explains(_ finding: Finding) -> Bool {
+        if KnownDeviation(rawValue: row)?.explains(finding) == true { return true }
         guard let check = finding.checkName, finding.fault == nil else { return false }
         let found =
             finding.expectation.map { ($0.expected, $0.found) }

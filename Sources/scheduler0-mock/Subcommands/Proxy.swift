@@ -2,6 +2,7 @@ import ArgumentParser
 import ContractProxy
 import ContractReport
 import Logging
+import MockCore
 import MockServer
 import Sockets
 
@@ -9,12 +10,13 @@ import Sockets
 struct Proxy: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "proxy",
-        abstract: "Check what passes between clients and a server.",
+        abstract: "Forward traffic to a server and validate it against the OpenAPI document.",
         discussion: """
-            Every answer carries X-Contract-Violations: the number of faults of the request and the answer. JSON bodies
-            of up to 8 MiB are checked; of all others only the status and the headers.
+            The response header X-Contract-Violations counts the violations in the request and the response.
+            JSON bodies of up to 8 MiB are validated, after decoding gzip and deflate. For other bodies only the
+            status and headers are validated.
             The report so far is at /__proxy/report (?format=json, html, junit, text or github).
-            Exit codes: 0 no breach was seen, 1 one was, 2 wrong use or cannot start.
+            Exit codes: 0 no contract violation, 1 at least one, 2 usage or start-up error.
             """)
 
     @Option(help: ArgumentHelp("The server's base URL.", valueName: "url"))
@@ -25,13 +27,13 @@ struct Proxy: ParsableCommand {
     )
     var listen: ListenAddress?
 
-    @Flag(help: "Answer 502 with the finding in place of an answer that breaks the document.")
+    @Flag(help: "Replace a response that violates the contract with a 502 that describes the violation.")
     var errors = false
 
-    @Flag(help: "Take a request that breaks the document for a breach.")
+    @Flag(help: "Also fail when a request violates the contract.")
     var strictRequests = false
 
-    @Option(help: ArgumentHelp("How long the server may take for an answer. (default: 60)", valueName: "seconds"))
+    @Option(help: ArgumentHelp("Timeout for each response. (default: 60)", valueName: "seconds"))
     var timeout: Seconds?
 
     @Option(
@@ -41,6 +43,11 @@ struct Proxy: ParsableCommand {
     @Option(
         help: ArgumentHelp("Exit 1 when fewer of the documented statuses were seen.", valueName: "percent"))
     var minCoverage: Percentage?
+
+    @Option(
+        help:
+            "Fail on the real server's known deviations (documented) or only list them (server). (default: documented)")
+    var profile: Profile?
 
     @OptionGroup var trust: TrustFlags
 
@@ -95,6 +102,8 @@ struct Proxy: ParsableCommand {
         options.caFile = try trust.path(environment)
         options.answersErrors = try environment.isSet(errors, "errors")
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
+        let profile = try environment.value(profile, "profile")
+        options.knownDeviations = Habit.ofExchanges { _ in profile == .server }
         return options
     }
 }
