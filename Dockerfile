@@ -1,7 +1,7 @@
 # docker build -t scheduler0-mock .   (compose.yaml has it beside an app)
 FROM swift:6.3-bookworm AS build
 RUN apt-get -qq update \
-    && apt-get -qq install --yes --no-install-recommends ca-certificates libsqlite3-dev make \
+    && apt-get -qq install --yes --no-install-recommends ca-certificates libsqlite3-dev libyaml-dev make zlib1g-dev \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 COPY . .

@@ -2,30 +2,29 @@
 
 # For every build, debug and release alike. (Debug builds keep the index store: SwiftPM finds the tests in it.)
 SWIFT_FLAGS   := --explicit-target-dependency-import-check error
-# For Linux one file without shared libraries, which runs anywhere; macOS has those that Swift needs. The functions that
-# every server runs lie side by side in it, so that the others stay out of memory: see Benchmarks/order.py.
+# On Linux the release is one static executable; macOS provides the libraries that Swift needs.
 LINUX_FLAGS   := -Xswiftc -static-executable -Xswiftc -use-ld=lld -Xswiftc -Xfrontend -Xswiftc -function-sections \
-	-Xcc -ffunction-sections -Xlinker --script=Benchmarks/order.ld \
-	-Xlinker --symbol-ordering-file=Benchmarks/order.txt -Xlinker --no-warn-symbol-ordering
-STRIP         := -Xlinker -s
-RELEASE_FLAGS := -c release $(if $(filter Linux,$(shell uname)),$(LINUX_FLAGS)) $(STRIP) $(SWIFT_FLAGS)
+	-Xcc -ffunction-sections
+RELEASE_FLAGS := -c release $(if $(filter Linux,$(shell uname)),$(LINUX_FLAGS)) -Xlinker -s $(SWIFT_FLAGS)
 PRODUCT       := scheduler0-mock
 SOURCES       := Package.swift Sources Tests
 
-.PHONY: help run build debug check test test-document test-cron test-flask test-differences test-sdk test-page \
-	test-disk test-schemathesis test-python wheel bench soak order lint format packages test-packages
+SUITES        := test-unit test-sockets test-json-schema test-document test-cron test-flask test-differences test-sdk \
+	test-page test-disk test-schemathesis test-python test-e2e
+LINTERS       := lint-swift lint-ruff lint-mypy lint-js
+
+.PHONY: help run build debug check test wheel bench soak lint format packages test-packages $(SUITES) $(LINTERS)
 
 help:
 	@echo "make run [ARGS=…]   build and run the server"
-	@echo "make build          make an optimised binary: .build/release/$(PRODUCT)"
+	@echo "make build          build the optimised program: .build/release/$(PRODUCT)"
+	@echo "make wheel          build the Python package with that program: dist/scheduler0_mock-….whl"
 	@echo "make check          run the quick tests: no Python, no sockets"
-	@echo "make wheel          make the Python package with that binary in it: dist/scheduler0_mock-….whl"
-	@echo "make test           run all tests"
-	@echo "make bench          print the figures of docs/figures.md"
-	@echo "make soak           use one server for three minutes and print what that costs"
-	@echo "make order          find out anew which functions the linker is to put side by side"
-	@echo "make lint           look for departures from the format"
-	@echo "make format         put the format right"
+	@echo "make test           run all test suites (with -k, also those after a failure)"
+	@echo "make bench          measure the figures in docs/figures.md"
+	@echo "make soak           measure memory, disk use and latency over three minutes"
+	@echo "make lint           run swift-format, ruff, mypy and deno lint"
+	@echo "make format         format the Swift sources"
 
 run: packages
 	swift build $(SWIFT_FLAGS) --product $(PRODUCT)
@@ -48,13 +47,29 @@ debug: packages
 SOCKET_TESTS := CommandTests|ContractProxyTests|ContractSuiteTests|MockServerTests|SampleTests|Scheduler0ClientTests|SocketsTests
 
 check: debug
-	swift test --skip-build $(SWIFT_FLAGS) --skip '^($(SOCKET_TESTS))\.'
+	@$(MAKE) --no-print-directory test-unit
 
+# A suite on its own (make test-sdk) uses the last debug build.
 test: test-packages debug
-	swift test --skip-build $(SWIFT_FLAGS) --skip '^($(SOCKET_TESTS))\.'
+	@$(MAKE) --no-print-directory --jobs=1 $(SUITES)
+
+test-unit:
+	@echo "== Swift tests without sockets"
+	swift test --skip-build $(SWIFT_FLAGS) --skip '^($(SOCKET_TESTS))\.' --skip JSONSchemaSuiteTests
+
+test-sockets:
+	@echo "== Swift tests with sockets"
 	swift test --skip-build $(SWIFT_FLAGS) --filter '^($(SOCKET_TESTS))\.' --no-parallel
-	@$(MAKE) --no-print-directory test-document test-cron test-flask test-differences test-sdk test-page \
-		test-disk test-schemathesis test-python
+
+test-json-schema:
+	@echo "== Tests/json-schema-suite"
+	suite=$$(sh Tests/json-schema-suite/fetch.sh) && \
+		JSON_SCHEMA_SUITE=$$suite swift test --skip-build $(SWIFT_FLAGS) --filter JSONSchemaSuiteTests
+
+# Black-box tests of the debug program.
+test-e2e:
+	@echo "== Tests/e2e"
+	@bash .ci/pytest Tests/e2e
 
 # The document, by an independent validator and by our own rules.
 test-document:
@@ -86,7 +101,8 @@ test-differences:
 
 # The released SDKs against the program.
 test-sdk:
-	@if [ -e Tests/sdk/run.sh ]; then echo "== Tests/sdk" && bash Tests/sdk/run.sh; fi
+	@echo "== Tests/sdk"
+	@bash Tests/sdk/run.sh
 
 # The page, in a real browser.
 test-page:
@@ -96,11 +112,12 @@ test-page:
 # A disk that is small or full, a file that is locked.
 test-disk:
 	@echo "== Tests/disk"
-	@python3 -m unittest discover -s Tests/disk
+	@python3 -m unittest discover --verbose -s Tests/disk
 
 # Requests made up from the document.
 test-schemathesis:
-	@if [ -e Tests/schemathesis/run.sh ]; then echo "== Tests/schemathesis" && bash Tests/schemathesis/run.sh; fi
+	@echo "== Tests/schemathesis"
+	@bash Tests/schemathesis/run.sh
 
 # The wheel, as its users have it: installed offline, with a program in it that runs anywhere, here the debug build.
 test-python:
@@ -123,14 +140,13 @@ bench: build
 soak: build
 	python3 Benchmarks/soak.py
 
-# The trace needs the names of the functions; valgrind cannot read what else Swift leaves for a debugger.
-order:
-	@bash .ci/packages valgrind
-	@$(MAKE) --no-print-directory build STRIP="-Xlinker --strip-debug"
-	python3 Benchmarks/order.py
-	@$(MAKE) --no-print-directory build
+lint: $(LINTERS)
 
-lint:
+lint-ruff lint-mypy lint-js:
+	@bash .ci/packages python
+	@bash .ci/lint $(@:lint-%=%)
+
+lint-swift:
 	swift format lint --strict --parallel --recursive $(SOURCES)
 
 format:
@@ -140,4 +156,4 @@ packages:
 	@bash .ci/packages headers
 
 test-packages:
-	@bash .ci/packages headers python gateways browser
+	@bash .ci/packages headers python gateways browser node curl

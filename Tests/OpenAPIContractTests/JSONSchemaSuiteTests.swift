@@ -4,7 +4,7 @@ import Testing
 import WireJSON
 
 /// The public JSON-Schema-Test-Suite, draft 2020-12; runs when `JSON_SCHEMA_SUITE` names its folder
-/// (`Tests/json-schema-suite/run.sh` fetches it and sets the variable).
+/// (`make test-json-schema` fetches it and sets the variable).
 @Suite struct JSONSchemaSuiteTests {
     /// Files about what is not supported, with the reason. Everything else counts.
     private static let unsupported: [String: String] = [
@@ -17,7 +17,7 @@ import WireJSON
 
     private static let folder = ProcessInfo.processInfo.environment["JSON_SCHEMA_SUITE"]
 
-    @Test(.enabled(if: JSONSchemaSuiteTests.folder != nil, "JSON_SCHEMA_SUITE is not set"))
+    @Test(.enabled(if: JSONSchemaSuiteTests.folder != nil, "JSON_SCHEMA_SUITE is not set: run make test-json-schema"))
     func agreesWithThePublicSuite() throws {
         let folder = try #require(Self.folder)
         var tally = SuiteTally(name: "supported keywords")
@@ -34,7 +34,7 @@ import WireJSON
         rest.report()
         tally.report()
         #expect(tally.total > 1_500)
-        #expect(tally.agreement >= 0.98)
+        #expect(tally.agreement == 1)
     }
 
     private static func files(in folder: String) throws -> [String] {

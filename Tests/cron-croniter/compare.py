@@ -97,7 +97,7 @@ def main():
     for rule in sorted(stale):
         print(f"the table in README.md and the rules that occurred disagree about {rule}")
     failed = len(unexplained) + len(stale)
-    print(f"{compared - len(unexplained)} passed, {failed} failed")
+    print(f"{compared} generated inputs compared: {len(unexplained)} unexplained, {len(stale)} stale rules")
     return 1 if failed else 0
 
 

@@ -209,7 +209,7 @@ def main():
             if failed <= 20:
                 print(f"{json.dumps(question)}\n  ours         {json.dumps(ours)}\n  APScheduler  {json.dumps(theirs)}")
     print(f"{len(asked)} triggers, {runs} runs, {refused} refused")
-    print(f"{len(asked) - failed} passed, {failed} failed")
+    print(f"{len(asked)} generated triggers compared: {failed} differ")
     return 1 if failed else 0
 
 

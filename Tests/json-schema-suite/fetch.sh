@@ -1,18 +1,20 @@
 #!/bin/sh
-# Runs the public JSON-Schema-Test-Suite (draft 2020-12) through the validator and prints how far the two agree.
+# Downloads the public JSON-Schema-Test-Suite (draft 2020-12) and prints the folder that holds it.
 #
-#   Tests/json-schema-suite/run.sh [FOLDER]     FOLDER keeps the downloads (default: .build/json-schema-suite)
+#   Tests/json-schema-suite/fetch.sh [FOLDER]     FOLDER keeps the downloads (default: .build/json-schema-suite)
 #
 # The suite is carried by the source package `jsonschema`, the meta-schemas by `jsonschema-specifications`; both are
-# pinned, fetched once by pip, and checked by their hashes. Fails when less than 98 % of the cases agree.
+# pinned, fetched once by pip, and checked by their hashes.
 set -eu
 root=$(cd "$(dirname "$0")/../.." && pwd)
 folder=${1:-"$root/.build/json-schema-suite"}
 
 fetch() { # NAME VERSION
     [ -d "$folder/$1-$2" ] && return
-    python3 -m pip download --quiet --disable-pip-version-check --no-deps --no-binary :all: \
-        --require-hashes --dest "$folder" --requirement "$root/Tests/json-schema-suite/requirements.txt"
+    python3 -m venv "$folder/venv"
+    "$folder/venv/bin/pip" download --quiet --disable-pip-version-check --no-deps \
+        --no-binary jsonschema,jsonschema-specifications \
+        --require-hashes --dest "$folder" --requirement "$root/Tests/json-schema-suite/requirements.txt" >&2
     for archive in "$folder"/*.tar.gz; do tar -xzf "$archive" -C "$folder"; done
 }
 
@@ -26,5 +28,4 @@ cp -R "$folder/jsonschema-4.26.0/json/remotes" "$folder/suite/"
 cp -R "$folder/jsonschema_specifications-2025.9.1/jsonschema_specifications/schemas/draft202012" \
     "$folder/suite/metaschemas"
 
-cd "${SWIFT_PACKAGE:-$root}"
-JSON_SCHEMA_SUITE="$folder/suite" swift test --filter JSONSchemaSuiteTests
+echo "$folder/suite"

@@ -1,0 +1,26 @@
+"""Black-box tests of the built program. Run them with `make test-e2e`, or one file with `.ci/pytest FILE`."""
+
+import subprocess
+
+import pytest
+
+from scheduler0_mock.binary import find_program
+
+pytest_plugins = ["pytester"]
+
+
+@pytest.fixture(scope="session")
+def program():
+    """The path of the program under test."""
+    return find_program()
+
+
+@pytest.fixture
+def cli(program, tmp_path):
+    """Runs the program in `tmp_path` and returns the CompletedProcess. Keywords go to `subprocess.run`."""
+
+    def run(*arguments, **options):
+        options = {"cwd": tmp_path, "capture_output": True, "text": True, "timeout": 120, **options}
+        return subprocess.run([program, *map(str, arguments)], **options)
+
+    return run
