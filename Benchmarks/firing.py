@@ -12,21 +12,21 @@ import tempfile
 import time
 
 import run
-from run import BUILD, Server, report
+from run import BUILD, Program, Server, report
 
 ACCOUNT = "/api/v1/accounts/123"
 MINUTELY = {"projectId": 123, "timezone": "UTC", "spec": "* * * * *"}
 YEARLY = {"projectId": 123, "timezone": "UTC", "spec": "0 0 1 7 *"}
 
 
-def serve(*arguments: str) -> Server:
-    server = Server(str(BUILD / "scheduler0-mock"), "serve", "--port", "0", "--log-level", "error", *arguments)
+def serve(**options) -> Server:
+    server = run.serve(**options).start()
     server.send("PUT", f"{ACCOUNT}/execution-count", {"count": 100_000_000})
     return server
 
 
-def frozen(*arguments: str) -> Server:
-    return serve("--clock", "frozen", "--now", "2026-01-01T00:00:30Z", *arguments)
+def frozen(**options) -> Server:
+    return serve(clock="frozen", now="2026-01-01T00:00:30Z", **options)
 
 
 def fill(server: Server, job: dict, count: int):
@@ -42,7 +42,7 @@ def advance(server: Server, by: str) -> tuple[float, int]:
 
 
 def measure_day(folder: pathlib.Path):
-    with frozen("--deliveries", "simulated", "--database", str(folder / "day.db")) as server:
+    with frozen(deliveries="simulated", database=folder / "day.db") as server:
         fill(server, MINUTELY, 1_000)
         advance(server, "PT1H")
         before = server.resident_mebibytes()
@@ -55,8 +55,8 @@ def measure_day(folder: pathlib.Path):
 
 def measure_idle_jobs(folder: pathlib.Path):
     """Both servers in turns, so that whatever else the machine does falls on both alike."""
-    flags = ("--deliveries", "simulated", "--database")
-    with frozen(*flags, str(folder / "few.db")) as few, frozen(*flags, str(folder / "many.db")) as many:
+    few, many = (frozen(deliveries="simulated", database=folder / name) for name in ("few.db", "many.db"))
+    with few, many:
         fill(many, YEARLY, 100_000)
         for server in (few, many):
             fill(server, MINUTELY, 1_000)
@@ -69,7 +69,7 @@ def measure_idle_jobs(folder: pathlib.Path):
 def measure_deliveries(folder: pathlib.Path):
     answer = folder / "answer"
     answer.write_bytes(b"{}")
-    with Server(str(BUILD / "bare-server"), "200", str(answer)) as receiver, frozen() as server:
+    with Program(str(BUILD / "bare-server"), "200", str(answer)) as receiver, frozen() as server:
         executor = {
             "name": "hook", "type": "webhook_url", "webhookUrl": f"{receiver.url}/hook", "webhookMethod": "POST",
             "createdBy": "bench",
@@ -85,9 +85,9 @@ def measure_idle_server():
     with serve() as server:
         fill(server, YEARLY, 100_000)
         time.sleep(2)
-        used, span = cpu_seconds(server.process.pid), 10
+        used, span = cpu_seconds(server.pid), 10
         time.sleep(span)
-        share = (cpu_seconds(server.process.pid) - used) / span * 100
+        share = (cpu_seconds(server.pid) - used) / span * 100
         report("of a core, idle with 100,000 jobs", share, "%", 1, at_most=True)
 
 

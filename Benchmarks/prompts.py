@@ -22,7 +22,7 @@ ROUNDS = 3
 
 class Client:
     def __init__(self, server: Server):
-        self.threads = f"/proc/{server.process.pid}/task/*/schedstat"
+        self.threads = f"/proc/{server.pid}/task/*/schedstat"
         self.connection = http.client.HTTPConnection(urllib.parse.urlsplit(server.url).netloc)
 
     def cpu(self) -> float:
@@ -65,7 +65,7 @@ def main():
         assert client.send("PUT", "/api/v1/accounts/123/features/all", {}) == 200
         times = sorted(statistics.median(client.milliseconds(prompt) for _ in range(ROUNDS)) for prompt in prompts)
         report(f"CPU of a prompt, median of {len(times):,}", statistics.median(times), "ms", 1, at_most=True)
-        report("CPU of a prompt, 99 of 100 at most", times[int(len(times) * 0.99)], "ms", 1.5, at_most=True)
+        report("CPU of a prompt, p99", times[int(len(times) * 0.99)], "ms", 1.5, at_most=True)
         for name, text in {"1/2/1/2/…": "1/2/" * 40, "a, a, a, …": "a," * 80}.items():
             cost = statistics.median(client.milliseconds(text) for _ in range(100))
             report(f"CPU of 160 characters of {name}", cost, "ms", 2, at_most=True)

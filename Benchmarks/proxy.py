@@ -14,7 +14,7 @@ import time
 import urllib.parse
 
 import run
-from run import BUILD, HEADERS, JOB, Server, fill, report, serve
+from run import HEADERS, JOB, PROGRAM, Program, fill, report, serve
 
 EXCHANGES = 2_000
 JSON_HEADERS = HEADERS | {"Content-Type": "application/json"}
@@ -50,7 +50,7 @@ def compare(name: str, direct: Connection, proxied: Connection, method: str, pat
     label = f"proxy, {name}: added ({medians[0]:.2f} for {medians[1]:.2f} ms)"
     report(label, medians[0] - medians[1], "ms", 1, at_most=True)
     tails = percentile(ours, 0.99), percentile(theirs, 0.99)
-    label = f"proxy, {name}: 99 of 100 add less than ({tails[0]:.2f} for {tails[1]:.2f} ms)"
+    label = f"proxy, {name}: added at p99 ({tails[0]:.2f} for {tails[1]:.2f} ms)"
     # The tails of both hold what else the machine did meanwhile.
     report(label, tails[0] - tails[1], "ms", 3, at_most=True)
 
@@ -58,8 +58,8 @@ def compare(name: str, direct: Connection, proxied: Connection, method: str, pat
 def main():
     with serve() as server:
         fill(server, 100)
-        command = [str(BUILD / "scheduler0-mock"), "proxy", "--target", server.url, "--listen", "127.0.0.1:0"]
-        with Server(*command) as proxy:
+        command = [PROGRAM, "proxy", "--target", server.url, "--listen", "127.0.0.1:0"]
+        with Program(*command) as proxy:
             direct, proxied = Connection(server.url), Connection(proxy.url)
             compare("one project", direct, proxied, "GET", "/api/v1/projects/123")
             compare("a list of 100 jobs", direct, proxied, "GET", "/api/v1/jobs?limit=100")

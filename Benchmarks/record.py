@@ -1,7 +1,7 @@
 """What the record of requests costs, and what faults cost that are not met.
 
     make bench
-    CONFIGURATION=debug python3 Benchmarks/record.py      tries it on a debug build, whose figures mean little
+    PYTHONPATH=python CONFIGURATION=debug python3 Benchmarks/record.py      tries it on a debug build, whose figures mean little
 
 Each pair is measured in turns in one run: the same server with and without its record, with and without a fault.
 """
@@ -15,8 +15,8 @@ import run
 ROWS = 20_000
 
 
-def without_record() -> run.Server:
-    return run.Server(str(run.BUILD / "bare-server"), "without-record")
+def without_record() -> run.Program:
+    return run.Program(str(run.BUILD / "bare-server"), "without-record")
 
 
 def ratio(one, other, rounds: int = 5) -> float:

@@ -2,7 +2,7 @@
 have to be as flat at the end as at the start.
 
     make soak                                                       three minutes with the release build
-    python3 Benchmarks/soak.py --seconds 60 --program .build/debug/scheduler0-mock
+    make soak ARGS="--seconds 60"
 """
 
 import argparse
@@ -14,7 +14,7 @@ import sys
 import tempfile
 import time
 
-from run import BUILD, Client, Server, ordinary_test
+from run import PROGRAM, Client, Server, ordinary_test, serve
 
 LINES = 10
 EXECUTOR = {"name": "local", "command": "/bin/true", "workingDir": "/", "createdBy": "soak"}
@@ -61,12 +61,11 @@ def work(kind, url: str, executor: int, end: float, latencies):
 def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--seconds", type=float, default=180)
-    parser.add_argument("--program", default=str(BUILD / "scheduler0-mock"))
+    parser.add_argument("--program", default=PROGRAM)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         database = pathlib.Path(folder) / "soak.db"
-        flags = ("--port", "0", "--log-level", "error", "--database", str(database))
-        with Server(options.program, "serve", *flags) as server:
+        with serve(options.program, database=database) as server:
             return soak(server, database, options.seconds)
 
 
@@ -86,7 +85,7 @@ def soak(server: Server, database: pathlib.Path, seconds: float) -> int:
     workers = [multiprocessing.Process(target=work, args=(kind, server.url, executor, end, latencies)) for kind in KINDS]
     for worker in workers:
         worker.start()
-    print(f"{'seconds':>8} {'requests':>9} {'memory':>8} {'file':>8}   median / 99 of 100, in ms")
+    print(f"{'seconds':>8} {'requests':>9} {'memory':>8} {'file':>8}   median / p99, in ms")
     requests, memory = 0, []
     try:
         for line in range(LINES):

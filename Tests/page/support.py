@@ -3,13 +3,13 @@
 import json
 import os
 import socket
-import subprocess
 import threading
 import urllib.error
 import urllib.request
 from contextlib import contextmanager
 from pathlib import Path
 
+import scheduler0_mock
 from playwright.sync_api import sync_playwright
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -47,7 +47,7 @@ class World:
 class Server(World):
     """`with Server() as server:` starts one on a free port; after `stop`, `start` takes the same port again."""
 
-    def __init__(self, *options: str):
+    def __init__(self, **options):
         self.options = options
         self.port = 0
         self.process = None
@@ -60,23 +60,14 @@ class Server(World):
         self.stop()
 
     def start(self):
-        command = [PROGRAM, "serve", "--port", str(self.port), "--log-level", "error", *self.options]
-        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-        line = self.process.stdout.readline()
-        assert "listening on " in line, f"{command} said {line!r}"
-        super().__init__(line.split()[-1])
+        self.process = scheduler0_mock.Server(binary=PROGRAM, port=self.port, log_level="error", **self.options).start()
+        super().__init__(self.process.url)
         self.port = int(self.url.rsplit(":", 1)[1])
 
     def stop(self):
         if self.process is None:
             return
-        self.process.terminate()
-        try:
-            self.process.wait(10)
-        except subprocess.TimeoutExpired:
-            self.process.kill()
-            self.process.wait()
-        self.process.stdout.close()
+        self.process.stop()
         self.process = None
 
     def world(self, name: str) -> World:

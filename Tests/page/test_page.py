@@ -474,7 +474,7 @@ class ServerTests(InBrowser):
             expect(page.locator("#reading li")).to_have_count(5)
 
     def test_the_token_is_asked_for_once_and_goes_with_the_stream(self):
-        with Server("--admin-token", "s3cret") as server:
+        with Server(admin_token="s3cret") as server:
             page = self.open(world=server)
             page.fill("#tokenText", "wrong")
             page.keyboard.press("Enter")
