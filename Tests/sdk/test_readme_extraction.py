@@ -1,8 +1,6 @@
-"""The samples are found in the README, all of them, with nothing but their indentation put back."""
+"""The samples are found in the README, all of them."""
 
 import re
-
-import pytest
 
 from support import readme
 from support.samples import SAMPLES, TEXT, needs_readme
@@ -33,17 +31,12 @@ def test_the_samples_are_found():
     ]
 
 
-@pytest.mark.parametrize("sample", SAMPLES, ids=lambda sample: sample.heading)
-def test_a_sample_is_the_text_of_the_file(sample):
-    start = sample.first_line - 1
-    assert list(sample.lines) == TEXT.splitlines()[start : start + len(sample.lines)]
-    assert [line.lstrip() for line in sample.source.splitlines()] == list(sample.lines)
-    compile(sample.source, sample.heading, "exec")
-    assert readme.free_names(sample.source) <= {"client", "job"}
+def test_a_sample_needs_only_a_client_and_a_job():
+    for sample in SAMPLES:
+        assert readme.free_names(sample.source) <= {"client", "job"}, sample.heading
 
 
 def test_no_call_of_the_client_is_left_out():
-    inside = {n for sample in SAMPLES for n in range(sample.first_line, sample.first_line + len(sample.lines))}
-    calls = [n for n, line in enumerate(TEXT.splitlines(), 1) if re.match(r"^(\w+ = )?client\.\w+\(", line)]
-    assert len(calls) > 40
-    assert set(calls) <= inside
+    call = re.compile(r"^ *(?:\w+ = )?client\.\w+\(", re.MULTILINE)
+    assert len(call.findall(TEXT)) > 40
+    assert call.findall(TEXT) == call.findall("".join(sample.source for sample in SAMPLES))

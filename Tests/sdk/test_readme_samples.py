@@ -1,4 +1,4 @@
-"""Every Python sample of the README of release 1.0.0, taken from the file itself and run as it stands.
+"""Every Python sample of the README of release 1.0.0, taken from the installed package and run as it stands.
 
 The server is started without any option, and each sample meets a fresh default world. A sample that does not make its
 `client` gets the one of the sample under "Managing Accounts"; the one that does not make its `job` gets a valid job.
@@ -8,7 +8,6 @@ statement: a statement with a placeholder first as it is, which must be a clean 
 placeholder replaced by the id of something made for that statement alone, which must succeed.
 """
 
-import importlib.metadata
 import pathlib
 import re
 import socket
@@ -21,12 +20,7 @@ from support.samples import LAW, PORT, SAMPLES, Run, needs_readme, sample
 from support.server import Server
 from support.world import REQUEST_ID, World, job, refused
 
-pytestmark = [
-    needs_readme,
-    pytest.mark.skipif(
-        importlib.metadata.version("scheduler0") != "1.0.0", reason="the README is that of release 1.0.0"
-    ),
-]
+pytestmark = needs_readme
 
 
 @pytest.fixture(scope="module")

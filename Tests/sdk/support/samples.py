@@ -2,6 +2,7 @@
 
 import ast
 import contextlib
+import importlib.metadata
 import io
 import re
 
@@ -10,24 +11,15 @@ import requests
 from scheduler0 import NewAPIClientWithAccount
 
 from support import readme
-from support.server import REPOSITORY
 from support.world import job
 
-README = "shared/seeds/scheduler0-python-client-1.0.0.txt"
 PORT = 7070
 LAW = f"http://localhost:{PORT}"
-
-
-def _text():
-    for folder in REPOSITORY.parents:
-        if (folder / README).is_file():
-            return (folder / README).read_text()
-    return None
-
-
-TEXT = _text()
-SAMPLES = readme.samples(TEXT) if TEXT else []
-needs_readme = pytest.mark.skipif(TEXT is None, reason=f"no {README} in a folder above the repository")
+TEXT = importlib.metadata.metadata("scheduler0").get_payload()
+SAMPLES = readme.samples(TEXT)
+needs_readme = pytest.mark.skipif(
+    importlib.metadata.version("scheduler0") != "1.0.0", reason="the README of release 1.0.0 is run with that release"
+)
 
 
 def sample(heading):
