@@ -5,12 +5,14 @@ RUN apt-get -qq update \
     && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 COPY . .
-RUN make build && mkdir /data
+RUN make notices && mkdir /data
 
 # The program needs nothing of a system but its kernel; certificates are for webhooks over https.
 FROM scratch
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=build /source/.build/release/scheduler0-mock /usr/local/bin/
+COPY --from=build /source/LICENSE /source/.build/release/NOTICES /usr/share/doc/scheduler0-mock/
+COPY --from=build /usr/share/doc/ca-certificates/copyright /usr/share/doc/ca-certificates/
 COPY --from=build --chown=65534:65534 /data /data
 USER 65534:65534
 WORKDIR /data

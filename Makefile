@@ -11,16 +11,24 @@ SOURCES       := Package.swift Sources Tests
 
 SUITES        := test-unit test-sockets test-json-schema test-document test-cron test-flask test-differences test-sdk \
 	test-page test-disk test-schemathesis test-python test-e2e
+BENCHMARKS    := bench-peers bench-run bench-prompts bench-proxy bench-record bench-firing
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js
 
-.PHONY: help run build debug check test wheel bench soak lint format packages test-packages $(SUITES) $(LINTERS)
+.PHONY: help run build debug check test wheel bench soak lint format packages test-packages notices test-install fuzz \
+	bench-tools $(SUITES) $(BENCHMARKS) $(LINTERS)
 
+# Scripts start servers with the package of this checkout.
+test-flask test-page soak $(BENCHMARKS): export PYTHONPATH := $(CURDIR)/python
+
+.DEFAULT_GOAL := help
 help:
 	@echo "make run [ARGS=…]   build and run the server"
 	@echo "make build          build the optimised program: .build/release/$(PRODUCT)"
 	@echo "make wheel          build the Python package with that program: dist/scheduler0_mock-….whl"
 	@echo "make check          run the quick tests: no Python, no sockets"
 	@echo "make test           run all test suites (with -k, also those after a failure)"
+	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
+	@echo "make fuzz           run libFuzzer on each parser for a minute"
 	@echo "make bench          measure the figures in docs/figures.md"
 	@echo "make soak           measure memory, disk use and latency over three minutes"
 	@echo "make lint           run swift-format, ruff, mypy and deno lint"
@@ -34,10 +42,17 @@ run: packages
 build: packages
 	swift build $(RELEASE_FLAGS) --product $(PRODUCT)
 
-wheel: build
-	@bash .ci/notices >.build/NOTICES
+# The release build with the licences that must be distributed with it.
+notices: build
+	@bash .ci/notices >.build/release/NOTICES
+
+# The same path as `pip install .`: python/hatch_build.py calls `make notices`.
+BUILD_WHEEL := python=$$(bash .ci/venv build .ci/build-requirements.txt) && $$python -m build --wheel
+
+wheel:
+	@bash .ci/packages python
 	@rm -f dist/*.whl
-	@python3 python/wheel.py .build/release/$(PRODUCT) --notices .build/NOTICES
+	@$(BUILD_WHEEL)
 
 # One build serves the Swift tests and those that run the program.
 debug: packages
@@ -124,21 +139,31 @@ test-python:
 	@echo "== python/tests"
 	@rm -rf .build/dist
 	@bash .ci/link-static .build/static/$(PRODUCT)
-	@bash .ci/notices >.build/NOTICES
-	@python3 python/wheel.py .build/static/$(PRODUCT) --notices .build/NOTICES --into .build/dist
+	@bash .ci/notices >.build/static/NOTICES
+	@export S0MOCK_PREBUILT=.build/static && $(BUILD_WHEEL) --outdir .build/dist
 	@bash python/tests/run.sh .build/dist/*.whl
 
-bench: build
-	@bash .ci/packages wrk
+# pip from a folder, a git URL and a source distribution; SwiftPM from a git URL. Slow: each compiles from scratch.
+test-install:
+	@bash .ci/packages headers python
+	@bash Tests/install/run.sh $(ARGS)
+
+fuzz: packages
+	@bash Tests/fuzz/run.sh $(ARGS)
+
+bench:
+	@$(MAKE) --no-print-directory --keep-going --jobs=1 $(BENCHMARKS)
+
+$(BENCHMARKS): bench-tools
+	@python=$$(bash .ci/venv bench Benchmarks/requirements.txt) && $$python Benchmarks/$(@:bench-%=%).py $(ARGS)
+
+bench-tools: build
+	@bash .ci/packages python wrk java
 	swift build $(RELEASE_FLAGS) --product bare-server
-	python3 Benchmarks/run.py; requests=$$?; python3 Benchmarks/prompts.py; prompts=$$?; \
-		python3 Benchmarks/proxy.py; proxy=$$?; \
-		python3 Benchmarks/record.py; record=$$?; \
-		python3 Benchmarks/firing.py && exit $$((requests + prompts + proxy + record))
 
 # Memory, file and latency, at the start as at the end.
 soak: build
-	python3 Benchmarks/soak.py
+	python3 Benchmarks/soak.py $(ARGS)
 
 lint: $(LINTERS)
 

@@ -1,5 +1,6 @@
-# Push a tag such as v0.1.0: the wheels for Linux (x86-64, ARM) and macOS and the image are built, tried and attached to a
-# release. The tag must be the version in Sources/MockServer/Version.swift.
+# Push a tag such as v0.1.0: the tests run, and the wheels for Linux (x86-64, ARM) and the image are built, tested and
+# attached to a release. The tag must be the version in Sources/MockServer/Version.swift. The macOS wheel is added
+# afterwards if it builds; it never holds up the release.
 #
 # To publish them as well, set variables of the repository: PUBLISH_WHEELS=true (with this workflow as trusted publisher on
 # the package index), and IMAGE, the image's name with its registry (with the secrets IMAGE_USER and IMAGE_TOKEN).
@@ -11,11 +12,21 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container: swift:6.3-bookworm
+    steps:
+      - uses: actions/checkout@v4
+      - run: apt-get -qq update && apt-get -qq install --yes make python3-venv
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" && bash .ci/run
+
   linux:
     strategy:
       matrix:
         runner: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
     container: swift:6.3-bookworm
     steps:
       - uses: actions/checkout@v4
@@ -26,17 +37,23 @@ jobs:
         with: { name: "wheel-${{ matrix.runner }}", path: dist/*.whl }
 
   macos:
+    needs: release
+    continue-on-error: true
     runs-on: macos-26
+    timeout-minutes: 60
+    permissions: { contents: write }
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-python@v5
         with: { python-version: "3.13" }
+      - run: brew install libyaml
       - run: make wheel && bash python/tests/run.sh dist/*.whl
-      - uses: actions/upload-artifact@v4
-        with: { name: wheel-macos, path: dist/*.whl }
+      - run: gh release upload "$GITHUB_REF_NAME" dist/*.whl
+        env: { GH_TOKEN: "${{ github.token }}" }
 
   image:
     runs-on: ubuntu-24.04
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - run: docker build --tag scheduler0-mock .
@@ -46,16 +63,26 @@ jobs:
           docker save scheduler0-mock | gzip >scheduler0-mock-image.tar.gz
       - uses: actions/upload-artifact@v4
         with: { name: image, path: scheduler0-mock-image.tar.gz }
-      - if: vars.IMAGE
-        env: { IMAGE: "${{ vars.IMAGE }}", IMAGE_USER: "${{ secrets.IMAGE_USER }}", IMAGE_TOKEN: "${{ secrets.IMAGE_TOKEN }}" }
+
+  push-image:
+    if: vars.IMAGE
+    needs: release
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/download-artifact@v4
+        with: { name: image }
+      - run: docker load --input scheduler0-mock-image.tar.gz
+      - env: { IMAGE: "${{ vars.IMAGE }}", IMAGE_USER: "${{ secrets.IMAGE_USER }}", IMAGE_TOKEN: "${{ secrets.IMAGE_TOKEN }}" }
         run: |
           echo "$IMAGE_TOKEN" | docker login --username "$IMAGE_USER" --password-stdin "${IMAGE%%/*}"
           docker tag scheduler0-mock "$IMAGE:${GITHUB_REF_NAME#v}"
           docker push "$IMAGE:${GITHUB_REF_NAME#v}"
 
   release:
-    needs: [linux, macos, image]
+    needs: [test, linux, image]
     runs-on: ubuntu-24.04
+    timeout-minutes: 10
     permissions: { contents: write }
     steps:
       - uses: actions/download-artifact@v4
@@ -67,6 +94,7 @@ jobs:
     if: vars.PUBLISH_WHEELS == 'true'
     needs: release
     runs-on: ubuntu-24.04
+    timeout-minutes: 10
     permissions: { id-token: write }
     steps:
       - uses: actions/download-artifact@v4
