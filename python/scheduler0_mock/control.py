@@ -2,9 +2,11 @@
 
 import json
 from datetime import date, datetime, timedelta, timezone
+from http.client import HTTPException
 from typing import Any, Dict, Mapping, Optional, Union
 from urllib.parse import urlencode, urlsplit
 
+from . import transport
 from .errors import Refused, ServerError
 
 # pytest shows the line of the test, not those of this file.
@@ -15,24 +17,17 @@ Duration = Union[timedelta, int, float, str]
 
 def call(url: str, method: str, body: Any = None, token: Optional[str] = None, taken: "tuple[int, ...]" = ()) -> Any:
     """The JSON that the server answers. A refusal is an error, unless its status is among `taken`."""
-    # Imported when needed: pytest loads this package in every run, also where nobody asks for a world.
-    import http.client
-
     address = urlsplit(url)
-    kind = http.client.HTTPSConnection if address.scheme == "https" else http.client.HTTPConnection
-    connection = kind(address.hostname or "", address.port)
     headers = {"Content-Type": "application/json"}
     if token:
         headers["Authorization"] = f"Bearer {token}"
     target = address.path + ("?" + address.query if address.query else "")
+    if not isinstance(body, bytes):
+        body = b"" if body is None else json.dumps(as_json(body)).encode()
     try:
-        connection.request(method, target, None if body is None else json.dumps(as_json(body)), headers)
-        answer = connection.getresponse()
-        status, text = answer.status, answer.read()
-    except (OSError, http.client.HTTPException) as error:
+        status, text = transport.request(address, method, headers, body)
+    except (OSError, HTTPException) as error:
         raise ServerError(f"no answer from {address.scheme}://{address.netloc}: {error or type(error).__name__}") from error
-    finally:
-        connection.close()
     try:
         value = json.loads(text) if text else None
     except ValueError:
@@ -66,7 +61,7 @@ def members(values: Mapping[str, Any]) -> Dict[str, Any]:
 
 
 def as_json(value: Any) -> Any:
-    if isinstance(value, datetime):
+    if isinstance(value, date):
         return rfc3339(value)
     if isinstance(value, timedelta):
         return iso8601(value)

@@ -2,15 +2,18 @@
 
 import errno
 import os
-import select
+import selectors
 import signal
 import subprocess
 import tempfile
+from datetime import date, timedelta
 from typing import IO, Any, Dict, List, Optional
 from urllib.parse import quote
 
 from .binary import find_program
+from .control import as_json
 from .errors import ServerError
+from .files import real_files
 from .version import __version__
 from .world import World, sdk_level
 
@@ -55,12 +58,18 @@ class Server:
         """Forgets a world."""
         self.world().call("DELETE", f"worlds/{quote(name, safe='')}", taken=(404,))
 
+    @property
+    def is_running(self) -> bool:
+        """False before `start`, after `stop`, and when a server started here has ended."""
+        return bool(self.url) and not self._has_ended()
+
     def start(self) -> "Server":
         """Starts the server, also anew where it has ended."""
         if self._has_ended():
             self.stop()
         if self._is_ours and not self._process:
-            self._launch(find_program(self._binary))
+            with real_files():
+                self._launch(find_program(self._binary))
         self._check_version()
         return self
 
@@ -71,7 +80,7 @@ class Server:
             return
         process.send_signal(signal.SIGTERM)
         # Its output ends with it. Waited for by the system's clock: tests may have stopped Python's.
-        if not select.select([process.stdout], [], [], STOP_LIMIT_SECONDS)[0]:
+        if not _is_readable(process.stdout, STOP_LIMIT_SECONDS):
             process.kill()
         process.wait()
         self._close(process)
@@ -144,15 +153,23 @@ def _arguments(options: Dict[str, Any]) -> List[str]:
         if value is True:
             arguments.append(flag)
         elif value is not None and value is not False:
-            arguments += [flag, str(value)]
+            for each in value if isinstance(value, (list, tuple)) else [value]:
+                arguments += [flag, as_json(each) if isinstance(each, (date, timedelta)) else str(each)]
     return arguments
+
+
+def _is_readable(file: IO[bytes], seconds: float) -> bool:
+    """`select.select` would raise for a file descriptor above 1,023."""
+    with selectors.DefaultSelector() as selector:
+        selector.register(file, selectors.EVENT_READ)
+        return bool(selector.select(seconds))
 
 
 def _first_line(process: "subprocess.Popen[bytes]") -> str:
     """What the server prints when it listens; without a line end when it ends or takes too long."""
     assert process.stdout
     line = b""
-    while not line.endswith(b"\n") and select.select([process.stdout], [], [], START_LIMIT_SECONDS)[0]:
+    while not line.endswith(b"\n") and _is_readable(process.stdout, START_LIMIT_SECONDS):
         part = os.read(process.stdout.fileno(), 4096)
         if not part:
             break

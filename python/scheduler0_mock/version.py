@@ -2,7 +2,10 @@
 
 from importlib import metadata
 
+from .files import real_files
+
 try:
-    __version__ = metadata.version("scheduler0-mock")
+    with real_files():
+        __version__ = metadata.version("scheduler0-mock")
 except metadata.PackageNotFoundError:
     __version__ = "0"  # Run from its source.

@@ -1,13 +1,17 @@
 """A world: a database, a clock, ids and a record of its own, under a URL of its own."""
 
+import os
+import sys
 from datetime import datetime, timedelta
-from importlib import metadata
+from functools import lru_cache
+from importlib import import_module, metadata
 from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Union
 from urllib.parse import quote
 
 from . import control
 from .control import Duration, Instant, iso8601, members, query, rfc3339
 from .errors import MockError, ServerError
+from .files import read_bytes, real_files
 from .rows import (
     Advance, Clock, Delivery, Difference, Fault, Job, JobID, Received, Request, Run, RunNow, Schedule, read,
 )
@@ -18,10 +22,12 @@ __tracebackhide__ = True
 ALL = 100_000
 
 
+@lru_cache(maxsize=None)
 def sdk_level() -> Optional[str]:
     """The API level that the installed version of the official SDK speaks."""
     try:
-        return "1.0" if metadata.version("scheduler0").startswith("1.0.") else "1.2"
+        with real_files():
+            return "1.0" if metadata.version("scheduler0").startswith("1.0.") else "1.2"
     except metadata.PackageNotFoundError:
         return None
 
@@ -60,14 +66,15 @@ class World:
         account_id: Optional[str] = "123", username: Optional[str] = None, password: Optional[str] = None,
     ) -> Any:
         """A client of the official SDK. The world speaks the API level of the installed version, unless told another."""
-        from importlib import import_module
-
         level = sdk_level()
         if not level:
             raise MockError("client() needs the official SDK: pip install scheduler0")
         self.settings(api_level=self._api_level or level)
         if username:
             api_key = api_secret = None
+        if "scheduler0" not in sys.modules:
+            with real_files():
+                import_module("scheduler0")
         client = import_module("scheduler0").NewClient(self.url, "v1", api_key, api_secret, account_id, username, password)
         # A proxy that the environment names is not for a server on this machine.
         client.session.trust_env = False
@@ -222,9 +229,9 @@ class World:
         state: Dict[str, Any] = self.call("GET", "state")
         return state
 
-    def load(self, state: Mapping[str, Any]) -> None:
-        """Makes the world what `state()`, or a seed file, says."""
-        self.call("PUT", "state", state)
+    def load(self, state: "Union[Mapping[str, Any], bytes, str, os.PathLike[str]]") -> None:
+        """Replaces the world's contents with a seed or a `state()`: a mapping, a file's path, or a file's bytes."""
+        self.call("PUT", "state", read_bytes(state) if isinstance(state, (str, os.PathLike)) else state)
 
     def snapshot(self, name: str = "snapshot") -> "Snapshot":
         self.call("PUT", f"snapshots/{_segment(name)}")

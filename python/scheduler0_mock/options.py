@@ -1,0 +1,88 @@
+"""The plugin's options: command line, ini file, environment and marker."""
+
+import json
+import os
+from difflib import get_close_matches
+from typing import Any, Dict, List, NoReturn, Optional
+
+import pytest
+
+#: The instant at which a test's world begins.
+START = "2026-01-01T00:00:00Z"
+
+#: The marker's keywords; the second list has those of `World.settings`.
+MARKER = ["now", "clock", "seed", "faults", "strict"]
+SETTINGS = ["api_level", "profile", "quirks", "deliveries"]
+CLOCKS = ["frozen", "ticking", "real"]
+
+OPTIONS = {
+    "url": "use the server at this URL instead of starting one; each test still gets a new world",
+    "token": "the admin token of that server",
+    "binary": "the server executable to use instead of the bundled one",
+    "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
+    "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
+}
+_KINDS: Dict[str, Dict[str, Any]] = {
+    "strict": {"action": "store_true", "default": None},
+    "fail_on_ignored": {"action": "store_true", "default": None},
+    "report": {"action": "append", "metavar": "FORMAT=FILE"},
+}
+
+#: What `scheduler0-mock exec` says of its server: `url`, the `settings` given to it, and whether it set the `clock`.
+EXEC = pytest.StashKey[Dict[str, Any]]()
+
+
+def add_options(parser: pytest.Parser) -> None:
+    group = parser.getgroup("scheduler0-mock")
+    for name, words in OPTIONS.items():
+        kind = _KINDS.get(name, {"metavar": name.upper()})
+        group.addoption(f"--scheduler0-mock-{name.replace('_', '-')}", help=words, **kind)
+        parser.addini(f"scheduler0_mock_{name}", words)
+
+
+def detect_exec(config: pytest.Config) -> None:
+    """Reads the environment before any test can change it."""
+    found = config.stash[EXEC] = json.loads(os.environ.get("SCHEDULER0_EXEC") or "{}")
+    given = config.getoption("scheduler0_mock_url")
+    if found and given and given.rstrip("/") != found["url"]:
+        raise pytest.UsageError(
+            f"--scheduler0-mock-url={given} would bypass the server that scheduler0-mock exec checks; use one of them")
+
+
+def option(config: pytest.Config, name: str) -> Optional[str]:
+    """From the command line, else the ini file, else the environment."""
+    key = f"scheduler0_mock_{name}"
+    return config.getoption(key) or config.getini(key) or os.environ.get(key.upper()) or None
+
+
+def is_on(value: object) -> bool:
+    return str(value).lower() in ("1", "true", "yes", "on")
+
+
+def is_strict(item: pytest.Item) -> bool:
+    return is_on(marked(item).get("strict", option(item.config, "strict")))
+
+
+def marked(item: pytest.Item) -> Dict[str, Any]:
+    """What the markers of a test say; the nearest wins."""
+    values: Dict[str, Any] = {}
+    for marker in item.iter_markers("scheduler0_mock"):
+        if marker.args:
+            fail(f"the marker scheduler0_mock takes names only, such as now={START!r}")
+        for name, value in marker.kwargs.items():
+            choose(name, MARKER + SETTINGS, f"the marker scheduler0_mock has no option {name}")
+            values.setdefault(name, value)
+    choose(values.get("clock", "frozen"), CLOCKS, f"clock={values.get('clock')!r}")
+    return values
+
+
+def choose(word: str, known: List[str], wrong: str) -> None:
+    """Fails unless the word is known; says which one was meant."""
+    if word not in known:
+        near = get_close_matches(str(word), known, 1, 0.5)
+        fail(f"{wrong}: " + (f"did you mean {near[0]}?" if near else f"known are {', '.join(known)}"))
+
+
+def fail(words: object) -> NoReturn:
+    """One clear sentence: where in this package it was noticed helps nobody."""
+    raise pytest.fail.Exception(f"scheduler0-mock: {words}", pytrace=False) from None
