@@ -39,7 +39,9 @@ struct RendererTests {
 
     @Test func githubCommandsAreTheReportsOwn() throws {
         let lines = GitHubReport(try ExampleReport.broken()).annotations.split(separator: "\n")
-        #expect(lines.map { $0.prefix { $0 != " " } } == ["::error", "::error", "::warning", "::error"])
+        // One request violation and three ignored inputs.
+        let warnings = [Substring](repeating: "::warning", count: 4)
+        #expect(lines.map { $0.prefix { $0 != " " } } == ["::error", "::error"] + warnings + ["::error"])
         #expect(lines.allSatisfy { !$0.contains("\r") })
         let title = try #require(lines[1].dropFirst("::error title=".count).components(separatedBy: "::").first)
         #expect(!title.contains(",") && title.contains("%3A"))

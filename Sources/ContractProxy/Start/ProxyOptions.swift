@@ -22,6 +22,8 @@ public struct ProxyOptions: Sendable {
     public var answersErrors = false
     /// Whether a request that breaks the document is a breach.
     public var strictRequests = false
+    /// Whether input that the server ignores is a breach.
+    package var failsOnIgnored = false
     /// Deviations of the real server that are listed in the report without failing it.
     package var knownDeviations: [Habit] = []
     /// Findings kept with their exchange; more are only counted.

@@ -14,6 +14,7 @@ public struct Cause: Sendable, Hashable {
 extension Finding {
     /// The cause of one finding, as it was met.
     var cause: Cause {
+        if let summary { return Cause(id: summary.cause, place: operationID) }
         if let fault { return Cause(id: fault.id, place: fault.isEverywhere ? nil : operationID) }
         if let violation = violations.first { return Cause(id: violation.causeID, place: operationID) }
         return expectation.map { Self.cause($0, checkName) } ?? Cause(id: "finding", place: checkName)

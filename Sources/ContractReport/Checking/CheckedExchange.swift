@@ -15,6 +15,8 @@ public struct CheckedExchange: Sendable {
     public var unchecked: [String] = []
     /// The answer's body, when it is JSON.
     public var responseJSON: JSON?
+    /// What the request sent, and what of it is ignored.
+    package var input = RequestInput()
 
     public init(operation: Operation?) { self.operation = operation }
 
@@ -26,12 +28,19 @@ public struct CheckedExchange: Sendable {
     public func findings(
         _ exchange: RecordedExchange, strictRequests: Bool = false, source: String? = nil
     ) -> [Finding] {
-        answerFindings(exchange, source)
-            + Self.byCause(request).map { violations in
-                Finding(
-                    severity: strictRequests ? .breach : .warning, operationID: operation?.id, source: source,
-                    exchange: exchange, violations: violations)
-            }
+        var findings = answerFindings(exchange, source)
+        for violations in Self.byCause(request) {
+            let finding = Finding(
+                severity: strictRequests ? .breach : .warning, operationID: operation?.id, source: source,
+                exchange: exchange, violations: violations)
+            findings.append(finding.of(.request))
+        }
+        for ignored in input.ignored {
+            var finding = Finding(.ignored, cause: ignored.cause, message: ignored.message, source: source)
+            (finding.operationID, finding.exchange) = (operation?.id, exchange)
+            findings.append(finding)
+        }
+        return findings
     }
 
     /// What is wrong with the answer.
@@ -44,7 +53,7 @@ public struct CheckedExchange: Sendable {
             Finding(operationID: operation?.id, source: source, exchange: exchange, violations: violations)
         }
         if let undocumented {
-            findings.append(Finding(source: source, exchange: exchange, expectation: undocumented))
+            findings.append(Finding(source: source, exchange: exchange, expectation: undocumented).of(.route))
         }
         return findings
     }
@@ -75,8 +84,9 @@ extension Report {
         for reason in checked.unchecked { addUnchecked(reason) }
         if let operation = checked.operation, let status = exchange.status {
             coverage.record(operationID: operation.id, status: status, body: checked.responseJSON)
+            coverage.record(checked.input, operationID: operation.id)
         }
-        guard checked.faultCount > 0 else { return }
+        guard checked.faultCount > 0 || !checked.input.ignored.isEmpty else { return }
         var evidence = exchange
         evidence.requestBody = exchange.requestBody.shortened(to: bodyLimitBytes)
         evidence.responseBody = exchange.responseBody.shortened(to: bodyLimitBytes)

@@ -1,9 +1,11 @@
 public import OpenAPIContract
+import Synchronization
 public import WireJSON
 
 /// Checks exchanges against a document, wherever they were seen.
 public struct ExchangeChecker: Sendable {
     public let document: OpenAPIDocument
+    private let inputs = ExpectedInputs()
 
     public init(document: OpenAPIDocument) { self.document = document }
 
@@ -11,6 +13,23 @@ public struct ExchangeChecker: Sendable {
     ///
     /// - Parameter responseJSON: The answer's body when it was parsed already.
     public func check(_ exchange: RecordedExchange, responseJSON: JSON? = nil) -> CheckedExchange {
+        var checked = checkRequest(exchange)
+        if let operation = checked.operation { checkResponse(exchange, operation, responseJSON, into: &checked) }
+        return checked
+    }
+
+    /// Checks the request only. The mock has already validated its response before sending it.
+    package func checkRequest(_ exchange: RecordedExchange) -> CheckedExchange {
+        var checked = route(exchange)
+        if checked.undocumented != nil, exchange.method == "OPTIONS",
+            exchange.requestHeaders.contains(where: { $0.name.lowercased() == "access-control-request-method" })
+        {
+            (checked.undocumented, checked.unchecked) = (nil, ["CORS preflight"])
+        }
+        return checked
+    }
+
+    private func route(_ exchange: RecordedExchange) -> CheckedExchange {
         let url = RequestURL(exchange.url)
         guard let path = APIPath(of: url.path, in: document).text else {
             var checked = CheckedExchange(operation: nil)
@@ -33,36 +52,49 @@ public struct ExchangeChecker: Sendable {
                 expected: "a documented method of \(path): \(allowed.joined(separator: ", "))", found: exchange.method)
             return checked
         case .operation(let operation, pathParameters: _):
-            return check(exchange, path, url.query, operation, responseJSON)
+            return checkRequest(exchange, path, url.query, operation)
         }
     }
 
     private var prefixes: String { document.serverPrefixes.map { $0.isEmpty ? "/" : $0 }.joined(separator: ", ") }
 
-    private func check(
-        _ recorded: RecordedExchange, _ path: String, _ query: [RecordedExchange.Field], _ operation: Operation,
-        _ responseJSON: JSON?
+    private func checkRequest(
+        _ recorded: RecordedExchange, _ path: String, _ query: [RecordedExchange.Field], _ operation: Operation
     ) -> CheckedExchange {
         var checked = CheckedExchange(operation: operation)
-        checked.responseJSON = responseJSON ?? Self.json(recorded.responseBody, recorded.responseHeaders)
+        let json = Self.json(recorded.requestBody, recorded.requestHeaders)
         let exchange = Exchange(
             method: recorded.method, path: path, query: query.map { ($0.name, $0.value) },
             requestHeaders: recorded.requestHeaders.map { ($0.name, $0.value) },
-            requestBody: Self.body(recorded.requestBody, nil),
-            status: recorded.status ?? 0, responseHeaders: recorded.responseHeaders.map { ($0.name, $0.value) },
-            responseBody: Self.body(recorded.responseBody, checked.responseJSON))
+            requestBody: Self.body(recorded.requestBody, json), status: 0)
         checked.request = document.requestViolations(of: exchange, for: operation)
         if let reason = recorded.requestBody.obstacle {
             checked.unchecked.append("request body: \(reason)")
             checked.request.removeAll { $0.location == .requestBody }
         }
-        guard recorded.status != nil else { return checked }
+        let bytes = recorded.requestBody.bytes
+        if !query.isEmpty || !bytes.isEmpty {
+            // The server reads JSON whatever the Content-Type says.
+            let sent = json != nil || bytes.isEmpty ? json : try? JSON.parse(bytes)
+            checked.input = inputs.of(operation, in: document).sort(query: query, body: sent)
+        }
+        return checked
+    }
+
+    private func checkResponse(
+        _ recorded: RecordedExchange, _ operation: Operation, _ json: JSON?, into checked: inout CheckedExchange
+    ) {
+        checked.responseJSON = json ?? Self.json(recorded.responseBody, recorded.responseHeaders)
+        guard let status = recorded.status else { return }
+        let exchange = Exchange(
+            method: recorded.method, path: operation.pathTemplate, status: status,
+            responseHeaders: recorded.responseHeaders.map { ($0.name, $0.value) },
+            responseBody: Self.body(recorded.responseBody, checked.responseJSON))
         checked.response = document.violations(of: exchange, for: operation) + SingleHeaders.violations(recorded)
         if let reason = recorded.responseBody.obstacle {
             checked.unchecked.append("response body: \(reason)")
             checked.response.removeAll { $0.location == .responseBody }
         }
-        return checked
     }
 
     private static func body(_ body: RecordedBody, _ json: JSON?) -> Exchange.Body {
@@ -80,6 +112,18 @@ public struct ExchangeChecker: Sendable {
         else { return nil }
         // What is no JSON is told by the check of the bytes, with the place of the fault.
         return try? JSON.parse(bytes)
+    }
+}
+
+/// What each operation reads, worked out at its first request.
+private final class ExpectedInputs: Sendable {
+    private let byID = Mutex<[String: ExpectedInput]>([:])
+
+    func of(_ operation: Operation, in document: OpenAPIDocument) -> ExpectedInput {
+        if let known = byID.withLock({ $0[operation.id] }) { return known }
+        let input = ExpectedInput(operation, in: document)
+        byID.withLock { $0[operation.id] = input }
+        return input
     }
 }
 

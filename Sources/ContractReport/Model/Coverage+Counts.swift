@@ -1,18 +1,42 @@
+import OpenAPIContract
+
 extension Coverage {
-    /// Documented answers that did not occur, in the order of the document.
-    public var unseenPairs: [Pair] {
-        rows.flatMap { row in
-            row.documented.filter { row.count(of: $0) == 0 }.map { Pair(operationID: row.operationID, status: $0) }
+    /// Statuses that do not depend on the operation. Each counts once, and is covered when any operation returned it.
+    static let commonStatuses: Set<StatusRange> = [.exact(301), .exact(413), .exact(431)]
+
+    /// The responses that count. A common status is listed under the first operation that documents it.
+    private var units: [(pair: Pair, isSeen: Bool)] {
+        var units: [(pair: Pair, isSeen: Bool)] = []
+        var common: [StatusRange: Int] = [:]
+        for row in rows {
+            for status in row.documented {
+                let isSeen = row.count(of: status) > 0
+                if let place = common[status] {
+                    if isSeen { units[place].isSeen = true }
+                    continue
+                }
+                if Self.commonStatuses.contains(status) { common[status] = units.count }
+                units.append((Pair(operationID: row.operationID, status: status), isSeen))
+            }
         }
+        return units
     }
 
-    public var seenPairCount: Int { documentedPairCount - unseenPairs.count }
-    public var documentedPairCount: Int { rows.reduce(0) { $0 + $1.documented.count } }
+    /// Documented answers that did not occur, in the order of the document.
+    public var unseenPairs: [Pair] { units.filter { !$0.isSeen }.map(\.pair) }
+
+    /// How many parameters or request fields were sent, over all operations.
+    func total(_ names: (Row) -> Names) -> (seen: Int, all: Int) {
+        (rows.reduce(0) { $0 + names($1).seen.count }, rows.reduce(0) { $0 + names($1).all.count })
+    }
+
+    public var seenPairCount: Int { units.count(where: \.isSeen) }
+    public var documentedPairCount: Int { units.count }
     public var seenOperationCount: Int { rows.count { !$0.seen.isEmpty } }
     public var documentedFieldCount: Int { rows.reduce(0) { $0 + $1.fields.values.reduce(0) { $0 + $1.count } } }
     public var seenFieldCount: Int { rows.reduce(0) { $0 + $1.seenFields.values.reduce(0) { $0 + $1.count } } }
 
-    public var provocablePairCount: Int { provocable?.count ?? documentedPairCount }
+    public var provocablePairCount: Int { units.count { provocable?.contains($0.pair) ?? true } }
     public var seenProvocablePairCount: Int {
         provocablePairCount - unseenPairs.count { provocable?.contains($0) ?? true }
     }

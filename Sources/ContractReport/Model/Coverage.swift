@@ -14,6 +14,19 @@ public struct Coverage: Sendable, Hashable {
         }
     }
 
+    /// The documented names of one kind of input, and those that were sent.
+    struct Names: Sendable, Hashable {
+        var all: Set<String> = []
+        var seen: Set<String> = []
+
+        var unseen: [String] { all.subtracting(seen).sorted() }
+
+        mutating func record(_ names: some Sequence<String>) {
+            guard seen.count < all.count else { return }
+            for name in names where all.contains(name) { seen.insert(name) }
+        }
+    }
+
     /// One operation of the document.
     public struct Row: Sendable, Hashable {
         public let operationID: String
@@ -27,6 +40,10 @@ public struct Coverage: Sendable, Hashable {
         /// The members a documented answer may have, as pointers with `*` for any element: `/data/jobs/*/id`.
         public internal(set) var fields: [StatusRange: Set<String>] = [:]
         public internal(set) var seenFields: [StatusRange: Set<String>] = [:]
+        /// Query parameters.
+        var parameters = Names()
+        /// Fields of the request body, as pointers.
+        var requestFields = Names()
 
         /// The documented answer that `status` is an instance of.
         public func range(of status: Int) -> StatusRange? {
@@ -55,6 +72,8 @@ public struct Coverage: Sendable, Hashable {
             var row = Row(
                 operationID: operation.id, method: operation.method, path: prefix + operation.pathTemplate,
                 documented: operation.responses.map(\.status).sorted { $0.rank < $1.rank })
+            row.parameters.all = Set(operation.parameters.filter { $0.location == .query }.map(\.name))
+            row.requestFields.all = Set(operation.bodyOutline?.fieldPointers ?? [])
             for response in operation.responses {
                 guard let found = fields?.fields(ofResponseAt: response.pointer), !found.isEmpty else { continue }
                 row.fields[response.status] = found
@@ -74,12 +93,21 @@ public struct Coverage: Sendable, Hashable {
         rows[place].seenFields[range, default: []].formUnion(ResponseFields.members(of: body, among: fields))
     }
 
+    /// Notes the parameters and fields that a request sent.
+    package mutating func record(_ input: RequestInput, operationID: String) {
+        guard let place = placeByID[operationID] else { return }
+        rows[place].parameters.record(input.parameters)
+        rows[place].requestFields.record(input.fields)
+    }
+
     /// Takes in what another run has seen of the same document.
     public mutating func merge(_ other: Coverage) {
         for row in other.rows {
             guard let place = placeByID[row.operationID] else { continue }
             rows[place].seen.merge(row.seen, uniquingKeysWith: +)
             rows[place].seenFields.merge(row.seenFields) { $0.union($1) }
+            rows[place].parameters.record(row.parameters.seen)
+            rows[place].requestFields.record(row.requestFields.seen)
         }
         reasons.merge(other.reasons) { mine, _ in mine }
     }

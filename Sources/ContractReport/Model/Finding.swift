@@ -29,6 +29,8 @@ public struct Finding: Sendable, Hashable {
     }
 
     public var severity: Severity
+    package internal(set) var kind = Kind.response
+    var summary: Summary?
     /// ``Check/fullName`` of the check it belongs to.
     public var checkName: String?
     public var operationID: String?
@@ -45,7 +47,9 @@ public struct Finding: Sendable, Hashable {
     public internal(set) var habit: Habit?
 
     /// How often it was met.
-    public private(set) var count = 1
+    public internal(set) var count = 1
+    /// Each place it was met, in order.
+    var occurrences: [Occurrence] = []
     /// The operations it was met at, in the order met.
     public private(set) var operationIDs: [String] = []
     /// The checks it was met in, in the order met.
@@ -71,7 +75,7 @@ public struct Finding: Sendable, Hashable {
     }
 
     /// The number of faults it tells of.
-    public var faultCount: Int { fault == nil ? violations.count + (expectation == nil ? 0 : 1) : 1 }
+    public var faultCount: Int { fault == nil && summary == nil ? violations.count + (expectation == nil ? 0 : 1) : 1 }
 
     /// Takes in what a check found wrong with the same exchange: one exchange counts once.
     public mutating func absorb(_ consequence: Expectation) { consequences.append(consequence) }
@@ -81,13 +85,18 @@ public struct Finding: Sendable, Hashable {
         var finding = self
         finding.causes = [cause]
         for consequence in consequences { finding.causes.insert(Finding.cause(consequence, checkName)) }
-        finding.operationIDs = [operationID].compactMap(\.self)
+        if occurrences.isEmpty { finding.occurrences = [occurrence] }
+        var seen: Set<String> = []
+        finding.operationIDs = finding.occurrences.compactMap(\.operationID).filter { seen.insert($0).inserted }
         finding.checkNames = [checkName].compactMap(\.self)
         return finding
     }
 
-    /// Counts another finding of the same cause.
-    mutating func add(_ other: Finding) {
+    /// Counts another finding of the same cause. Beyond `occurrenceLimit`, only an operation's first occurrence is kept.
+    mutating func add(_ other: Finding, occurrenceLimit: Int) {
+        if occurrences.count < occurrenceLimit || !other.operationIDs.allSatisfy(operationIDs.contains) {
+            occurrences += other.occurrences
+        }
         count += other.count
         causes.formUnion(other.causes)
         operationIDs += other.operationIDs.filter { !operationIDs.contains($0) }

@@ -33,6 +33,12 @@ extension Report {
         return counts
     }
 
+    /// How often findings of these kinds were met.
+    func total(of kinds: [Finding.Kind]) -> Int {
+        findings.reduce(0) { $0 + (kinds.contains($1.kind) ? $1.count : 0) }
+            + kinds.compactMap { omittedByKind[$0] }.flatMap(\.values).reduce(0, +)
+    }
+
     private func number(of severity: Finding.Severity) -> Int {
         findings.count { $0.severity == severity } + omitted[severity, default: 0]
     }

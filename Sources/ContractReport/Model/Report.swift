@@ -5,6 +5,8 @@ public import OpenAPIContract
 public struct Report: Sendable {
     public enum Kind: String, Sendable {
         case suite, har, proxy
+        /// A test run against the mock: `exec` or the pytest plugin.
+        case tests
     }
 
     public var kind: Kind
@@ -23,7 +25,14 @@ public struct Report: Sendable {
     /// What the server checked is known for.
     public var habits: [Habit] = []
     /// Findings that were counted but not kept, see ``findingLimit``.
-    public private(set) var omitted: [Finding.Severity: Int] = [:]
+    public var omitted: [Finding.Severity: Int] {
+        omittedByKind.values.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
+    }
+    private(set) var omittedByKind: [Finding.Kind: [Finding.Severity: Int]] = [:]
+    /// The operations with a breach, including breaches that were not kept.
+    private(set) var failedOperations: Set<String> = []
+    /// Overrides the severity of a kind of finding, as `--fail-on-ignored` does. Set it before adding findings.
+    package var severities: [Finding.Kind: Finding.Severity] = [:]
     public private(set) var faultCounts: [Finding.Severity: Int] = [:]
     /// The most findings kept.
     public let findingLimit: Int
@@ -32,6 +41,8 @@ public struct Report: Sendable {
     public var exchangeCount: Int
     /// Why exchanges, or parts of them, were not checked, with their number: `gzip body: 3`.
     public private(set) var unchecked: [String: Int] = [:]
+    /// How many of those are request or response bodies.
+    private(set) var uncheckedBodyCount = 0
     /// What else the reader should know, one line each.
     public var notes: [String] = []
     /// Whether the run was broken off, so that nothing found is not all is well.
@@ -87,23 +98,30 @@ public struct Report: Sendable {
     private mutating func isNews(_ finding: Finding) -> Bool {
         faultCounts[finding.severity, default: 0] += finding.faultCount
         let cause = finding.habit.map { "habit \($0.row)" } ?? finding.cause.id
-        let key = FindingKey(cause: cause, severity: finding.severity)
+        let key = FindingKey(cause: cause, kind: finding.kind, severity: finding.severity)
+        if finding.severity == .breach { failedOperations.formUnion(finding.operationIDs) }
         if let place = placeByCause[key] {
-            findings[place].add(finding)
+            // A report with a limit belongs to a process that may run for days.
+            findings[place].add(finding, occurrenceLimit: findingLimit == .max ? .max : 1_000)
             return false
         }
         if findings.count < findingLimit {
             placeByCause[key] = findings.count
             findings.append(finding)
         } else {
-            omitted[finding.severity, default: 0] += 1
+            omit(finding.kind, finding.severity, count: finding.count)
         }
         return true
+    }
+
+    mutating func omit(_ kind: Finding.Kind, _ severity: Finding.Severity, count: Int) {
+        omittedByKind[kind, default: [:]][severity, default: 0] += count
     }
 
     /// With the severity that it has here.
     private func judged(_ finding: Finding) -> Finding {
         var finding = finding.settled
+        finding.severity = severities[finding.kind] ?? finding.severity
         guard finding.severity == .breach else { return finding }
         if let habit = habits.first(where: { $0.explains(finding) }) {
             finding.habit = habit
@@ -122,10 +140,13 @@ public struct Report: Sendable {
     }
 
     /// Notes that something was not checked.
-    public mutating func addUnchecked(_ reason: String) {
+    public mutating func addUnchecked(_ reason: String) { addUnchecked(reason, count: 1) }
+
+    mutating func addUnchecked(_ reason: String, count: Int) {
+        if reason.hasPrefix("request body") || reason.hasPrefix("response body") { uncheckedBodyCount += count }
         // Reasons are few words of ours; a bound all the same, since some name what a server sent.
         let key = unchecked[reason] != nil || unchecked.count < 100 ? reason : "other reasons"
-        unchecked[key, default: 0] += 1
+        unchecked[key, default: 0] += count
     }
 
     /// Whether the contract is broken: exit code 1.
@@ -139,6 +160,7 @@ public struct Report: Sendable {
 /// What findings that are counted as one have in common.
 private struct FindingKey: Hashable {
     let cause: String
+    let kind: Finding.Kind
     let severity: Finding.Severity
 }
 

@@ -19,6 +19,7 @@ struct FindingText {
     /// The cause in one line, as one example shows it.
     var label: String {
         if let habit = finding.habit { return habit.sentence }
+        if let summary = finding.summary { return PlainText.oneLine(summary.message) }
         if let fault = finding.fault {
             return PlainText.short(GatewayText(fault, finding, coverage).label, Self.lineLimit)
         }
@@ -33,6 +34,7 @@ struct FindingText {
 
     /// What to do about it, where that is known.
     var advice: String? {
+        if let summary = finding.summary { return summary.advice.map(PlainText.oneLine) }
         if let fault = finding.fault { return GatewayText(fault, finding, coverage).advice }
         guard finding.violations.first?.keyword == "once" else { return nil }
         return "let either the server or the gateway send it, not both"
@@ -54,7 +56,7 @@ struct FindingText {
     /// `listJobs: GET /api/v1/jobs → 200`
     var title: String {
         guard let exchange = finding.exchange else {
-            return PlainText.oneLine(finding.checkName ?? finding.operationID ?? "finding")
+            return PlainText.oneLine(finding.checkName ?? finding.operationID ?? finding.summary?.cause ?? "finding")
         }
         let answer = exchange.status.map { "→ \($0)" } ?? "→ no answer"
         let call = "\(PlainText.oneLine(exchange.method)) \(PlainText.oneLine(exchange.path)) \(answer)"

@@ -7,7 +7,7 @@ extension HTMLReport {
         let documented = Set(coverage.rows.flatMap(\.documented))
         let others = Set(coverage.rows.flatMap { row in row.seen.keys.filter { row.range(of: $0) == nil } })
         let columns = documented.union(others.map { .exact($0) }).sorted { $0.rank < $1.rank }
-        let heads = ["Operation", "Call"] + columns.map(\.description) + ["Fields"]
+        let heads = ["Operation", "Call"] + columns.map(\.description) + ["Fields", "Query", "Request fields"]
         let table = """
             <div class="wide"><table id="coverage" class="matrix">
             <thead><tr>\(heads.map { "<th scope=\"col\">\($0)</th>" }.joined())</tr></thead>
@@ -16,7 +16,9 @@ extension HTMLReport {
             </tbody>
             </table></div>
             <p class="note">How often each answer was seen; <span class="unseen">–</span> is documented and was not seen,
-            <span class="undocumented">red</span> was seen and is not documented.</p>
+            <span class="undocumented">red</span> was seen and is not documented. 301, 413 and 431 count once for all
+            operations.</p>
+            \(unsentInput)
             \(reasons)
             """
         return Self.section("Coverage", filter: "coverage", table)
@@ -38,7 +40,24 @@ extension HTMLReport {
         let seenFields = row.seenFields.values.reduce(0) { $0 + $1.count }
         return "<tr class=\"row\"><th scope=\"row\">\(Self.text(row.operationID))</th>"
             + "<td><code>\(Self.text("\(row.method) \(row.path)"))</code></td>\(cells.joined())"
-            + "<td>\(fields == 0 ? "" : "\(seenFields)/\(fields)")</td></tr>"
+            + "<td>\(fields == 0 ? "" : "\(seenFields)/\(fields)")</td>"
+            + "\(Self.cell(row.parameters))\(Self.cell(row.requestFields))</tr>"
+    }
+
+    private static func cell(_ names: Coverage.Names) -> String {
+        guard !names.all.isEmpty else { return "<td></td>" }
+        let sent = MarkupText.attribute(PlainText.oneLine(names.seen.sorted().joined(separator: ", ")))
+        return "<td title=\"\(sent)\">\(names.seen.count)/\(names.all.count)</td>"
+    }
+
+    /// For the operations that were called, the parameters and fields that no request had.
+    private var unsentInput: String {
+        let rows = report.coverage.rows.compactMap { row -> String? in
+            let names = row.parameters.unseen.map { "?\($0)" } + row.requestFields.unseen
+            guard !row.seen.isEmpty, !names.isEmpty else { return nil }
+            return "<dt>\(Self.text(row.operationID))</dt><dd>\(Self.text(names.joined(separator: ", ")))</dd>"
+        }
+        return rows.isEmpty ? "" : "<h3>Never sent</h3>\n<dl>\n\(rows.joined(separator: "\n"))\n</dl>"
     }
 
     private var reasons: String {

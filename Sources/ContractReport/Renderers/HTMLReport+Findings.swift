@@ -20,7 +20,9 @@ extension HTMLReport {
         if let advice = evidence.advice { html += "<p>To do: \(MarkupText.escaped(advice))</p>\n" }
         if let source = finding.source { html += "<p>From \(Self.text(source))</p>\n" }
         html += Self.places("Operations", finding.operationIDs) + Self.places("Checks", finding.checkNames)
-        if finding.fault == nil { html += Self.faults(finding) }
+        html += Self.places("Occurrences", finding.occurrences.map(\.line))
+        if finding.summary != nil { html += "<p>\(MarkupText.escaped(evidence.title))</p>\n" }
+        if finding.fault == nil, !evidence.faults.isEmpty { html += Self.faults(finding) }
         if let curl = evidence.curl { html += "<h3>Request</h3>\n\(Self.block(curl, "curl"))\n" }
         if let response = evidence.response { html += "<h3>Response</h3>\n\(Self.folded(response))\n" }
         return html + "</details>"

@@ -53,7 +53,7 @@ public struct HTMLReport: Sendable {
     }
 
     private var header: String {
-        let remarks = words.remarks.map { "<li>\(MarkupText.escaped($0))</li>" }
+        let remarks = (words.caveats + words.remarks).map { "<li>\(MarkupText.escaped($0))</li>" }
         let started = report.startedAt.map { "<time>\(MarkupText.escaped($0.rfc3339()))</time>" } ?? ""
         return """
             <header>
@@ -70,6 +70,9 @@ public struct HTMLReport: Sendable {
     private var figures: [String] {
         let counts = report.counts
         let coverage = report.coverage
+        let fields =
+            coverage.documentedFieldCount > 0
+            ? ", \(coverage.seenFieldCount) of \(coverage.documentedFieldCount) fields" : ""
         var figures: [String] = []
         if !report.checks.isEmpty {
             figures.append(
@@ -85,8 +88,7 @@ public struct HTMLReport: Sendable {
             Self.figure(
                 words.percent(coverage.percentage),
                 "of the answers seen: \(coverage.seenPairCount) of \(coverage.documentedPairCount)",
-                "\(coverage.seenOperationCount) of \(coverage.rows.count) operations, "
-                    + "\(coverage.seenFieldCount) of \(coverage.documentedFieldCount) fields",
+                "\(coverage.seenOperationCount) of \(coverage.rows.count) operations" + fields,
                 isBad: !report.isCoveredEnough, meter: coverage.percentage))
         let time =
             report.durationMilliseconds > 0 ? "in \(PlainText.decimal(report.durationMilliseconds / 1_000)) s" : ""

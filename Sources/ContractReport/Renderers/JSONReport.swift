@@ -28,13 +28,67 @@ public struct JSONReport: Sendable {
                 "warnings": .int(Int64(counts.warnings)), "accepted": .int(Int64(counts.accepted)),
                 "habits": .int(Int64(counts.habits)), "violations": .int(Int64(counts.faults)),
                 "omittedFindings": .int(Int64(report.omitted.values.reduce(0, +))),
+                "ignored": .int(Int64(report.total(of: [.ignored]))),
+                "differences": .int(Int64(report.total(of: [.difference]))),
+                "uncheckedBodies": .int(Int64(report.uncheckedBodyCount)),
             ],
             "checks": .array(report.checks.map(Self.check)),
             "findings": .array(report.findings.map(finding)),
             "coverage": coverage,
-            "unchecked": .object(
-                JSONObject(report.unchecked.sorted { $0.key < $1.key }.map { ($0.key, .int(Int64($0.value))) })),
+            "unchecked": unchecked, "omitted": omitted,
             "notes": .array(report.notes.map { .string($0) }),
+        ]
+    }
+
+    /// Only what merging needs: small enough to fetch after every test.
+    package var partial: JSON {
+        let rows = report.coverage.rows.filter { !$0.seen.isEmpty }.map { row -> JSON in
+            [
+                "operationId": .string(row.operationID), "statuses": Self.statuses(row),
+                "parameters": Self.names(row.parameters), "requestFields": Self.names(row.requestFields),
+            ]
+        }
+        return [
+            "kind": .string(report.kind.rawValue), "counts": ["exchanges": .int(Int64(report.exchangeCount))],
+            "findings": .array(report.findings.map(finding)), "coverage": ["rows": .array(rows)],
+            "unchecked": unchecked, "omitted": omitted,
+        ]
+    }
+
+    private var unchecked: JSON {
+        .object(JSONObject(report.unchecked.sorted { $0.key < $1.key }.map { ($0.key, .int(Int64($0.value))) }))
+    }
+
+    private var omitted: JSON {
+        var rows: [JSON] = []
+        for kind in Finding.Kind.allCases {
+            for severity in Finding.Severity.allCases {
+                guard let count = report.omittedByKind[kind]?[severity] else { continue }
+                rows.append([
+                    "kind": .string(kind.rawValue), "severity": .string(severity.rawValue), "count": .int(Int64(count)),
+                ])
+            }
+        }
+        return .array(rows)
+    }
+
+    private static func statuses(_ row: Coverage.Row) -> JSON {
+        .object(JSONObject(row.seen.sorted { $0.key < $1.key }.map { (String($0.key), .int(Int64($0.value))) }))
+    }
+
+    private static func names(_ names: Coverage.Names) -> JSON {
+        ["seen": .array(names.seen.sorted().map(JSON.string)), "unseen": .array(names.unseen.map(JSON.string))]
+    }
+
+    private static func total(_ total: (seen: Int, all: Int)) -> JSON {
+        ["seen": .int(Int64(total.seen)), "all": .int(Int64(total.all))]
+    }
+
+    private static func occurrence(_ occurrence: Finding.Occurrence) -> JSON {
+        [
+            "operationId": optional(occurrence.operationID), "check": optional(occurrence.checkName),
+            "source": optional(occurrence.source), "exchange": optional(occurrence.exchange),
+            "sentence": .string(occurrence.message),
         ]
     }
 
@@ -56,6 +110,7 @@ public struct JSONReport: Sendable {
         let text = FindingText(finding, in: report.coverage)
         return [
             "severity": .string(finding.severity.rawValue), "cause": .string(finding.cause.id),
+            "kind": .string(finding.kind.rawValue),
             "sentence": .string(text.sentence), "advice": Self.optional(text.advice),
             "count": .int(Int64(finding.count)), "operations": .array(finding.operationIDs.map { .string($0) }),
             "checks": .array(finding.checkNames.map { .string($0) }),
@@ -67,6 +122,7 @@ public struct JSONReport: Sendable {
             "violations": .array(finding.violations.map(Self.violation)),
             "curl": Self.optional(text.curl),
             "exchange": finding.exchange.map(Self.exchange) ?? .null,
+            "occurrences": .array(finding.occurrences.map(Self.occurrence)),
         ]
     }
 
@@ -83,10 +139,14 @@ public struct JSONReport: Sendable {
             "method": .string(exchange.method), "url": .string(SecretMask.shown(url: exchange.url)),
             "startedAt": exchange.startedAt.map { .string($0.rfc3339()) } ?? .null,
             "durationMilliseconds": .double(rounded(exchange.durationMilliseconds)),
-            "request": ["headers": headers(exchange.requestHeaders), "body": body(exchange.requestBody)],
+            "request": [
+                "headers": headers(exchange.requestHeaders), "body": body(exchange.requestBody),
+                "truncatedFrom": length(exchange.requestBody),
+            ],
             "response": [
                 "status": exchange.status.map { .int(Int64($0)) } ?? .null,
                 "headers": headers(exchange.responseHeaders), "body": body(exchange.responseBody),
+                "truncatedFrom": length(exchange.responseBody),
             ],
         ]
     }
@@ -94,6 +154,11 @@ public struct JSONReport: Sendable {
     /// As pairs: a repeated header is a repeated pair.
     private static func headers(_ headers: [RecordedExchange.Field]) -> JSON {
         .array(headers.map { ["name": .string($0.name), "value": .string(SecretMask.shown($0.value, of: $0.name))] })
+    }
+
+    /// The full length of a body of which only the beginning was kept.
+    private static func length(_ body: RecordedBody) -> JSON {
+        if case .beginning(_, let length) = body { .int(Int64(length)) } else { .null }
     }
 
     private static func body(_ body: RecordedBody) -> JSON {
@@ -118,6 +183,8 @@ public struct JSONReport: Sendable {
             "fields": [
                 "seen": .int(Int64(coverage.seenFieldCount)), "all": .int(Int64(coverage.documentedFieldCount)),
             ],
+            "parameters": Self.total(coverage.total(\.parameters)),
+            "requestFields": Self.total(coverage.total(\.requestFields)),
             "rows": .array(coverage.rows.map(row)),
         ]
     }
@@ -136,7 +203,8 @@ public struct JSONReport: Sendable {
         let others = row.seen.filter { row.range(of: $0.key) == nil }.sorted { $0.key < $1.key }
         return [
             "operationId": .string(row.operationID), "method": .string(row.method), "path": .string(row.path),
-            "documented": .array(answers),
+            "documented": .array(answers), "statuses": Self.statuses(row),
+            "parameters": Self.names(row.parameters), "requestFields": Self.names(row.requestFields),
             "undocumented": .array(others.map { ["status": .int(Int64($0.key)), "count": .int(Int64($0.value))] }),
         ]
     }

@@ -11,6 +11,8 @@ public struct JUnitReport: Sendable {
         var failures: [Finding] = []
         var hasFailed = false
         var skipReason: String?
+        /// Where the case is one operation of a finding: the occurrences at that operation.
+        var occurrences: [Finding.Occurrence]?
     }
 
     private let report: Report
@@ -27,7 +29,9 @@ public struct JUnitReport: Sendable {
         // This element alone has no attribute for what was skipped.
         xml += "<testsuites name=\"\(MarkupText.attribute(words.title))\" \(Self.counts(cases))"
         xml += " time=\"\(Self.seconds(report.durationMilliseconds))\">\n"
-        for name in order { xml += suite(name, suites[name] ?? []) }
+        for (index, name) in (order.isEmpty ? ["contract"] : order).enumerated() {
+            xml += suite(name, suites[name] ?? [], output: index == 0 ? output : "")
+        }
         return xml + "</testsuites>\n"
     }
 
@@ -45,13 +49,8 @@ public struct JUnitReport: Sendable {
         }
         let breaches = report.findings.filter { $0.checkName.map { byCheck[$0] != nil } ?? true }
             .filter { $0.severity == .breach }
-        cases += breaches.map { finding in
-            let from = finding.source.map { " (\($0))" } ?? ""
-            return Case(
-                suite: "contract", name: FindingText(finding).title + from,
-                seconds: (finding.exchange?.durationMilliseconds ?? 0) / 1_000, failures: [finding], hasFailed: true)
-        }
-        if report.checks.isEmpty { cases += soundOperations }
+        cases += breaches.flatMap(casesByOperation)
+        if report.checks.isEmpty || report.kind == .tests { cases += otherOperations }
         if let omitted = ReportWords(report).omitted, report.omitted[.breach, default: 0] > 0 {
             cases.append(Case(suite: "contract", name: omitted, seconds: 0, hasFailed: true))
         }
@@ -62,20 +61,50 @@ public struct JUnitReport: Sendable {
         return cases
     }
 
-    private var soundOperations: [Case] {
-        let broken = Set(report.findings.filter { $0.severity == .breach }.compactMap(\.operationID))
-        return report.coverage.rows.filter { !$0.seen.isEmpty && !broken.contains($0.operationID) }.map {
-            Case(suite: "contract", name: "\($0.operationID): \($0.method) \($0.path)", seconds: 0)
+    /// One failed case for each operation at which the cause was met.
+    private func casesByOperation(_ finding: Finding) -> [Case] {
+        let groups = Dictionary(grouping: finding.occurrences, by: \.operationID)
+        var seen: Set<String?> = []
+        return finding.occurrences.filter { seen.insert($0.operationID).inserted }.map { first in
+            let isExample = first.operationID == finding.operationID
+            let title =
+                isExample
+                ? FindingText(finding).title
+                : [first.operationID, first.exchange].compactMap(\.self).joined(separator: ": ")
+            return Case(
+                suite: "contract", name: title + (first.source.map { " (\($0))" } ?? ""),
+                seconds: isExample ? (finding.exchange?.durationMilliseconds ?? 0) / 1_000 : 0, failures: [finding],
+                hasFailed: true, occurrences: groups[first.operationID])
         }
     }
 
-    private func suite(_ name: String, _ cases: [Case]) -> String {
+    /// The operations that were called and have no case yet. One whose breach was not kept fails too.
+    private var otherOperations: [Case] {
+        let listed = Set(report.findings.filter { $0.severity == .breach }.flatMap(\.operationIDs))
+        return report.coverage.rows.filter { !$0.seen.isEmpty && !listed.contains($0.operationID) }.map {
+            Case(
+                suite: "contract", name: "\($0.operationID): \($0.method) \($0.path)", seconds: 0,
+                hasFailed: report.failedOperations.contains($0.operationID))
+        }
+    }
+
+    /// The summary, the coverage and every warning: what does not fail a case.
+    private var output: String {
+        let words = ReportWords(report)
+        let warnings = report.findings.filter { $0.severity == .warning }.flatMap { finding in
+            finding.occurrences.map { "warning (\(PlainText.oneLine(finding.cause.id))): \($0.line)" }
+        }
+        let lines = [words.summary, words.coverage] + words.remarks + warnings
+        return "    <system-out>\(MarkupText.escaped(lines.joined(separator: "\n")))</system-out>\n"
+    }
+
+    private func suite(_ name: String, _ cases: [Case], output: String) -> String {
         let seconds = cases.reduce(0) { $0 + $1.seconds }
         var xml = "  <testsuite name=\"\(MarkupText.attribute(name))\" \(Self.counts(cases))"
         xml += " skipped=\"\(cases.count { $0.skipReason != nil })\""
         xml += " time=\"\(Self.seconds(seconds * 1_000))\">\n"
         for test in cases { xml += self.test(test) }
-        return xml + "  </testsuite>\n"
+        return xml + output + "  </testsuite>\n"
     }
 
     private func test(_ test: Case) -> String {
@@ -90,17 +119,19 @@ public struct JUnitReport: Sendable {
         // The format has room for one failure a case.
         if let first = test.failures.first {
             let message = FindingText(first, in: report.coverage).sentence
-            let body = test.failures.map(self.body).joined(separator: "\n\n")
+            let body = test.failures.map { self.body($0, test.occurrences ?? $0.occurrences) }.joined(separator: "\n\n")
             xml += "      <failure message=\"\(MarkupText.attribute(message))\" type=\"contract\">"
             xml += "\(MarkupText.escaped(body))</failure>\n"
         }
         return xml + "    </testcase>\n"
     }
 
-    private func body(_ finding: Finding) -> String {
+    private func body(_ finding: Finding, _ occurrences: [Finding.Occurrence]) -> String {
         let text = FindingText(finding, in: report.coverage)
         let head = [text.sentence, text.extent, text.advice.map { "to do: \($0)" }, text.title].compactMap(\.self)
-        return (head + text.faults + [text.curl, text.response].compactMap(\.self)).joined(separator: "\n")
+        let example = text.faults + [text.curl, text.response].compactMap(\.self)
+        let all = finding.count > 1 ? ["", "occurrences:"] + occurrences.map(\.line) : []
+        return (head + example + all).joined(separator: "\n")
     }
 
     private static func counts(_ cases: [Case]) -> String {

@@ -16,6 +16,12 @@ struct ReportWords {
         let counts = report.counts
         guard report.isBreach else {
             if report.isInterrupted { return "INTERRUPTED: no breach so far" }
+            if report.exchangeCount == 0, report.checks.isEmpty, report.findings.isEmpty {
+                return "GREEN: no requests, so nothing was checked"
+            }
+            if report.kind == .tests, counts.warnings > 0 {
+                return "GREEN: passed with " + PlainText.count(counts.warnings, "warning", "warnings")
+            }
             return "GREEN: " + (known.map { "nothing new; \($0)" } ?? "the contract is kept")
         }
         var reasons: [String] = []
@@ -52,10 +58,18 @@ struct ReportWords {
         parts.append(
             "\(PlainText.count(counts.breaches, "breach", "breaches")), "
                 + PlainText.count(counts.warnings, "warning", "warnings") + (known.map { ", \($0)" } ?? ""))
+        parts += caveats
         if report.durationMilliseconds > 0 {
             parts.append("\(PlainText.decimal(report.durationMilliseconds / 1_000)) s")
         }
         return parts.joined(separator: "; ")
+    }
+
+    /// What every summary line adds when there is any: `2 ignored inputs`, `1 body not checked`.
+    var caveats: [String] {
+        let ignored = report.total(of: [.ignored]), bodies = report.uncheckedBodyCount
+        return (ignored > 0 ? [PlainText.count(ignored, "ignored input", "ignored inputs")] : [])
+            + (bodies > 0 ? [PlainText.count(bodies, "body", "bodies") + " not checked"] : [])
     }
 
     var coverage: String {
@@ -66,6 +80,10 @@ struct ReportWords {
         if coverage.documentedFieldCount > 0 {
             text += ", \(coverage.seenFieldCount) of \(coverage.documentedFieldCount) response fields"
         }
+        let inputs = [
+            (coverage.total(\.parameters), "query parameters"), (coverage.total(\.requestFields), "request fields"),
+        ]
+        for (total, name) in inputs where total.all > 0 { text += ", \(total.seen) of \(total.all) \(name)" }
         return text
     }
 

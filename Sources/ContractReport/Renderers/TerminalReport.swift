@@ -52,7 +52,8 @@ public struct TerminalReport: Sendable {
     private static let screenfuls = (atLength: 5, byName: 8)
 
     private var findings: [String] {
-        let news = report.findings.filter { $0.severity == .breach || $0.severity == .warning }
+        let news =
+            report.findings.filter { $0.severity == .breach } + report.findings.filter { $0.severity == .warning }
         let atLength = length == .whole ? news.count : Self.screenfuls.atLength
         var lines = news.prefix(atLength).enumerated().flatMap { self.lines($1, number: $0 + 1) + [""] }
         let others = news.dropFirst(atLength)

@@ -14,6 +14,9 @@ struct ChildProcess {
     /// To be called on the main thread before any other thread is there: the signals are waited for in ``wait()``, and
     /// every thread made later leaves them alone too.
     static func prepareSignals() {
+        // An ignored SIGCHLD is never delivered, and the child's exit status is discarded. macOS also drops a signal
+        // whose default action is to ignore it, so this needs a handler. It never runs: the signal is blocked.
+        signal(SIGCHLD) { _ in }
         var signals = signalSet(forwarded + [SIGCHLD])
         sigprocmask(SIG_BLOCK, &signals, nil)
     }

@@ -48,10 +48,10 @@ struct Exec: ParsableCommand {
         _ command: [String], _ options: ServerOptions, _ environment: Environment, failsOnDifferences: Bool
     ) throws -> Int32 {
         let server = try waitFor { try await MockServer.startForCommand(options) }
-        let result = Result { () throws(CommandFailure) -> Int32 in
+        let result = Result { () throws -> Int32 in
             try ChildProcess(
                 command: command,
-                environment: environment.variables.merging(exports(server, options.world)) { $1 }
+                environment: ExecEnvironment.variables(server, options.world, environment)
             ).wait()
         }
         try waitFor { try await server.stop() }
@@ -76,19 +76,5 @@ struct Exec: ParsableCommand {
             """
         }
         return "scheduler0-mock exec: the real server would have done otherwise:\n" + lines.joined()
-    }
-
-    /// What the command is told of the server. A seed without a credential leaves the key and the secret out.
-    private static func exports(_ server: RunningServer, _ world: WorldOptions) -> [String: String] {
-        var variables = [
-            "SCHEDULER0_BASE_URL": server.baseURL,
-            "SCHEDULER0_USERNAME": world.operatorUsername,
-            "SCHEDULER0_PASSWORD": world.operatorPassword,
-        ]
-        let login = SeedLogin(world.seed)
-        variables["SCHEDULER0_ACCOUNT_ID"] = login.accountID.map(String.init)
-        variables["SCHEDULER0_API_KEY"] = login.apiKey
-        variables["SCHEDULER0_API_SECRET"] = login.apiSecret
-        return variables
     }
 }

@@ -33,6 +33,8 @@ struct Proxy: ParsableCommand {
     @Flag(help: "Also fail when a request violates the contract.")
     var strictRequests = false
 
+    @OptionGroup var ignored: IgnoredInputFlags
+
     @Option(help: ArgumentHelp("Timeout for each response. (default: 60)", valueName: "seconds"))
     var timeout: Seconds?
 
@@ -102,6 +104,7 @@ struct Proxy: ParsableCommand {
         options.caFile = try trust.path(environment)
         options.answersErrors = try environment.isSet(errors, "errors")
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
+        options.failsOnIgnored = try ignored.fails(environment)
         let profile = try environment.value(profile, "profile")
         options.knownDeviations = Habit.ofExchanges { _ in profile == .server }
         return options

@@ -1,0 +1,50 @@
+/// The few lines that `exec` and the pytest plugin print after a test run.
+package struct RunSummary: Sendable {
+    private static let limitPerSection = 15
+
+    private let report: Report
+
+    package init(_ report: Report) { self.report = report }
+
+    /// - Parameters:
+    ///   - prefix: Begins every line that is not indented.
+    ///   - requests: The number of requests served, when it includes more than the API's.
+    package func text(prefix: String, requests: Int? = nil, showsCoverage: Bool) -> String {
+        let words = ReportWords(report)
+        let violations: [Finding.Kind] = [.request, .route, .response]
+        let totals = [
+            "\(requests ?? report.exchangeCount) requests served",
+            "\(report.total(of: violations)) contract violations",
+        ]
+        var lines = [prefix + (totals + words.caveats).joined(separator: ", ")]
+        lines += section(prefix + "contract violations:", violations)
+        lines += section(prefix + "ignored input:", [.ignored])
+        lines += section(prefix + "the real server would have done otherwise:", [.difference])
+        if let omitted = words.omitted { lines.append(prefix + omitted) }
+        if showsCoverage { lines.append(prefix + words.coverage) }
+        if report.counts.breaches > 0 || !report.isCoveredEnough { lines.append(prefix + words.verdict) }
+        if report.exchangeCount == 0, report.counts.failed == 0 {
+            lines.append(prefix + "warning: no requests reached the mocked API, so nothing was checked")
+        }
+        return lines.joined(separator: "\n") + "\n"
+    }
+
+    private func section(_ title: String, _ kinds: [Finding.Kind]) -> [String] {
+        let findings = report.findings.filter { kinds.contains($0.kind) }
+        guard !findings.isEmpty else { return [] }
+        var lines = [title]
+        for finding in findings.prefix(Self.limitPerSection) {
+            let text = FindingText(finding)
+            if finding.kind == .difference, let summary = finding.summary {
+                lines.append(PlainText.oneLine("  \(summary.cause) (\(finding.count)): \(summary.message)"))
+            } else {
+                let place = finding.operationIDs.isEmpty ? text.title : finding.operationIDs.joined(separator: ", ")
+                lines.append("  \(PlainText.short(PlainText.oneLine(place), 100)) (\(finding.count)): \(text.sentence)")
+            }
+            if let advice = text.advice { lines.append("    \(advice)") }
+            if let source = finding.source { lines.append("    first in \(PlainText.oneLine(source))") }
+        }
+        let more = findings.count - Self.limitPerSection
+        return lines + (more > 0 ? ["  and \(more) more; an HTML or JSON report has them all"] : [])
+    }
+}

@@ -1,0 +1,29 @@
+/// Finds the name that a misspelt one probably meant.
+package enum EditDistance {
+    /// The known word nearest to `word`, unless all are too far away.
+    package static func nearest(to word: String, among known: some Sequence<String>) -> String? {
+        let best = known.map { (word: $0, distance: between(word, $0)) }.min { $0.distance < $1.distance }
+        guard let best, best.distance <= 1 + word.count / 4 else { return nil }
+        return best.word
+    }
+
+    /// The number of insertions, deletions, substitutions and adjacent swaps, ignoring case.
+    package static func between(_ one: String, _ other: String) -> Int {
+        let one = Array(one.lowercased()), other = Array(other.lowercased())
+        var older: [Int] = []
+        var last = Array(0...other.count)
+        for (row, letter) in one.enumerated() {
+            var next = [row + 1]
+            for (column, against) in other.enumerated() {
+                var least = min(next[column], last[column + 1]) + 1
+                least = min(least, last[column] + (letter == against ? 0 : 1))
+                if row > 0, column > 0, letter == other[column - 1], one[row - 1] == against {
+                    least = min(least, older[column - 1] + 1)
+                }
+                next.append(least)
+            }
+            (older, last) = (last, next)
+        }
+        return last[other.count]
+    }
+}

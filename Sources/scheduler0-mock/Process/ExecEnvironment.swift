@@ -1,0 +1,33 @@
+import ContractReport
+import MockCore
+import MockServer
+
+/// The environment of a command that runs against a server of ours.
+enum ExecEnvironment {
+    /// This process's variables, with the server's address and credentials. A seed without a credential leaves the key
+    /// and the secret out.
+    static func variables(
+        _ server: RunningServer, _ world: WorldOptions, _ environment: Environment
+    ) throws -> [String: String] {
+        var variables = environment.variables
+        variables["SCHEDULER0_BASE_URL"] = server.baseURL
+        variables["SCHEDULER0_USERNAME"] = world.operatorUsername
+        variables["SCHEDULER0_PASSWORD"] = world.operatorPassword
+        let login = SeedLogin(world.seed)
+        if let id = login.accountID { variables["SCHEDULER0_ACCOUNT_ID"] = String(id) }
+        if let key = login.apiKey { variables["SCHEDULER0_API_KEY"] = key }
+        if let secret = login.apiSecret { variables["SCHEDULER0_API_SECRET"] = secret }
+        exempt(RequestURL(server.baseURL).host, fromProxiesOf: &variables)
+        return variables
+    }
+
+    /// Clients prefer one spelling or the other, so a spelling that was not set inherits the other's list.
+    private static func exempt(_ host: String, fromProxiesOf variables: inout [String: String]) {
+        let given = variables.filter { !$0.value.isEmpty }
+        for (name, other) in [("no_proxy", "NO_PROXY"), ("NO_PROXY", "no_proxy")] {
+            let list = given[name] ?? given[other]
+            // `*` means all hosts only when it stands alone.
+            variables[name] = list == "*" ? list : list.map { "\($0),\(host)" } ?? host
+        }
+    }
+}
