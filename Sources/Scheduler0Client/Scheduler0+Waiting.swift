@@ -10,7 +10,8 @@ extension Scheduler0 {
     /// Waits until an async task has ended.
     ///
     /// Servers hold the request back until the task moves, for half a minute or so, and may answer with a task that
-    /// has not ended (server-behaviour 5); then this asks again.
+    /// has not ended (server-behaviour 5); then this asks again. A task that has just ended can be returned without its
+    /// output (measured on the 2024 server), so such a task is read up to five more times.
     ///
     /// - Parameters:
     ///   - limit: How long to wait in all; each request has the client's time-out besides.
@@ -22,12 +23,14 @@ extension Scheduler0 {
     ) async throws(Scheduler0Error) -> AsyncTask {
         let clock = ContinuousClock()
         let end = clock.now + limit
+        var rereads = 0
         while true {
             let asked = clock.now
             let task = try await getAsyncTask(requestID, account: account)
             switch task.state {
-            // A task that moves on may be reported without its output: the row itself has it.
-            case .success where task.output.isEmpty: return try await getAsyncTask(requestID, account: account)
+            case .success where task.output.isEmpty && rereads < 5, .failed where task.output.isEmpty && rereads < 5:
+                rereads += 1
+                if rereads == 1 { continue }
             case .success: return task
             case .failed: throw .taskFailed(task)
             case .notStarted, .inProgress, nil: break

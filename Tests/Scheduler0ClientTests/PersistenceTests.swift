@@ -114,6 +114,17 @@ struct PersistenceTests {
         #expect(transport.requests.count == 4)
     }
 
+    @Test func anEndedTaskIsReadAgainForItsOutput() async throws {
+        let late = try client(ScriptedTransport([Self.task(2), Self.task(2), Self.task(1), Self.task(2, "[]")]))
+        #expect(try await late.waitForTask("abc", every: .milliseconds(1)).output == "[]")
+        let failed = try client(ScriptedTransport([Self.task(3), Self.task(3, "disk full")]))
+        let error = await #expect(throws: Scheduler0Error.self) { try await failed.waitForTask("abc") }
+        #expect(error?.description == "task abc failed: disk full")
+        let empty = ScriptedTransport([Self.task(2)])
+        #expect(try await client(empty).waitForTask("abc", every: .milliseconds(1)).state == .success)
+        #expect(empty.requests.count == 6)
+    }
+
     @Test func aFailedTaskIsAnError() async throws {
         let client = try client(ScriptedTransport([Self.task(3, "disk full")]))
         let error = await #expect(throws: Scheduler0Error.self) { try await client.waitForTask("abc") }

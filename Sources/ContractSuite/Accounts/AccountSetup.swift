@@ -2,13 +2,13 @@ import ContractReport
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
+import Synchronization
 import WireJSON
 
 /// Makes the accounts and credentials that a run works with, as far as its caller may.
 struct AccountSetup: Sendable {
     let target: SuiteTarget
     let recorder: Recorder
-    let cleanup: Cleanup
     let options: SuiteOptions
     let mayHarm: Bool
 
@@ -19,11 +19,7 @@ struct AccountSetup: Sendable {
     func callers(_ client: Scheduler0, isAdmin: Bool) async throws -> Callers {
         guard isAdmin else { return try await guest(client) }
         let usesUpQuotas = try mayHarm && Stories.chosen(by: options).contains { $0.name == QuotaStory.story.name }
-        let accounts =
-            target.staysInAccount ? nil : try await SuiteAccounts.found(by: client, usesUpQuotas: usesUpQuotas)
-        guard let homeID = try await accounts?.account(for: .home, tokens: Self.tokens) ?? target.account else {
-            throw CouldNotRun("an account to stay in is missing: give --account-id")
-        }
+        let (accounts, homeID) = try await homeAccount(client, usesUpQuotas: usesUpQuotas, tokens: Self.tokens)
         let home = try await caller(client, homeID, Self.workingScopes)
         var other: Caller?
         if let id = try await accounts?.account(for: .other, tokens: Self.tokens) {
@@ -36,8 +32,31 @@ struct AccountSetup: Sendable {
             login: target.operatorLogin, scoped: scoped, accounts: accounts, mayHarm: mayHarm)
     }
 
+    /// The account to work in: one of the suite's own if it may create accounts, otherwise the given one.
+    func homeAccount(
+        _ admin: Scheduler0, usesUpQuotas: Bool, tokens: Int64
+    ) async throws -> (accounts: SuiteAccounts?, id: Int64) {
+        if !target.staysInAccount {
+            let own = try await recorder.ifRouted {
+                let accounts = try await SuiteAccounts.found(by: admin, usesUpQuotas: usesUpQuotas)
+                return (accounts: accounts, id: try await accounts.account(for: .home, tokens: tokens))
+            }
+            if let own { return (own.accounts, own.id) }
+        }
+        if let account = target.account { return (nil, account) }
+        if target.staysInAccount { throw CouldNotRun("an account to stay in is missing: give --account-id") }
+        // A server without accounts ignores the header. If it needs one, it has accounts and 1 is its System account.
+        let request = TransportRequest(
+            method: "GET", url: "\(admin.baseURL)/api/v1/projects?limit=1&offset=0",
+            headers: admin.authentication.headers)
+        if try await recorder.unrecorded(request, timeout: options.timeout).status != 200 {
+            recorder.state.withLock { $0.withheld["createProject"] = SkipReason.systemProject }
+        }
+        return (nil, 1)
+    }
+
     private func caller(_ client: Scheduler0, _ account: Int64, _ scopes: [Scope]) async throws -> Caller {
-        try await .made(by: client, in: account, scopes, recorder, cleanup)
+        try await .made(by: client, in: account, scopes, recorder)
     }
 
     /// Without admin rights the given account has to do.

@@ -12,11 +12,10 @@ struct Caller: Sendable {
 
     /// One with a new credential, which is deleted at the end.
     static func made(
-        by admin: Scheduler0, in account: Int64, _ scopes: [Scope], _ recorder: Recorder, _ cleanup: Cleanup
+        by admin: Scheduler0, in account: Int64, _ scopes: [Scope], _ recorder: Recorder
     ) async throws -> Caller {
         let made = try await admin.createCredential(
-            CredentialCreate(createdBy: "contract suite", scopes: scopes), account: account)
-        cleanup.add { try await admin.deleteCredential(made.id, deletedBy: "contract suite", account: account) }
+            CredentialCreate(createdBy: recorder.author, scopes: scopes), account: account)
         guard let secret = made.secret else {
             throw Mismatch(expected: "the secret of a new credential", found: "none")
         }
@@ -54,6 +53,9 @@ enum SkipReason {
     static let noAdmin = "needs the operator's login or a key with scope admin"
     static let noLogin = "needs the operator's login"
     static let noOwnAccount = "needs an account of the suite's own: the operator's login, and no --account-id"
+    static let missingRoute = "needs a route that the server does not have"
+    static let systemProject =
+        "would leave a project in the System account, where none can be deleted: give --account-id"
     static let harmful = "would harm a cluster in use; done against a mock, or with --may-harm"
     static let leavesAccount =
         "would leave an account behind; done in the first run, against a mock, or with --may-harm"

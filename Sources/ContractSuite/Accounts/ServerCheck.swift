@@ -10,8 +10,12 @@ struct ServerCheck: Sendable {
     let recorder: Recorder
     let options: SuiteOptions
 
-    /// The caller who was given, and whether the server says that it is a mock.
-    func client() async throws(CouldNotRun) -> (client: Scheduler0, isMock: Bool) {
+    /// The caller who was given.
+    func client() async throws(CouldNotRun) -> Scheduler0 {
+        guard !target.baseURL.contains("@") else {
+            throw CouldNotRun(
+                "the base URL seems to contain a login: pass it as --username and --password, or write @ as %40")
+        }
         let client: Scheduler0
         do {
             // An operator needs no account; one that does not fit would be in the way.
@@ -31,16 +35,16 @@ struct ServerCheck: Sendable {
             throw CouldNotRun(
                 "\(client.baseURL) is no Scheduler0 server: GET \(path) answers \(health.status) without its envelope")
         }
-        return (client, await isMock(client))
+        if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
+        return client
     }
 
     private func login() throws(CouldNotRun) -> Authentication {
-        if let login = target.operatorLogin { return .operator(username: login.username, password: login.password) }
-        guard let key = target.key else {
+        guard let authentication = target.authentication else {
             throw CouldNotRun(
                 "no credentials: give --api-key, --api-secret and --account-id, or --username and --password")
         }
-        return .key(key.key, secret: key.secret)
+        return authentication
     }
 
     /// What stands in the way, and what to do about it.
@@ -65,11 +69,10 @@ struct ServerCheck: Sendable {
         }
     }
 
-    private func isMock(_ client: Scheduler0) async -> Bool {
-        let request = TransportRequest(method: "GET", url: client.baseURL + "/__admin/health", headers: [])
-        guard let response = try? await recorder.unrecorded(request, timeout: options.timeout), response.status == 200
-        else { return false }
-        return (try? JSON.parse(response.body))?["status"] == "ok"
+    /// Whether destructive checks may run: as the user says, otherwise only against this mock.
+    func mayHarm(_ client: Scheduler0) async -> Bool {
+        if let mayHarm = options.mayHarm { return mayHarm }
+        return await MockProof(client: client, recorder: recorder, timeout: options.timeout).holds()
     }
 
     /// Ends the run when the credentials are wrong. Whether they give admin rights is told by the answer.
@@ -78,14 +81,30 @@ struct ServerCheck: Sendable {
             _ = try await client.listNodes()
             return true
         } catch {
+            if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
             switch error {
             case .refused(let refusal) where refusal.status == 401:
                 throw CouldNotRun("\(client.baseURL) refuses the credentials: \(refusal.message)")
             case .unreachable, .timedOut, .cancelled, .invalidBaseURL: throw CouldNotRun("\(client.baseURL): \(error)")
+            case .refused(let refusal) where refusal.status == 404: return try await isAdminWithoutCluster(client)
             // A gateway may keep everybody from the cluster's calls: the operator is one all the same.
             case .refused(let refusal): return refusal.status != 403 || target.operatorLogin != nil
             case .redirected, .undecodable, .taskFailed: return true
             }
         }
+    }
+
+    /// The same on a server without `/cluster`, whose 404 says nothing about the credentials.
+    private func isAdminWithoutCluster(_ client: Scheduler0) async throws(CouldNotRun) -> Bool {
+        func status(_ path: String) async -> Int? {
+            let request = TransportRequest(
+                method: "GET", url: "\(client.baseURL)/api/v1\(path)", headers: RawCaller.client(client).headers)
+            return try? await recorder.unrecorded(request, timeout: options.timeout).status
+        }
+        if await status("/projects?limit=1&offset=0") == 401 {
+            throw CouldNotRun("\(client.baseURL) refuses the credentials")
+        }
+        if target.operatorLogin != nil { return true }
+        return await status("/accounts/\(target.account ?? 1)") == 200
     }
 }

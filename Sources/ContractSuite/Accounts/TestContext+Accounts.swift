@@ -4,7 +4,7 @@ import Scheduler0Client
 extension TestContext {
     /// A credential that may read, write and execute in `account`, for as long as the story lasts.
     func caller(in account: Int64, by admin: Scheduler0) async throws -> Caller {
-        try await .made(by: admin, in: account, [.read, .write, .execute], recorder, cleanup)
+        try await .made(by: admin, in: account, [.read, .write, .execute], recorder)
     }
 
     /// An account of the suite's own without rows, with a caller; nil where there can be none.
@@ -16,7 +16,7 @@ extension TestContext {
             let id = try await accounts.account(for: purpose, tokens: tokens)
             let caller = try await caller(in: id, by: admin)
             try await Self.empty(id, admin)
-            cleanup.add { try await Self.empty(id, admin) }
+            cleanup.add("projects and executors in account \(id)") { try await Self.empty(id, admin) }
             return caller
         }
     }
@@ -33,10 +33,8 @@ extension TestContext {
 
     /// A local executor that nothing is ever run on.
     func localExecutor(of client: Scheduler0) async throws -> Int64 {
-        let id = try await client.registerLocalExecutor(
+        try await client.registerLocalExecutor(
             LocalExecutorCreate(name: unique(), command: "true", createdBy: "contract suite")
         ).id
-        cleanup.add { try await client.deleteExecutor(id, deletedBy: "contract suite") }
-        return id
     }
 }

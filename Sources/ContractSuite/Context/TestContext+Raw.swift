@@ -7,6 +7,16 @@ struct RawAnswer: Sendable {
     let headers: [HeaderField]
     let body: [UInt8]
     let json: JSON?
+    let source: Recorder.Recorded?
+
+    init(_ response: TransportResponse, source: Recorder.Recorded? = nil) {
+        (status, headers, body) = (response.status, response.headers, response.body)
+        json = try? JSON.parse(response.body)
+        self.source = source
+    }
+
+    /// The task of a 202. The 2024 server names it only in `Location`.
+    var taskID: String? { data.stringValue ?? header("Location")?.split(separator: "/").last.map { String($0) } }
 
     var data: JSON { json?["data"] ?? .null }
 
@@ -40,7 +50,7 @@ extension TestContext {
     ) async throws -> RawAnswer {
         let request = rawRequest(method, path, text.map { Array($0.utf8) } ?? body?.serialized() ?? [], caller)
         let response = try await recorder.exchange(request, timeout: options.timeout, isDocumented: isDocumented)
-        return answer(response)
+        return RawAnswer(response, source: recorder.last)
     }
 
     /// Sends a request of a size that whoever stands before the server may refuse. Nothing of it is recorded: it tells
@@ -50,7 +60,7 @@ extension TestContext {
     ) async throws -> RawAnswer {
         var request = rawRequest(method, path, Array(repeating: UInt8(ascii: "x"), count: bodyBytes), nil)
         request.headers += headers
-        return answer(try await recorder.unrecorded(request, timeout: options.timeout))
+        return RawAnswer(try await recorder.unrecorded(request, timeout: options.timeout))
     }
 
     private func rawRequest(
@@ -69,20 +79,17 @@ extension TestContext {
             headers: headers + [HeaderField("Content-Type", "application/json")], body: body)
     }
 
-    private func answer(_ response: TransportResponse) -> RawAnswer {
-        RawAnswer(
-            status: response.status, headers: response.headers, body: response.body,
-            json: try? JSON.parse(response.body))
-    }
-
     /// The answer must have `status`, and say so in words that contain `word`.
     @discardableResult
     func expect(_ answer: RawAnswer, status: Int, _ word: String = "") throws(Mismatch) -> RawAnswer {
-        try expectEqual(answer.status, status, "status")
+        guard answer.status == status else {
+            throw Mismatch(expected: "status \(status)", found: "\(answer.status)", source: answer.source)
+        }
         guard !word.isEmpty else { return answer }
         let text = String(decoding: answer.body, as: UTF8.self)
         guard text.localizedLowercaseContains(word) else {
-            throw Mismatch(expected: "a message about \"\(word)\"", found: String(text.prefix(300)))
+            throw Mismatch(
+                expected: "a message about \"\(word)\"", found: String(text.prefix(300)), source: answer.source)
         }
         return answer
     }

@@ -5,6 +5,12 @@ import Scheduler0Client
 import Synchronization
 import WireJSON
 
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
 /// What a story works with: callers, accounts, and ways to say what must be so.
 struct TestContext: Sendable {
     let story: String
@@ -16,6 +22,7 @@ struct TestContext: Sendable {
     let random: Mutexed<SeededGenerator>
 
     var document: OpenAPIDocument { recorder.document }
+    var author: String { recorder.author }
     var home: Caller { callers.home }
     /// The caller of most requests: may read, write and execute in the home account.
     var client: Scheduler0 { callers.home.client }
@@ -37,6 +44,11 @@ struct TestContext: Sendable {
         do { value = try await body() } catch { failure = error }
         if failure != nil, Task.isCancelled { throw Stop() }
         let seen = recorder.endCheck()
+        if let reason = seen.skipReason {
+            let check = Check(name: name, story: story, operationID: operationID, outcome: .skipped(reason: reason))
+            progress(recorder.add(check, seen.findings))
+            return nil
+        }
         if failure != nil, seen.findings.isEmpty, let scope = seen.missingScope {
             skip(name, operationID, because: SkipReason.noScope(scope))
             return nil
@@ -70,13 +82,13 @@ struct TestContext: Sendable {
             case let error as Scheduler0Error: .init(expected: "the call to succeed", found: error.description)
             default: .init(expected: "no error", found: "\(error)")
             }
-        let last = recorder.last
+        let last = (error as? Mismatch)?.source ?? recorder.last
         if let index = findings.lastIndex(where: { $0.exchange == last?.exchange }) {
             findings[index].absorb(expectation)
         } else {
             findings.append(
                 Finding(
-                    operationID: operationID ?? last?.operationID, exchange: last?.exchange, expectation: expectation))
+                    operationID: last?.operationID ?? operationID, exchange: last?.exchange, expectation: expectation))
         }
         return findings
     }
@@ -90,8 +102,24 @@ struct TestContext: Sendable {
     }
 
     /// Creates jobs and waits for them, no longer than this run allows.
-    func made(by client: Scheduler0, _ jobs: [JobCreate]) async throws(Scheduler0Error) -> [Job] {
-        try await client.createJobsAndWait(jobs, atMost: options.taskTimeout)
+    func made(by client: Scheduler0, _ jobs: [JobCreate]) async throws -> [Job] {
+        let task = try await client.waitForTask(submit(jobs, by: client), atMost: options.taskTimeout)
+        guard let made = try? JSONDecoder().decode([Job].self, from: Data(task.output.utf8)) else {
+            throw Mismatch(expected: "the jobs in the task's output", found: "\"\(task.output.prefix(200))\"")
+        }
+        return made
+    }
+
+    /// Posts jobs and returns their task's ID, from `Location` if the response body cannot be decoded.
+    func submit(_ jobs: [JobCreate], by client: Scheduler0) async throws -> String {
+        do throws(Scheduler0Error) {
+            return try await client.createJobs(jobs)
+        } catch {
+            let location = recorder.last?.exchange.responseHeaders.first { $0.name.lowercased() == "location" }
+            guard case .undecodable(status: 202, _, _) = error, let id = location?.value.split(separator: "/").last
+            else { throw error }
+            return String(id)
+        }
     }
 
     func number(below limit: Int64) -> Int64 {

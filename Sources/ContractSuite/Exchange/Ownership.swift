@@ -10,7 +10,7 @@ enum Ownership {
         guard let status = exchange.status, status < 300, let data = answer?["data"] else { return nil }
         let asked = operation.hasIntegerID ? pathID(exchange.path, operation) : nil
         if operation.pathTemplate.hasSuffix("/{id}"), let asked, let found = data["id"]?.intValue, found != asked {
-            return .init(expected: "the row that was asked for, \(asked)", found: "row \(found)")
+            return .init(expected: "the row that was asked for, \(asked)", found: "row \(found) instead")
         }
         let isAboutAccount = operation.pathTemplate.hasPrefix("/accounts/{id}")
         guard isAboutAccount || operation.needsAccount else { return nil }

@@ -16,10 +16,10 @@ struct Pace: Sendable {
 
     /// After so many requests in a row without an answer the server is taken to be gone.
     private static let unansweredLimit = 5
-    /// How long a server may go on refusing everything, what it asks to wait for not counted.
+    /// How long a server may go on refusing everything without `Retry-After`.
     private static let patience = Duration.seconds(8)
-    /// Whoever asks for a longer pause is not to be checked now.
-    private static let longestPause = Duration.seconds(60)
+    /// The longest to wait for one request, however often the server sends `Retry-After`.
+    private let maximumWait: Duration
 
     /// From the beginning of one request to that of the next, at least.
     private(set) var interval: Duration
@@ -29,7 +29,10 @@ struct Pace: Sendable {
     private var unanswered = 0
 
     /// - Parameter rate: Requests a second, at most; nil for no limit.
-    init(rate: Double? = nil) { interval = rate.map { .seconds(1 / $0) } ?? .zero }
+    init(rate: Double?, maximumWait: Duration) {
+        interval = rate.map { .seconds(1 / $0) } ?? .zero
+        self.maximumWait = maximumWait
+    }
 
     /// How long the next request waits for its turn.
     mutating func turn(at now: ContinuousClock.Instant) -> Duration {
@@ -61,12 +64,14 @@ struct Pace: Sendable {
         _ status: Int, _ retryAfter: Duration?, isUndone: Bool, _ now: ContinuousClock.Instant
     ) -> Step {
         unanswered = 0
-        if let retryAfter, retryAfter > Self.longestPause {
-            return .stop("the gateway answers \(status) and asks to wait \(retryAfter.components.seconds) seconds")
-        }
         let since = refusedSince ?? now
         refusedSince = since
-        guard now - since <= Self.patience + (retryAfter ?? .zero) else {
+        if let retryAfter, now - since + retryAfter > maximumWait {
+            return .stop(
+                "the server answers \(status) with Retry-After: \(retryAfter.components.seconds), and the total wait "
+                    + "would exceed \(maximumWait.components.seconds) s (lower --rate or raise --max-wait)")
+        }
+        if retryAfter == nil, now - since > min(Self.patience, maximumWait) {
             return .stop("the gateway goes on answering \(status)")
         }
         refusals += 1
@@ -74,7 +79,8 @@ struct Pace: Sendable {
         if retryAfter == nil, isUndone, status == 429 || status == 503 {
             interval = min(max(interval * 2, .milliseconds(2)), .seconds(1))
         }
-        let pause = retryAfter ?? min(.milliseconds(50) * (1 << min(refusals, 5)), .milliseconds(1_500))
+        let backoff: Duration = min(.milliseconds(50) * (1 << min(refusals, 5)), .milliseconds(1_500))
+        let pause = retryAfter.map { max($0, .milliseconds(50)) } ?? backoff
         return isUndone ? .again(after: pause) : .rest(pause)
     }
 }

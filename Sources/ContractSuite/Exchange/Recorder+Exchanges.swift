@@ -22,7 +22,23 @@ extension Recorder {
     func exchange(
         _ request: TransportRequest, timeout: Duration, isDocumented: Bool
     ) async throws(TransportError) -> TransportResponse {
-        let (response, exchange, rest) = try await send(request, timeout, isRecorded: true)
+        let operationID = operationID(of: request)
+        if let reason = state.withLock({ $0.withheld[operationID ?? ""] }) {
+            state.withLock { $0.seen.skipReason = reason }
+            throw .unreachable(reason)
+        }
+        var (response, exchange, rest) = try await send(request, timeout, isRecorded: true)
+        if let completed = RequiredPaging.completed(request, after: response, operationID) {
+            let second = try await send(completed, timeout, isRecorded: true)
+            if second.response.status == 200 {
+                let finding = RequiredPaging.finding(exchange, operationID)
+                state.withLock { state in
+                    state.report.add(finding)
+                    state.seen.addedPaging = true
+                }
+            }
+            (response, exchange, rest) = second
+        }
         note(exchange, isDocumented: isDocumented)
         try await Self.pause(rest)
         return response
@@ -35,6 +51,33 @@ extension Recorder {
         return response
     }
 
+    /// Sends a request at the run's pace, without retrying or recording it.
+    func once(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
+        try await Self.pause(state.withLock { $0.pace.turn(at: .now) })
+        return try await transmit(request, timeout)
+    }
+
+    /// Every request leaves through here, so that no created row is missed.
+    private func transmit(
+        _ request: TransportRequest, _ timeout: Duration
+    ) async throws(TransportError) -> TransportResponse {
+        var identified = request
+        identified.headers.append(HeaderField("User-Agent", userAgent))
+        var received: TransportResponse?
+        defer {
+            if request.method != "GET", let operationID = operationID(of: request) {
+                state.withLock { $0.created.note(request, received, operationID, mark: runMark) }
+            }
+        }
+        let response = try await inner.exchange(identified, timeout: timeout)
+        received = response
+        return response
+    }
+
+    private func operationID(of request: TransportRequest) -> String? {
+        checker.operationID(of: RecordedExchange(method: request.method, url: request.url, status: nil))
+    }
+
     /// Sends a request at the server's pace, and again if need be; `rest` is how long to wait before the next.
     private func send(
         _ request: TransportRequest, _ timeout: Duration, isRecorded: Bool
@@ -44,7 +87,7 @@ extension Recorder {
             let started = ContinuousClock.now
             let response: TransportResponse
             do throws(TransportError) {
-                response = try await inner.exchange(request, timeout: timeout)
+                response = try await transmit(request, timeout)
             } catch {
                 if isRecorded, error != .cancelled {
                     noteSilence(request, error, timeout, took: ContinuousClock.now - started)
@@ -82,10 +125,11 @@ extension Recorder {
     // MARK: - Pace
 
     private func step(after exchange: RecordedExchange, isRecorded: Bool) -> Pace.Step {
-        let fault = GatewayFault(exchange)
-        let retryAfter = exchange.responseHeaders.first { $0.name.lowercased() == "retry-after" }
-            .flatMap { Int($0.value) }.map { Duration.seconds($0) }
+        let fault = RateLimit.fault(of: exchange)
+        let retryAfter = RateLimit.retryAfter(of: exchange, now: wall())
         return state.withLock { state in
+            // After giving up, the clean-up tries each request once.
+            guard state.end == nil else { return .take }
             let step = state.pace.step(
                 after: fault, retryAfter: retryAfter, isRead: ["GET", "HEAD"].contains(exchange.method), at: .now)
             switch step {
@@ -99,6 +143,10 @@ extension Recorder {
                         operationID: checker.operationID(of: exchange), exchange: exchange, fault: fault))
             case .take, .rest: flushRefusals(&state, hasRecovered: fault == nil)
             case .stop(let reason):
+                // A run that ends early must not pass.
+                state.refusals.append(
+                    Finding(operationID: checker.operationID(of: exchange), exchange: exchange, fault: fault))
+                for index in state.refusals.indices { state.refusals[index].severity = .breach }
                 flushRefusals(&state, hasRecovered: false)
                 state.end = state.end ?? reason
             }
@@ -141,10 +189,14 @@ extension Recorder {
     private func note(_ exchange: RecordedExchange, isDocumented: Bool) {
         let checked = isDocumented ? checker.check(exchange) : CheckedExchange(operation: nil)
         let json = isDocumented ? checked.responseJSON : try? JSON.parse(exchange.responseBody.bytes)
-        let fault = GatewayFault(exchange)
+        let fault = RateLimit.fault(of: exchange)
         state.withLock { state in
             state.report.exchangeCount += 1
             state.last = Recorded(exchange: exchange, operationID: checked.operation?.id, json: json)
+            if let operation = checked.operation, state.routes.note(exchange, of: operation.id) {
+                state.seen.skipReason = SkipReason.missingRoute
+                return
+            }
             if let operation = checked.operation, let status = exchange.status {
                 state.report.coverage.record(operationID: operation.id, status: status, body: json)
                 if status == 403 { noteRefusal(exchange, operation, &state) }
@@ -155,6 +207,7 @@ extension Recorder {
             state.seen.suspect = state.seen.suspect ?? suspect
             // What a cache answers is somebody else's, or of another time.
             if exchange.method == "GET", let suspect, case .cached = suspect.fault { return }
+            if let suspect, case .rateLimit = suspect.fault { return state.seen.findings.append(suspect) }
             // Requests of the suite may break the document on purpose: only answers count.
             state.seen.findings += checked.answerFindings(exchange)
             for expectation in [

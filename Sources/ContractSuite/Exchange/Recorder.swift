@@ -21,6 +21,10 @@ final class Recorder: Transport {
         var suspect: Finding?
         /// The excused scope for want of which something was refused.
         var missingScope: Scope?
+        /// Why the check's outcome means nothing, whether it passes or fails.
+        var skipReason: String?
+        /// Whether a list request had to be repeated with `limit` and `offset`.
+        var addedPaging = false
     }
 
     struct State {
@@ -37,6 +41,12 @@ final class Recorder: Transport {
         var refusals: [Finding] = []
         /// Why no more requests are of use.
         var end: String?
+        var created = CreatedRows()
+        /// Other changes that could not be undone.
+        var notUndone: [String] = []
+        var routes = MissingRoutes()
+        /// Operations that must not be sent, each with the reason.
+        var withheld: [String: String] = [:]
     }
 
     /// A value that may be shown once: by `operationID`, in the answer that made it.
@@ -52,10 +62,19 @@ final class Recorder: Transport {
     let state: Mutex<State>
     /// No other run has it: the millisecond in which this one began.
     let runMark: String
+    let userAgent: String
+    let wall: @Sendable () -> Instant
+
+    /// The `createdBy` of this run's credentials, by which they can be found if their IDs are lost.
+    var author: String { "contract suite \(runMark)" }
 
     init(
-        document: OpenAPIDocument, source: JSON?, target: SuiteTarget, options: SuiteOptions, startedAt: Instant
+        document: OpenAPIDocument, source: JSON?, target: SuiteTarget, options: SuiteOptions,
+        wall: @escaping @Sendable () -> Instant
     ) {
+        let startedAt = wall()
+        self.wall = wall
+        userAgent = options.userAgent
         self.document = document
         self.target = target
         inner = target.transport ?? HTTPTransport.shared
@@ -66,8 +85,8 @@ final class Recorder: Transport {
             coverage: Coverage(of: document, source: source), startedAt: startedAt)
         report.minimumCoverage = options.minimumCoverage
         report.baseline = options.baseline
-        if options.profile == .server { report.habits = Habits.all }
-        state = Mutex(State(report: report, pace: Pace(rate: options.rate)))
+        report.habits = Habits.expected(by: options)
+        state = Mutex(State(report: report, pace: Pace(rate: options.rate, maximumWait: options.maximumWait)))
     }
 
     // MARK: - Checks
@@ -79,6 +98,20 @@ final class Recorder: Transport {
             defer { state.seen = Seen() }
             return state.seen
         }
+    }
+
+    /// The result of `work`; nil if it fails for a route that the server does not have. The check then continues.
+    func ifRouted<Value>(_ work: () async throws -> Value) async throws -> Value? {
+        do { return try await work() } catch {
+            guard state.withLock({ $0.seen.skipReason }) == SkipReason.missingRoute else { throw error }
+            state.withLock { $0.seen.skipReason = nil }
+            return nil
+        }
+    }
+
+    /// For a check of the default page, which must not pass because the suite filled in the defaults.
+    func skipIfPagingWasAdded() {
+        state.withLock { if $0.seen.addedPaging { $0.seen.skipReason = "the server requires limit and offset" } }
     }
 
     /// The exchange before this moment.

@@ -2,6 +2,7 @@ public import CivilTime
 public import ContractReport
 public import OpenAPIContract
 import Scheduler0Client
+import Synchronization
 public import WireJSON
 
 /// The contract of Scheduler0 as a series of stories told to a server.
@@ -38,54 +39,59 @@ public struct Suite: Sendable {
     /// - Throws: ``CouldNotRun`` when there is nothing to report.
     public func run(progress: @escaping @Sendable (Check) -> Void = { _ in }) async throws(CouldNotRun) -> Report {
         let stories = try Stories.chosen(by: options)
-        let (started, startedAt) = (ContinuousClock.now, wall())
-        let recorder = Recorder(
-            document: document, source: source, target: target, options: options, startedAt: startedAt)
-        let cleanup = Cleanup()
-        var left = 0
-        do throws(CouldNotRun) {
-            left = try await tell(stories, recorder, cleanup, progress)
-        } catch {
-            _ = await cleanup.run()
-            throw error
+        let started = ContinuousClock.now
+        let session = session(progress)
+        let recorder = session.recorder
+        let isWhole = try await session.run { server, client async throws(CouldNotRun) in
+            try await tell(stories, session, server, client)
         }
-        left += await cleanup.run()
-        // What the cleaning up finds is of no check.
-        recorder.addRest()
         let took = (ContinuousClock.now - started) / .milliseconds(1)
+        let leftovers = session.leftovers
+        let (left, routes) = recorder.state.withLock { ($0.created.rows.count, $0.routes) }
         recorder.change { report in
             report.durationMilliseconds = took
             report.isInterrupted = Task.isCancelled
-            if Task.isCancelled { report.notes.append("interrupted: not every story was told") }
+            // A terminal shows only the first notes.
+            let others = report.notes
+            report.notes = []
+            routes.add(to: &report, document: document)
             if left > 0 {
                 report.notes.append("of what was made, \(left) \(left == 1 ? "row" : "rows") could not be removed")
             }
+            report.notes += leftovers + others
+            if Task.isCancelled { report.notes.append("interrupted: not every story was told") }
+            if target.hadLoginInURL { report.notes.append("the login in the base URL was ignored") }
+            if isWhole { report.noteWhatIsGone() }
         }
         return recorder.report
     }
 
-    /// - Returns: How much of what the stories have made could not be removed.
+    /// Starts each note about something that could not be cleaned up.
+    package static let leftoverPrefix = "left on the server: "
+
+    func session(_ progress: @escaping @Sendable (Check) -> Void) -> Session {
+        let recorder = Recorder(document: document, source: source, target: target, options: options, wall: wall)
+        return Session(recorder: recorder, options: options, progress: progress)
+    }
+
+    /// - Returns: Whether every scenario of the suite ran.
     private func tell(
-        _ stories: [Story], _ recorder: Recorder, _ cleanup: Cleanup, _ progress: @escaping @Sendable (Check) -> Void
-    ) async throws(CouldNotRun) -> Int {
-        let server = ServerCheck(target: target, recorder: recorder, options: options)
-        let (client, isMock) = try await server.client()
+        _ stories: [Story], _ session: Session, _ server: ServerCheck, _ client: Scheduler0
+    ) async throws(CouldNotRun) -> Bool {
         let isAdmin = try await server.isAdmin(client)
         let setup = AccountSetup(
-            target: target, recorder: recorder, cleanup: cleanup, options: options,
-            mayHarm: options.mayHarm ?? isMock)
-        guard let callers = try await callers(setup, client, isAdmin, progress) else { return 0 }
-        var (left, isWhole) = (0, options.isWhole)
+            target: target, recorder: session.recorder, options: options, mayHarm: await server.mayHarm(client))
+        guard let callers = try await callers(setup, client, isAdmin, session.progress) else { return false }
+        var isWhole = options.isWhole
         for story in stories {
-            let end = await tell(story, callers, recorder, progress)
-            left += end.left
-            guard end.goesOn else {
+            let goesOn = await session.scenario(story.name, callers) { (try? await story.tell($0)) != nil }
+            guard goesOn else {
                 isWhole = false
                 break
             }
         }
-        try conclude(recorder, callers, isWhole: isWhole)
-        return left
+        try conclude(session.recorder, callers, isWhole: isWhole)
+        return isWhole
     }
 
     /// The check that comes before all stories: accounts and credentials can be made. Nil when it failed; then nothing else
@@ -126,32 +132,11 @@ public struct Suite: Sendable {
             let known = report.findings.count { finding in
                 finding.severity == .breach && Habits.all.contains { $0.explains(finding) }
             }
-            if known > 0 {
+            if known > 0, options.quirks.isEmpty {
                 report.notes.append(
                     "\(known) of the breaches are known ways of the real server: --profile server lists them apart")
             }
             UnseenAnswers.explain(&report, document: document, callers: callers, isWhole: isWhole)
-            if isWhole { report.noteWhatIsGone() }
         }
-    }
-
-    /// Tells one story. What it has made goes when it ends, so that none depends on another.
-    private func tell(
-        _ story: Story, _ callers: Callers, _ recorder: Recorder, _ progress: @escaping @Sendable (Check) -> Void
-    ) async -> (goesOn: Bool, left: Int) {
-        let traces = Cleanup()
-        let test = TestContext(
-            story: story.name, recorder: recorder, callers: callers, cleanup: traces, options: options,
-            progress: progress, random: Mutexed(SeededGenerator(seed: options.seed, for: story.name)))
-        let goesOn: Bool
-        do throws(Stop) {
-            try await story.tell(test)
-            goesOn = true
-        } catch {
-            goesOn = false
-        }
-        let left = await traces.run()
-        recorder.addRest()
-        return (goesOn, left)
     }
 }

@@ -28,8 +28,13 @@ public struct SuiteOptions: Sendable {
     /// With `server`, the real server's known ways are listed as such.
     public var profile = Profile.documented
     /// Also does what would harm a cluster in use: rotates secrets, restores backups, sends nodes away, uses up quotas.
-    /// Nil: only where the server says that it is a mock.
+    /// Nil: only where the API under test is proven to be this mock.
     public var mayHarm: Bool?
+    /// The longest to wait for a server that keeps rejecting a request with `Retry-After`.
+    package var maximumWait = Duration.seconds(15)
+    package var userAgent = "scheduler0-mock"
+    /// Quirks that are known to be present or absent, by name; `profile` decides the others.
+    package var quirks: [String: Bool] = [:]
 
     public init() {}
 

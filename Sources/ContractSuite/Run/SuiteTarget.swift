@@ -13,6 +13,13 @@ public struct SuiteTarget: Sendable {
     public var staysInAccount = false
     /// How requests travel; nil is HTTP.
     public var transport: (any Transport)?
+    let hadLoginInURL: Bool
+
+    /// The user's credentials; the operator's login takes precedence.
+    var authentication: Authentication? {
+        if let login = operatorLogin { return .operator(username: login.username, password: login.password) }
+        return key.map { .key($0.key, secret: $0.secret) }
+    }
 
     /// - Parameter baseURL: May end in `/api/v1`, as the base URLs of some clients do.
     public init(
@@ -21,6 +28,11 @@ public struct SuiteTarget: Sendable {
         transport: (any Transport)? = nil
     ) {
         var url = baseURL[...]
+        // A login in the URL is never sent. Dropping it here keeps it out of every message and report.
+        let authority = url[(url.firstRange(of: "://")?.upperBound ?? url.startIndex)...].prefix { !"/?#".contains($0) }
+        let loginEnd = authority.lastIndex(of: "@")
+        hadLoginInURL = loginEnd != nil
+        if let loginEnd { url.removeSubrange(authority.startIndex...loginEnd) }
         while url.hasSuffix("/") { url = url.dropLast() }
         self.baseURL = String(url.hasSuffix("/api/v1") ? url.dropLast("/api/v1".count) : url)
         self.key = key

@@ -23,7 +23,7 @@ enum AccountStory {
         }
         try await test.check("it can be renamed", "updateAccount") {
             // By its name the next run finds it.
-            test.cleanup.add { _ = try await admin.updateAccount(id, name: name) }
+            test.cleanup.add("the changed name of account \(id)") { _ = try await admin.updateAccount(id, name: name) }
             let changed = try await admin.updateAccount(id, name: name + " renamed")
             try test.expectEqual(changed.name, name + " renamed", "name")
             try test.expectEqual(

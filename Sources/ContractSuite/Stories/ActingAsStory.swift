@@ -38,10 +38,9 @@ enum ActingAsStory {
         }
         try await test.check("acting as an archived credential is refused", "archiveCredential") {
             let made = try await test.client.createCredential(
-                CredentialCreate(createdBy: "contract suite", scopes: [.read]))
+                CredentialCreate(createdBy: test.author, scopes: [.read]))
             if let secret = made.secret { test.recorder.keepSecret(secret, "the secret of a credential, shown again") }
             try await test.client.archiveCredential(made.id, archivedBy: "contract suite")
-            test.cleanup.add { try await test.client.deleteCredential(made.id, deletedBy: "contract suite") }
             let archived = test.client.authenticated(
                 by: .operatorActing(as: made.apiKey, username: login.username, password: login.password))
             try await test.refused(401, "archived") { () throws(Scheduler0Error) in try await archived.listProjects() }

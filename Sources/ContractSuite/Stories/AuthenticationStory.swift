@@ -59,7 +59,7 @@ enum AuthenticationStory {
         for (name, isDeleted) in [("an archived credential", false), ("a deleted credential", true)] {
             try await test.check("\(name) no longer authenticates", "getCredential") {
                 let made = try await test.client.createCredential(
-                    CredentialCreate(createdBy: "contract suite", scopes: [.read]))
+                    CredentialCreate(createdBy: test.author, scopes: [.read]))
                 let secret = try test.require(made.secret, "the secret of a new credential")
                 test.recorder.keepSecret(secret, "the secret of a credential, shown again")
                 let client = test.client.authenticated(by: .key(made.apiKey, secret: secret))
@@ -68,9 +68,6 @@ enum AuthenticationStory {
                     try await test.client.deleteCredential(made.id, deletedBy: "contract suite")
                 } else {
                     try await test.client.archiveCredential(made.id, archivedBy: "contract suite")
-                    test.cleanup.add {
-                        try? await test.client.deleteCredential(made.id, deletedBy: "contract suite")
-                    }
                 }
                 try await test.refused(401) { () throws(Scheduler0Error) in try await client.listProjects() }
             }

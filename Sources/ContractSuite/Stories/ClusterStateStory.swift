@@ -12,7 +12,7 @@ enum ClusterStateStory {
             return test.skip("the state of the cluster", because: "the cluster's state cannot be set here")
         }
         // Cleaning up goes on when the run is interrupted; nothing else works on a cluster that fails.
-        test.cleanup.add {
+        test.cleanup.add("a fault switched on at /__admin/faults") {
             try test.expect(await become(nil, test), "a cluster that is ready again")
         }
         for state in all { try await go(through: state, admin, test) }

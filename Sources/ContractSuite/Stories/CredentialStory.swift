@@ -14,8 +14,7 @@ enum CredentialStory {
     private static func create(_ test: TestContext, _ scopes: [Scope], seconds: Int64? = nil) async throws -> Credential
     {
         let made = try await test.client.createCredential(
-            CredentialCreate(createdBy: "contract suite", scopes: scopes, expiresInSeconds: seconds))
-        test.cleanup.add { try await test.client.deleteCredential(made.id, deletedBy: "contract suite") }
+            CredentialCreate(createdBy: test.author, scopes: scopes, expiresInSeconds: seconds))
         if let secret = made.secret { test.recorder.keepSecret(secret, "the secret of a credential, shown again") }
         return made
     }
@@ -29,7 +28,7 @@ enum CredentialStory {
             _ = try test.require(made.plaintextSecret, "plaintextSecret")
             try test.expectEqual(made.scopes, [.read, .execute], "scopes in the order given:")
             try test.expectEqual(made.accountID, test.home.account, "the account")
-            try test.expectEqual(made.createdBy, "contract suite", "createdBy")
+            try test.expectEqual(made.createdBy, test.author, "createdBy")
             let created = try test.require(made.dateCreated?.instant, "dateCreated")
             let expires = try test.require(made.expiresAt?.instant, "expiresAt")
             try test.expectEqual((expires - created).milliseconds, 90 * 86_400_000, "a life of 90 days in ms:")
@@ -90,15 +89,15 @@ enum CredentialStory {
         for (name, body, word) in [
             ("without createdBy", ["scopes": ["read"]], "createdBy"),
             ("with an empty createdBy", ["createdBy": "", "scopes": ["read"]], "createdBy"),
-            ("with an unknown scope", ["createdBy": "suite", "scopes": ["fly"]], "fly"),
-            ("with a scope twice", ["createdBy": "suite", "scopes": ["read", "read"]], "duplicate"),
+            ("with an unknown scope", ["createdBy": .string(test.author), "scopes": ["fly"]], "fly"),
+            ("with a scope twice", ["createdBy": .string(test.author), "scopes": ["read", "read"]], "duplicate"),
         ] as [(String, JSON, String)] {
             try await test.check("a credential \(name) is refused", "createCredential") {
                 try test.expect(try await test.raw("POST", "/credentials", body), status: 400, word)
             }
         }
         try await test.check("scopes that are no list are refused", "createCredential") {
-            let body: JSON = ["createdBy": "suite", "scopes": "read"]
+            let body: JSON = ["createdBy": .string(test.author), "scopes": "read"]
             try test.expect(try await test.raw("POST", "/credentials", body), status: 422, "scopes")
         }
         for (asked, given) in [(1, 300), (3600, 3600), (99_999_999, 90 * 86_400)] as [(Int64, Int64)] {

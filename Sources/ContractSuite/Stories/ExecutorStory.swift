@@ -12,7 +12,6 @@ enum ExecutorStory {
 
     private static func create(_ executor: ExecutorCreate, _ test: TestContext) async throws -> Executor {
         let made = try await test.client.createExecutor(executor)
-        test.cleanup.add { try await test.client.deleteExecutor(made.id, deletedBy: "contract suite") }
         for secret in [executor.webhookSecret, executor.cloudAPIKey, executor.cloudAPISecret].compactMap(\.self) {
             test.recorder.keepSecret(secret, "a secret of an executor, shown again")
         }

@@ -30,10 +30,8 @@ enum FreshnessStory {
     }
 
     private static func project(_ test: TestContext) async throws -> Project {
-        let made = try await test.client.createProject(
+        try await test.client.createProject(
             ProjectCreate(name: test.unique(), description: "first", createdBy: "contract suite"))
-        test.cleanup.add { try await test.client.deleteProject(made.id, deletedBy: "contract suite") }
-        return made
     }
 
     /// Most caches say that they answered; one that does not is known by a URL it has not met.

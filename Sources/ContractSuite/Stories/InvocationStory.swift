@@ -13,7 +13,6 @@ enum InvocationStory {
                     // Port 9 of this machine: nobody listens there.
                     name: test.unique(), type: .webhookURL, createdBy: "contract suite",
                     webhookURL: "http://127.0.0.1:9/hook", webhookMethod: "POST"))
-            test.cleanup.add { try await client.deleteExecutor(made.id, deletedBy: "contract suite") }
             return made
         }
         guard let made else { return }
@@ -49,7 +48,6 @@ enum InvocationStory {
         try await test.check("a local executor cannot be tried", "testInvokeExecutor") {
             let local = try await client.registerLocalExecutor(
                 LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
-            test.cleanup.add { try await client.deleteExecutor(local.id, deletedBy: "contract suite") }
             try await test.refused(400, "local") { () throws(Scheduler0Error) in
                 try await client.testInvokeExecutor(local.id)
             }

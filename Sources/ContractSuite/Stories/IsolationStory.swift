@@ -57,10 +57,8 @@ enum IsolationStory {
         let client = other.client
         let project = try await client.createProject(
             ProjectCreate(name: test.unique(), description: "the other account's", createdBy: "contract suite"))
-        test.cleanup.add { try await client.deleteProject(project.id, deletedBy: "contract suite") }
         let executor = try await client.registerLocalExecutor(
             LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
-        test.cleanup.add { try await client.deleteExecutor(executor.id, deletedBy: "contract suite") }
         _ = try await test.made(
             by: client,
             [
@@ -86,7 +84,6 @@ enum IsolationStory {
         try await test.check("a job cannot use another account's executor", "createJobs") {
             let project = try await other.client.createProject(
                 ProjectCreate(name: test.unique(), description: "own", createdBy: "contract suite"))
-            test.cleanup.add { try await other.client.deleteProject(project.id, deletedBy: "contract suite") }
             try await test.refused(400, "executor") { () throws(Scheduler0Error) in
                 try await other.client.createJobs([
                     JobCreate(
@@ -107,9 +104,8 @@ enum IsolationStory {
         }
         try await test.check("names are taken only in one's own account", "createProject") {
             let mine = try await test.client.getProject(fixture.project)
-            let same = try await other.client.createProject(
+            _ = try await other.client.createProject(
                 ProjectCreate(name: mine.name, description: "the same name", createdBy: "contract suite"))
-            test.cleanup.add { try await other.client.deleteProject(same.id, deletedBy: "contract suite") }
         }
         try await test.check("the execution log is one's own", "listExecutions") {
             let log = try await other.client.listExecutions(.init(limit: 100))

@@ -10,7 +10,8 @@ enum JobRuleStory {
             return
         }
         let good: JSONObject = [
-            "projectId": .int(fixture.project), "timezone": "UTC", "executorId": .int(fixture.executor),
+            "projectId": .int(fixture.project), "timezone": "UTC",
+            "executorId": fixture.executorID.map(JSON.int) ?? .null,
             "spec": "@daily",
             "createdBy": "contract suite",
         ]
@@ -43,8 +44,8 @@ enum JobRuleStory {
         }
         try await test.check("a job with an end before its start is refused", "createJobs") {
             var job = good
-            job["startDate"] = "2027-01-02T00:00:00Z"
-            job["endDate"] = "2027-01-01T00:00:00Z"
+            job["startDate"] = "2097-01-02T00:00:00Z"
+            job["endDate"] = "2097-01-01T00:00:00Z"
             try test.expect(try await test.raw("POST", "/jobs", [.object(job)]), status: 400, "end date")
         }
         try await test.check("a job with neither spec nor start is refused", "createJobs") {
@@ -80,7 +81,7 @@ enum JobRuleStory {
                 for (field, value) in changes { job[field] = value }
                 let answer = try await test.raw("POST", "/jobs", [.object(job)])
                 try test.expect(answer, status: 202)
-                let requestID = try test.require(answer.data.stringValue, "a request id")
+                let requestID = try test.require(answer.taskID, "a request id")
                 let task = try await test.client.waitForTask(requestID, atMost: test.options.taskTimeout)
                 let made = try test.require((try? JSON.parse(Array(task.output.utf8)))?[0], "the job in the output")
                 let id = try test.require(made["id"]?.intValue, "an id")

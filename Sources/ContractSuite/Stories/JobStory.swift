@@ -17,8 +17,8 @@ enum JobStory {
         let fixture = try await test.check("a project and an executor", nil) { try await JobFixture(test) }
         guard let fixture else { return }
         let asked = JobCreate(
-            projectID: fixture.project, timezone: "Europe/Berlin", executorID: fixture.executor, spec: "30 9 * * 1",
-            data: "{\"a\":\"<b>\"}", startDate: "2027-01-01T10:00:00+01:00", endDate: "2028-01-01T10:00:00+01:00",
+            projectID: fixture.project, timezone: "Europe/Berlin", executorID: fixture.executorID, spec: "30 9 * * 1",
+            data: "{\"a\":\"<b>\"}", startDate: "2097-01-01T10:00:00+01:00", endDate: "2098-01-01T10:00:00+01:00",
             timezoneOffset: 3600, retryMax: 2, status: .active, createdBy: "contract suite")
         let made = try await test.check("a job is made by a task", "createJobs") {
             try await create(asked, test)
@@ -42,7 +42,7 @@ enum JobStory {
 
     /// The 202, its Location, and the task to its end.
     private static func create(_ asked: JobCreate, _ test: TestContext) async throws -> Job {
-        let requestID = try await test.client.createJobs([asked])
+        let requestID = try await test.submit([asked], by: test.client)
         let location = test.recorder.last?.exchange.responseHeaders.first { $0.name.lowercased() == "location" }?.value
         try test.expectEqual(location, "/async-tasks/\(requestID)", "Location")
         let task = try await test.client.waitForTask(requestID, atMost: test.options.taskTimeout)
@@ -127,12 +127,12 @@ enum JobStory {
                 by: test.client,
                 [
                     JobCreate(
-                        projectID: fixture.project, timezone: "UTC", executorID: fixture.executor,
-                        startDate: "2027-06-01T12:00:00+02:00", createdBy: "contract suite")
+                        projectID: fixture.project, timezone: "UTC", executorID: fixture.executorID,
+                        startDate: "2097-06-01T12:00:00+02:00", createdBy: "contract suite")
                 ])
             let job = try await test.client.getJob(try test.require(jobs.first?.id, "a job"))
             try test.expect(job.spec == nil || job.spec == "", "no spec", found: job.spec)
-            let start: Timestamp = "2027-06-01T10:00:00Z"
+            let start: Timestamp = "2097-06-01T10:00:00Z"
             try test.expectEqual(job.startDate?.instant, start.instant, "the offset of startDate respected:")
         }
     }

@@ -63,7 +63,6 @@ enum LocalExecutorStory {
                 ExecutorCreate(
                     name: test.unique(), type: .webhookURL, createdBy: "contract suite",
                     webhookURL: "http://127.0.0.1:9/", webhookMethod: "POST"))
-            test.cleanup.add { try await client.deleteExecutor(hook.id, deletedBy: "contract suite") }
             try await test.refused(400, "local") { () throws(Scheduler0Error) in
                 try await client.pullLocalExecutorJobs(hook.id)
             }

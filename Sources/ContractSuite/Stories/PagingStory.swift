@@ -39,22 +39,18 @@ enum PagingStory {
 
     private static func rows(_ test: TestContext) async throws {
         let client = test.client
-        var (projects, executors): ([Int64], [Int64]) = ([], [])
+        var (projects, executors): ([Int64], [Int64?]) = ([], [])
         for index in 0..<rowCount {
             let project = try await client.createProject(
                 ProjectCreate(
                     name: test.unique(), description: "row \(test.number(below: 5))", createdBy: "contract suite"))
-            test.cleanup.add { try await client.deleteProject(project.id, deletedBy: "contract suite") }
             projects.append(project.id)
-            let executor = try await client.createExecutor(
-                ExecutorCreate(
-                    name: test.unique(), type: .local, createdBy: "maker \(index % 3)", command: "true"))
-            test.cleanup.add { try await client.deleteExecutor(executor.id, deletedBy: "contract suite") }
-            executors.append(executor.id)
-            let made = try await client.createCredential(
+            let executor = ExecutorCreate(
+                name: test.unique(), type: .local, createdBy: "maker \(index % 3)", command: "true")
+            executors.append(try await test.recorder.ifRouted { try await client.createExecutor(executor).id })
+            _ = try await client.createCredential(
                 CredentialCreate(
-                    createdBy: "maker \(index % 3)", scopes: [.read], expiresInSeconds: 3600 + Int64(index)))
-            test.cleanup.add { try await client.deleteCredential(made.id, deletedBy: "contract suite") }
+                    createdBy: "\(test.author) \(index % 3)", scopes: [.read], expiresInSeconds: 3600 + Int64(index)))
         }
         let jobs = (0..<rowCount).map { index in
             JobCreate(
@@ -82,6 +78,7 @@ enum PagingStory {
         ] {
             try await test.check("\(list.path)\(query) says which part it is", list.operationID) {
                 let data = try test.expect(try await test.raw("GET", list.path + query), status: 200).data
+                test.recorder.skipIfPagingWasAdded()
                 try test.expectEqual(data["limit"]?.intValue, Int64(limit), "limit")
                 try test.expectEqual(data["offset"]?.intValue, Int64(offset), "offset")
                 let rows = data[list.plural]?.arrayValue ?? []

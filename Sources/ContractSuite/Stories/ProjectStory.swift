@@ -11,7 +11,6 @@ enum ProjectStory {
             let before = try await client.listProjects(.init(limit: 1)).total
             let made = try await client.createProject(
                 ProjectCreate(name: name, description: "<first> & \"ünïcode\" 漢字 🙂", createdBy: "contract suite"))
-            test.cleanup.add { try await client.deleteProject(made.id, deletedBy: "contract suite") }
             try test.expectEqual(made.name, name, "name")
             try test.expectEqual(made.description, "<first> & \"ünïcode\" 漢字 🙂", "description")
             try test.expectEqual(made.accountID, test.home.account, "the account")
@@ -85,11 +84,12 @@ enum ProjectStory {
         let death: Void? = try await test.check(
             "deleted, it is gone, and its jobs with it", "deleteProject"
         ) {
+            let executor = try await test.recorder.ifRouted { try await test.localExecutor(of: client) }
             let jobs = try await test.made(
                 by: client,
                 [
                     JobCreate(
-                        projectID: made.id, timezone: "UTC", executorID: try await test.localExecutor(of: client),
+                        projectID: made.id, timezone: "UTC", executorID: executor,
                         spec: "@daily", createdBy: "contract suite")
                 ])
             let job = try test.require(jobs.first, "a job")

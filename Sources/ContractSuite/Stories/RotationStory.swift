@@ -8,6 +8,10 @@ enum RotationStory {
         guard let admin = test.callers.admin else {
             return test.skip("secrets are rotated", because: SkipReason.noAdmin)
         }
+        // Invalid requests too: a server that wrongly accepts one would rotate its secrets.
+        guard test.callers.mayHarm else {
+            return test.skip("secrets are rotated", "rotateSecret", because: SkipReason.harmful)
+        }
         for (title, body, word) in [
             ("without the old key", [:], "oldSecretKey"), ("with an empty key", ["oldSecretKey": ""], "oldSecretKey"),
             ("with a key that is no hex", ["oldSecretKey": "nonsense"], "hex"),
@@ -17,9 +21,6 @@ enum RotationStory {
                 let answer = try await test.raw("POST", "/account/rotate-secret", body, as: .client(admin))
                 try test.expect(answer, status: 400, word)
             }
-        }
-        guard test.callers.mayHarm else {
-            return test.skip("secrets are rotated", "rotateSecret", because: SkipReason.harmful)
         }
         try await test.check("every secret is encrypted anew, and opens as before", "rotateSecret") {
             let counts = try await admin.rotateSecret(oldSecretKey: String(repeating: "0f", count: 32))

@@ -42,7 +42,7 @@ enum ScopeStory {
         try await test.check("scope admin is not for everyone to grant", "createCredential") {
             try await test.refused(403, "admin") { () throws(Scheduler0Error) in
                 try await test.home.client.createCredential(
-                    CredentialCreate(createdBy: "contract suite", scopes: [.read, .admin]))
+                    CredentialCreate(createdBy: test.author, scopes: [.read, .admin]))
             }
         }
         guard let admin = test.callers.admin else {
@@ -50,7 +50,7 @@ enum ScopeStory {
         }
         try await test.check("an operator or admin grants scope admin", "createCredential") {
             let made = try await admin.createCredential(
-                CredentialCreate(createdBy: "contract suite", scopes: [.admin]))
+                CredentialCreate(createdBy: test.author, scopes: [.admin]))
             if let secret = made.secret { test.recorder.keepSecret(secret, "the secret of a credential, shown again") }
             try test.expectEqual(made.scopes, [.admin], "scopes")
             try await admin.deleteCredential(made.id, deletedBy: "contract suite")

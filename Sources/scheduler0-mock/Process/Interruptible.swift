@@ -10,19 +10,24 @@ import Synchronization
 /// Runs checks that can be interrupted: SIGINT and SIGTERM cancel them, and they clean up before they end. A second
 /// signal ends the program at once.
 enum Interruptible {
-    static func run(
-        _ work: @escaping @Sendable (@escaping @Sendable (Check) -> Void) async throws -> Report
-    ) throws -> (report: Report, isInterrupted: Bool) {
+    static func run<Value: Sendable>(
+        _ work: @escaping @Sendable (@escaping @Sendable (Check) -> Void) async throws -> Value
+    ) throws -> (report: Value, isInterrupted: Bool) {
         let progress = ProgressLine()
         defer { progress.end() }
         let task = Task { try await work { progress.show($0) } }
         let wasInterrupted = Atomic(false)
         let signals = StopSignals { interrupt(task) }
         defer { signals.cancel() }
-        let result = try waitFor { () async throws -> Report in
+        let result = try waitFor { () async throws -> Value in
             defer { wasInterrupted.store(task.isCancelled, ordering: .relaxed) }
             do { return try await task.value } catch {
-                throw task.isCancelled ? CommandFailure.exit(exitCode) : error
+                guard task.isCancelled else { throw error }
+                // The message lists what could not be cleaned up.
+                if let message = (error as? CommandFailure)?.message {
+                    Standard.error.write("scheduler0-mock: \(message)\n")
+                }
+                throw CommandFailure.exit(exitCode)
             }
         }
         return (result, wasInterrupted.load(ordering: .relaxed))
@@ -31,7 +36,7 @@ enum Interruptible {
     /// Of a program that SIGINT has ended.
     static let exitCode: Int32 = 130
 
-    private static func interrupt(_ task: Task<Report, any Error>) {
+    private static func interrupt<Value>(_ task: Task<Value, any Error>) {
         if task.isCancelled { exit(exitCode) }
         task.cancel()
         Standard.error.write("scheduler0-mock: interrupted: removing what was made (once more ends it at once)\n")

@@ -15,64 +15,60 @@ struct Contract: ParsableCommand {
         commandName: "contract",
         abstract: "Check a server, or recorded traffic, against the contract.",
         discussion: """
-            The credentials are also taken from SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET,
+            Credentials are also read from SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET, \
             SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD, which `exec` sets for its command.
-            With the operator's login, or a key with scope admin, the suite works in accounts of its own and checks all;
-            with another key it checks what it can in the given account, and says what it left out.
-            What has one cause is one finding. A breach that is accepted in a baseline leaves the run green.
-            Exit codes: 0 the contract is kept, 1 it is broken, 2 it could not be checked, 130 interrupted.
+            With the operator's login or a key with scope admin, the suite runs in accounts of its own. With another key \
+            it runs in the given account and lists the checks it skipped.
+            Violations with the same cause are reported as one finding. Those in a baseline do not fail the run.
+            Exit codes: 0 no violations, 1 violations, 2 the server could not be checked, 130 interrupted.
             """)
 
     @OptionGroup(title: "Server")
     var server: ContractTargetFlags
 
-    @Option(help: ArgumentHelp("Check recorded traffic (HAR 1.2) in place of a server.", valueName: "file"))
+    @Option(help: ArgumentHelp("Check recorded traffic (HAR 1.2) instead of a server.", valueName: "file"))
     var har: String?
 
-    @Flag(help: "With --har: take a request that breaks the document for a breach.")
+    @Flag(help: "With --har: also fail on requests that violate the OpenAPI document.")
     var strictRequests = false
 
     @Option(
         help: ArgumentHelp(
-            "Tell these stories only, by name or its beginning; separated by commas. See --list.", valueName: "names"))
+            "Run only these scenarios (comma-separated names or prefixes). See --list.", valueName: "names"))
     var only: String?
 
     @Option(
         help: ArgumentHelp(
-            "Leave these stories out, by name or its beginning; separated by commas.", valueName: "names"))
+            "Skip these scenarios (comma-separated names or prefixes).", valueName: "names"))
     var except: String?
 
-    @Flag(help: "Print the stories and end.")
+    @Flag(help: "List the scenarios and exit.")
     var list = false
 
-    @Flag(help: "End after the first failure.")
+    @Flag(help: "Stop after the first failure.")
     var failFast = false
 
-    @Option(help: ArgumentHelp("How long one exchange may take. (default: 60)", valueName: "seconds"))
-    var timeout: Seconds?
+    @OptionGroup var pace: PaceFlags
 
-    @Option(help: ArgumentHelp("Send so many requests a second at most.", valueName: "number"))
-    var rate: Rate?
-
-    @Option(help: ArgumentHelp("What order and data follow from. (default: 0)", valueName: "number"))
+    @Option(help: ArgumentHelp("Seed for scenario order and test data. (default: 0)", valueName: "number"))
     var seed: UInt64?
 
     @Flag(
         help: """
-            Also rotate secrets, restore backups, send nodes away and use up quotas. Done without asking only where the \
-            server says that it is a mock.
+            Also run destructive checks: rotate secrets, restore backups, remove cluster nodes and exhaust quotas. \
+            By default they run only if the API under test is proven to be this mock.
             """)
     var mayHarm = false
 
     @Option(
         help: ArgumentHelp(
-            "Exit 1 when fewer of the documented answers that a request can provoke were seen.", valueName: "percent"))
+            "Exit 1 if coverage of the reachable documented responses is lower.", valueName: "percent"))
     var minCoverage: Percentage?
 
     @Option(
         help: """
-            What the server is held to: its documents (documented), or the real server's known ways as well, which are \
-            then listed and are no breach (server). (default: documented)
+            Validate against the API documentation (documented), or also accept and list the real server's known \
+            deviations (server). (default: documented)
             """)
     var profile: SuiteOptions.Profile?
 
@@ -101,6 +97,10 @@ struct Contract: ParsableCommand {
                 throw CommandFailure.cannotStart("contract: \(error)")
             }
         }
+        // In full, since the terminal report shortens long notes.
+        for note in report.notes where note.hasPrefix(Suite.leftoverPrefix) {
+            Standard.error.write("scheduler0-mock: contract: \(note)\n")
+        }
         try conclude(report, destinations, environment, isInterrupted: isInterrupted)
     }
 
@@ -113,16 +113,14 @@ struct Contract: ParsableCommand {
     }
 
     private func options(_ environment: Environment) throws(CommandFailure) -> SuiteOptions {
-        var options = SuiteOptions()
+        var options = try pace.options(environment)
         let names: String? = try environment.value(only, "only")
         options.only = (names ?? "").split(separator: ",").map { $0.filter { $0 != " " } }
         let others: String? = try environment.value(except, "except")
         options.except = (others ?? "").split(separator: ",").map { $0.filter { $0 != " " } }
-        options.rate = try environment.value(rate, "rate")?.number
         options.baseline = try baseline.known(environment)
         if let value = try environment.value(profile, "profile") { options.profile = value }
         options.failsFast = try environment.isSet(failFast, "fail-fast")
-        if let value = try environment.value(timeout, "timeout") { options.timeout = value.duration }
         if let value = try environment.value(seed, "seed") { options.seed = value }
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
         if try environment.isSet(mayHarm, "may-harm") { options.mayHarm = true }

@@ -1,0 +1,28 @@
+import Synchronization
+
+/// Changes to undo at the end of a scenario, the latest first. New rows need no step: ``RowRemoval`` deletes them.
+final class Cleanup: Sendable {
+    typealias Step = @Sendable () async throws -> Void
+
+    private let steps = Mutex<[(remains: String, undo: Step)]>([])
+
+    /// - Parameter remains: What stays on the server if the step fails.
+    func add(_ remains: String, _ step: @escaping Step) { steps.withLock { $0.append((remains, step)) } }
+
+    /// Runs all steps, even in a cancelled task.
+    ///
+    /// - Returns: What remains of the steps that failed.
+    func run() async -> [String] {
+        let steps = steps.withLock { steps in
+            defer { steps = [] }
+            return steps
+        }
+        return await Task.detached {
+            var left: [String] = []
+            for step in steps.reversed() {
+                do { try await step.undo() } catch { left.append(step.remains) }
+            }
+            return left
+        }.value
+    }
+}

@@ -1,0 +1,84 @@
+import ContractReport
+import Scheduler0Client
+import WireJSON
+
+/// The rows that a run has created and not yet deleted.
+///
+/// They are read from the traffic rather than registered by the scenarios. That covers responses the client cannot
+/// decode, and invalid requests that the server accepted. Jobs are deleted with their project.
+struct CreatedRows: Sendable {
+    struct Row: Sendable {
+        /// Position in the order of creation.
+        let number: Int
+        /// `credentials`, `projects` or `executors`.
+        let collection: String
+        /// Nil when the response did not contain one.
+        var id: Int64?
+        /// False when the request failed in a way that leaves open whether the row was created.
+        let isCertain: Bool
+        /// The headers of the request that created it.
+        let headers: [HeaderField]
+
+        var account: String? { CreatedRows.account(in: headers) }
+        /// The field in which the suite puts the run's mark.
+        var markedField: String { collection == "credentials" ? "createdBy" : "name" }
+    }
+
+    var rows: [Row] = []
+    /// The number of the next row.
+    private(set) var count = 0
+
+    private static let collections = [
+        "createCredential": "credentials", "createProject": "projects", "createExecutor": "executors",
+        "registerLocalExecutor": "executors",
+    ]
+
+    /// - Parameter response: Nil when none arrived.
+    mutating func note(_ request: TransportRequest, _ response: TransportResponse?, _ operationID: String, mark: String)
+    {
+        let succeeded = response.map { (200..<300).contains($0.status) } ?? false
+        if request.method == "DELETE", succeeded {
+            let path = RequestURL(request.url).path
+            let account = Self.account(in: request.headers)
+            rows.removeAll { row in row.account == account && path.hasSuffix("/\(row.collection)/\(row.id ?? -1)") }
+        }
+        guard let collection = Self.collections[operationID] else { return }
+        let isMarked = String(decoding: request.body, as: UTF8.self).contains(mark)
+        guard succeeded || isMarked && (response?.status ?? 500) >= 500 else { return }
+        let json = succeeded ? response.flatMap { try? JSON.parse($0.body) } : nil
+        rows.append(
+            Row(
+                number: count, collection: collection, id: json.flatMap { Self.id(of: $0["data"] ?? $0) },
+                isCertain: succeeded && json?["success"]?.boolValue != false, headers: request.headers))
+        count += 1
+    }
+
+    /// A row's ID, whether it is a number or a string.
+    static func id(of row: JSON) -> Int64? {
+        let value = row.objectValue?.members.first { $0.key.lowercased() == "id" }?.value
+        guard let id = value?.intValue ?? value?.stringValue.flatMap({ Int64($0) }), id > 0 else { return nil }
+        return id
+    }
+
+    private static func account(in headers: [HeaderField]) -> String? {
+        headers.first { $0.name.lowercased() == "x-account-id" }?.value
+    }
+
+    /// One line for each collection and account: `credentials 4, 5 in account 2`.
+    func descriptions(mark: String) -> [String] {
+        Dictionary(grouping: rows) { [$0.collection, $0.account ?? ""] }.values.flatMap { group -> [String] in
+            let (first, ids) = (group[0], group.compactMap(\.id))
+            let place = first.account.map { " in account \($0)" } ?? ""
+            var lines: [String] = []
+            if !ids.isEmpty {
+                lines.append("\(first.collection) \(ids.map { String($0) }.joined(separator: ", "))\(place)")
+            }
+            if ids.count < group.count {
+                lines.append(
+                    "up to \(group.count - ids.count) \(first.collection)\(place) whose IDs the server did not return "
+                        + "(look for \(mark) in \(first.markedField))")
+            }
+            return lines
+        }.sorted()
+    }
+}

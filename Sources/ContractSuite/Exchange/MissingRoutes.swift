@@ -1,0 +1,50 @@
+import ContractReport
+import OpenAPIContract
+
+/// The documented operations for which the server has no route, as is usual for an older version.
+struct MissingRoutes: Sendable {
+    /// The first exchange that showed it, by operation ID.
+    private var missing: [String: RecordedExchange] = [:]
+    private var served: Set<String> = []
+
+    func contains(_ operationID: String) -> Bool { missing[operationID] != nil }
+
+    /// - Returns: Whether the response is the router's own 404 or 405, for an operation that has never succeeded.
+    mutating func note(_ exchange: RecordedExchange, of operationID: String) -> Bool {
+        guard exchange.method != "HEAD" else { return exchange.status == 404 && contains(operationID) }
+        if let status = exchange.status, status < 300 { served.insert(operationID) }
+        let body = exchange.responseBody.bytes
+        let isUnrouted =
+            exchange.status == 404 && body.starts(with: "404 page not found".utf8)
+            || exchange.status == 405 && body.isEmpty
+        guard isUnrouted, !served.contains(operationID) else { return false }
+        missing[operationID] = missing[operationID] ?? exchange
+        return true
+    }
+
+    /// Adds one finding for all of them, and a note that names them.
+    func add(to report: inout Report, document: OpenAPIDocument) {
+        let operations = document.operations.filter { contains($0.id) }
+        guard !operations.isEmpty else { return }
+        let expectation = Finding.Expectation(
+            expected: "a route for every documented operation",
+            found: "\(operations.count) missing: the server is probably an older version")
+        for operation in operations {
+            let check = Check(
+                name: "\(operation.method) \(operation.pathTemplate) exists", story: "routes",
+                operationID: operation.id, outcome: .passed)
+            let finding = Finding(operationID: operation.id, exchange: missing[operation.id], expectation: expectation)
+            _ = report.add(check, [finding])
+        }
+        report.notes.append("missing routes: \(names(of: operations, in: document).joined(separator: ", "))")
+    }
+
+    /// `/executors` where nothing under that prefix is served, otherwise `POST /credentials/{id}/archive`.
+    private func names(of operations: [Operation], in document: OpenAPIDocument) -> [String] {
+        func prefix(_ operation: Operation) -> String { "/\(operation.pathTemplate.dropFirst().prefix { $0 != "/" })" }
+        let working = Set(document.operations.filter { served.contains($0.id) }.map(prefix))
+        var seen: Set<String> = []
+        return operations.map { working.contains(prefix($0)) ? "\($0.method) \($0.pathTemplate)" : prefix($0) }
+            .filter { seen.insert($0).inserted }
+    }
+}

@@ -1,0 +1,31 @@
+import ContractReport
+import Scheduler0Client
+
+/// The 2024 server rejects a list request without `limit` and `offset` (measured). That is reported as one finding, and
+/// the request is repeated with the documented defaults, so that the check which sent it can continue.
+enum RequiredPaging {
+    private static let lists = ["listCredentials", "listProjects", "listExecutors", "listJobs"]
+    private static let defaults = [(name: "limit", value: "10"), (name: "offset", value: "0")]
+
+    /// The request with the defaults filled in; nil unless it may have been rejected for leaving them out.
+    static func completed(
+        _ request: TransportRequest, after response: TransportResponse, _ operationID: String?
+    ) -> TransportRequest? {
+        guard response.status == 400, request.method == "GET", lists.contains(operationID ?? "") else { return nil }
+        let url = RequestURL(request.url)
+        let absent = defaults.filter { pair in !url.query.contains { $0.name == pair.name && !$0.value.isEmpty } }
+        guard !absent.isEmpty else { return nil }
+        let given = (url.queryText ?? "").split(separator: "&").filter { !$0.hasSuffix("=") }.map { String($0) }
+        let query = (given + absent.map { "\($0.name)=\($0.value)" }).joined(separator: "&")
+        var request = request
+        request.url = "\(request.url.prefix { $0 != "?" })?\(query)"
+        return request
+    }
+
+    static func finding(_ exchange: RecordedExchange, _ operationID: String?) -> Finding {
+        Finding(
+            operationID: operationID, exchange: exchange,
+            expectation: .init(
+                expected: "limit and offset to be optional in lists", found: "that they are required"))
+    }
+}

@@ -1,0 +1,49 @@
+import ContractReport
+import Scheduler0Client
+import Synchronization
+
+/// One run against a server, for the scenarios or for calibration: connects, does the work, and always cleans up.
+struct Session: Sendable {
+    let recorder: Recorder
+    let options: SuiteOptions
+    let progress: @Sendable (Check) -> Void
+
+    /// Calls `work` with the user's client, then deletes every row that was created.
+    ///
+    /// - Throws: ``CouldNotRun``, which then also lists what is left on the server.
+    func run<Value>(
+        _ work: (ServerCheck, Scheduler0) async throws(CouldNotRun) -> Value
+    ) async throws(CouldNotRun) -> Value {
+        let server = ServerCheck(target: recorder.target, recorder: recorder, options: options)
+        let removal = RowRemoval(recorder: recorder, timeout: options.timeout)
+        do throws(CouldNotRun) {
+            let value = try await work(server, server.client())
+            await removal.run()
+            recorder.addRest()
+            return value
+        } catch {
+            await removal.run()
+            throw CouldNotRun(([error.description] + leftovers).joined(separator: "; "))
+        }
+    }
+
+    /// Runs one scenario and removes what it created, so that no scenario depends on another.
+    func scenario<Value>(_ name: String, _ callers: Callers, _ work: (TestContext) async -> Value) async -> Value {
+        let first = recorder.state.withLock { $0.created.count }
+        let test = TestContext(
+            story: name, recorder: recorder, callers: callers, cleanup: Cleanup(), options: options,
+            progress: progress, random: Mutexed(SeededGenerator(seed: options.seed, for: name)))
+        let value = await work(test)
+        let left = await test.cleanup.run()
+        recorder.state.withLock { $0.notUndone += left }
+        await RowRemoval(recorder: recorder, timeout: options.timeout).run(from: first)
+        recorder.addRest()
+        return value
+    }
+
+    /// What could not be removed, one line for each kind.
+    var leftovers: [String] {
+        recorder.state.withLock { $0.created.descriptions(mark: recorder.runMark) + $0.notUndone }
+            .map { Suite.leftoverPrefix + $0 }
+    }
+}

@@ -1,0 +1,136 @@
+"""A stand-in for a user's cluster: the mock behind a programmable gateway that hides what identifies it."""
+
+import http.client
+import json
+import re
+import subprocess
+import threading
+from contextlib import contextmanager
+from dataclasses import dataclass, field, replace
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from urllib.parse import urlsplit
+
+from scheduler0_mock.binary import find_program
+
+OPERATOR = ["--username", "username", "--password", "password"]
+KEY = ["--api-key", "api-key", "--api-secret", "api-secret", "--account-id", "123"]
+LOGIN = {"Authorization": "Basic dXNlcm5hbWU6cGFzc3dvcmQ=", "X-Peer": "cmd"}
+
+
+@dataclass
+class Request:
+    method: str
+    target: str
+    headers: dict
+    body: bytes = b""
+
+    @property
+    def path(self):
+        return urlsplit(self.target).path.replace("/api/v1", "", 1)
+
+    def send(self, url):
+        connection = http.client.HTTPConnection(urlsplit(url).netloc, timeout=60)
+        try:
+            connection.request(self.method, self.target, self.body, self.headers)
+            response = connection.getresponse()
+            hidden = ("x-mock-", "content-length", "transfer-encoding")
+            headers = {name: value for name, value in response.getheaders() if not name.lower().startswith(hidden)}
+            return Response(response.status, response.read(), headers)
+        finally:
+            connection.close()
+
+
+@dataclass
+class Response:
+    status: int
+    body: bytes
+    headers: dict = field(default_factory=lambda: {"Content-Type": "application/json"})
+
+    @property
+    def data(self):
+        return json.loads(self.body)["data"]
+
+
+def envelope(status, data, headers=()):
+    response = Response(status, json.dumps({"data": data, "success": status < 300}).encode())
+    response.headers.update(headers)
+    return response
+
+
+@contextmanager
+def mock(*options):
+    """Yields the URL of a mock started with these command-line options."""
+    command = [find_program(), "serve", "--port", "0", *options]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as process:
+        try:
+            yield process.stdout.readline().split()[-1]
+        finally:
+            process.terminate()
+
+
+@contextmanager
+def gateway(respond):
+    """Yields a server with `url` and the `requests` it received. `respond` maps a Request to a Response."""
+
+    class Handler(BaseHTTPRequestHandler):
+        protocol_version = "HTTP/1.1"
+        disable_nagle_algorithm = True
+
+        def do_GET(self):
+            headers = dict(self.headers)
+            request = Request(self.command, self.path, headers, self.rfile.read(int(headers.pop("Content-Length", 0))))
+            server.requests.append(request)
+            try:
+                response = respond(request)
+            except ConnectionError:
+                self.close_connection = True
+                return
+            self.send_response_only(response.status)
+            for name, value in {**response.headers, "Content-Length": len(response.body)}.items():
+                self.send_header(name, value)
+            self.end_headers()
+            if self.command != "HEAD":
+                self.wfile.write(response.body)
+
+        do_POST = do_PUT = do_PATCH = do_DELETE = do_HEAD = do_OPTIONS = do_GET
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.url, server.requests = f"http://127.0.0.1:{server.server_port}", []
+        threading.Thread(target=server.serve_forever, args=(0.02,), daemon=True).start()
+        try:
+            yield server
+        finally:
+            server.shutdown()
+
+
+def run(*arguments):
+    command = [find_program(), *map(str, arguments)]
+    return subprocess.run(command, check=False, capture_output=True, text=True, timeout=300)
+
+
+def rows(url, account=123):
+    """All rows of an account, by collection."""
+    headers = {**LOGIN, "X-Account-ID": str(account)}
+    return {
+        name: Request("GET", f"/api/v1/{name}?limit=100", headers).send(url).data.get(name, [])
+        for name in ("credentials", "projects", "executors", "jobs")
+    }
+
+
+def older_server(url):
+    """Responds as the 2024 server was measured to: few routes, no accounts, lists need limit and offset."""
+
+    def respond(request):
+        if request.path.split("/")[1] not in ("healthcheck", "credentials", "projects", "jobs", "async-tasks"):
+            return Response(404, b"404 page not found\n", {"Content-Type": "text/plain; charset=utf-8"})
+        headers = {name.lower(): value for name, value in request.headers.items()}
+        account = headers.get("x-account-id", "123").encode()
+        response = replace(request, headers={**headers, "x-account-id": "123"}).send(url)
+        response.body = re.sub(rb'(accountId\\?":)123', lambda match: match[1] + account, response.body)
+        if request.method == "GET" and request.path in ("/credentials", "/projects", "/jobs"):
+            for name in ("limit", "offset"):
+                if response.status != 401 and f"{name}=" not in request.target:
+                    return envelope(400, f"{name} is not provided")
+        return envelope(202, [1], response.headers) if response.status == 202 else response
+
+    return respond
