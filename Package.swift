@@ -29,6 +29,13 @@ let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 
+// Homebrew installs outside the compiler's search paths.
+#if os(macOS)
+    let yamlConfig: String? = "yaml-0.1"
+#else
+    let yamlConfig: String? = nil
+#endif
+
 let package = Package(
     name: "scheduler0-mock",
     platforms: [.macOS(.v15)],
@@ -55,8 +62,10 @@ let package = Package(
         .systemLibrary(name: "CScheduler0SQLite", providers: [.apt(["libsqlite3-dev"])]),
         .systemLibrary(name: "CScheduler0Library"),
         .systemLibrary(name: "CScheduler0Zlib", providers: [.apt(["zlib1g-dev"])]),
+        .systemLibrary(name: "CScheduler0YAML", pkgConfig: yamlConfig, providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
+        module("UserInput", ["CScheduler0YAML", "CivilTime", "WireJSON"]),
         module("OpenAPIContract", ["WireJSON"]),
-        module("ContractReport", ["CivilTime", "OpenAPIContract", "WireJSON"]),
+        module("ContractReport", ["CivilTime", "OpenAPIContract", "UserInput", "WireJSON"]),
         module(
             "ContractProxy",
             [
@@ -76,13 +85,13 @@ let package = Package(
                 "APSchedulerTriggers", "CScheduler0Document", "CScheduler0SQLite", "CivilTime", "Cron",
                 "OpenAPIContract",
                 "ScheduleLanguage",
-                "Scheduler0API", "Suggestions", "WireJSON", crypto,
+                "Scheduler0API", "Suggestions", "UserInput", "WireJSON", crypto,
             ], exclude: ["Control/control.json", "FlaskAPScheduler/flask-apscheduler.json"]),
         module(
             "MockServer",
             [
                 "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "MockCore",
-                "OpenAPIContract", "Sockets",
+                "OpenAPIContract", "Sockets", "UserInput",
                 "WireJSON", logging, nioCore, nioHTTP1, nioPosix,
             ], exclude: ["Page"]),
         module(
@@ -92,7 +101,7 @@ let package = Package(
             name: "scheduler0-mock",
             dependencies: [
                 "CScheduler0Library", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CivilTime",
-                "MockCore",
+                "MockCore", "UserInput",
                 "MockServer", "OpenAPIContract", "Scheduler0Client", "Sockets", "WireJSON", argumentParser, logging,
             ],
             swiftSettings: strict),
@@ -105,6 +114,7 @@ let package = Package(
 
         tests("TidyTests", []),
         tests("WireJSONTests", ["WireJSON"]),
+        tests("UserInputTests", ["CivilTime", "UserInput", "WireJSON"]),
         tests("CivilTimeTests", ["CivilTime"]),
         tests(
             "CommandTests",

@@ -11,6 +11,19 @@ extension JSON {
     public static func parse(_ text: String, maximumDepth: Int = 512) throws(JSONError) -> JSON {
         try parse(Array(text.utf8), maximumDepth: maximumDepth)
     }
+
+    /// Parses a file that a person wrote, where a repeated key would lose data.
+    package static func parse(rejectingDuplicateKeys bytes: [UInt8]) throws(JSONError) -> JSON {
+        var parser = JSONParser(bytes: bytes, depthLeft: 512)
+        parser.rejectsDuplicateKeys = true
+        return try parser.document()
+    }
+}
+
+extension JSONError {
+    package static func duplicate(_ key: String, offset: Int) -> JSONError {
+        JSONError(message: "duplicate key: \(JSON.string(key).text) is there twice", offset: offset)
+    }
 }
 
 /// A recursive-descent reader; `position` is the next byte to look at.
@@ -18,6 +31,7 @@ struct JSONParser {
     let bytes: [UInt8]
     var position = 0
     var depthLeft: Int
+    var rejectsDuplicateKeys = false
 
     init(bytes: [UInt8], depthLeft: Int) {
         self.bytes = bytes
@@ -58,6 +72,7 @@ struct JSONParser {
     private mutating func object() throws(JSONError) -> JSON {
         position += 1
         var members = JSONObject()
+        var keyOffsets: [Int] = []
         skipBlanks()
         if take(UInt8(ascii: "}")) { return .object(members) }
         while true {
@@ -66,6 +81,7 @@ struct JSONParser {
             guard bytes[position] == UInt8(ascii: "\"") else {
                 throw unexpected("looking for beginning of object key string")
             }
+            if rejectsDuplicateKeys { keyOffsets.append(position + 1) }
             let key = try string()
             skipBlanks()
             guard take(UInt8(ascii: ":")) else { throw unexpected("after object key") }
@@ -74,7 +90,13 @@ struct JSONParser {
             if take(UInt8(ascii: "}")) { break }
             guard take(UInt8(ascii: ",")) else { throw unexpected("after object key:value pair") }
         }
-        if hasRepeatedKey(members) { members.keepLastOfRepeatedKeys() }
+        if hasRepeatedKey(members) {
+            var seen: Set<String> = []
+            for (key, offset) in zip(members.keys, keyOffsets) where !seen.insert(key).inserted {
+                throw .duplicate(key, offset: offset)
+            }
+            members.keepLastOfRepeatedKeys()
+        }
         return .object(members)
     }
 
