@@ -36,7 +36,6 @@ import WireJSON
         (#"{"/{a}/{a}":{"get":{"responses":{}}}}"#, "#/paths/~1{a}~1{a}", "twice"),
         (#"{"/a":[]}"#, "#/paths/~1a", "a path item must be an object"),
         (#"{"/a":{"get":1}}"#, "#/paths/~1a/get", "an operation must be an object, not integer 1"),
-        (#"{"/a":{"get":{}}}"#, "#/paths/~1a/get", "needs responses"),
         (#"{"/a":{"get":{"responses":[]}}}"#, "#/paths/~1a/get/responses", "must be an object"),
         (#"{"/a":{"get":{"responses":{"200":1}}}}"#, "#/paths/~1a/get/responses/200", "must be an object"),
         (
@@ -97,10 +96,10 @@ import WireJSON
     }
 
     @Test func allProblemsAreTold() throws {
-        let paths = ##"{"/a":{"get":{}},"b":{"get":{"responses":{"200":{"$ref":"#/x"}}}}}"##
+        let paths = ##"{"/a":{"get":1},"b":{"get":{"responses":{"200":{"$ref":"#/x"}}}}}"##
         let error = try #require(throws: DocumentError.self) { try document(paths: paths) }
         #expect(error.problems.map(\.pointer) == ["#/paths/~1a/get", "#/paths/b/get/responses/200/$ref", "#/paths/b"])
-        #expect(error.description == "#/paths/~1a/get: an operation needs responses (and 2 more problems)")
+        #expect(error.description == "#/paths/~1a/get: an operation must be an object, not integer 1 (and 2 more problems)")
     }
 
     @Test func textsOutsideTheDocumentAreNamed() throws {

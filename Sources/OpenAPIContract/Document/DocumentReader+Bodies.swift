@@ -79,7 +79,10 @@ extension DocumentReader {
 
     func responses(of operation: DocumentPart) -> [Response] {
         guard let part = operation["responses"] else {
-            problem(operation, "an operation needs responses")
+            // Optional since OpenAPI 3.1.
+            if root.json["openapi"]?.stringValue?.hasPrefix("3.0") == true {
+                problem(operation, "an operation needs responses")
+            }
             return []
         }
         guard isObject(part, "responses") else { return [] }

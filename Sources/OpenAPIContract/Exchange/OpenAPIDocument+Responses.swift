@@ -4,6 +4,7 @@ extension OpenAPIDocument {
     /// Every way in which the response of `exchange` breaks what the document says about `operation`: its status,
     /// headers, content type, whether there is a body, and the body's schema.
     public func violations(of exchange: Exchange, for operation: Operation) -> [Violation] {
+        guard !operation.responses.isEmpty else { return [] }
         guard let response = operation.response(for: exchange.status) else {
             let documented = operation.responses.map(\.status.description).joined(separator: ", ")
             return [
