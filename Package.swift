@@ -62,7 +62,8 @@ let package = Package(
         .systemLibrary(name: "CScheduler0SQLite", providers: [.apt(["libsqlite3-dev"])]),
         .systemLibrary(name: "CScheduler0Library"),
         .systemLibrary(name: "CScheduler0Zlib", providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(name: "CScheduler0YAML", pkgConfig: yamlConfig, providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
+        .systemLibrary(
+            name: "CScheduler0YAML", pkgConfig: yamlConfig, providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
         module("UserInput", ["CScheduler0YAML", "CivilTime", "WireJSON"]),
         module("OpenAPIContract", ["WireJSON"]),
         module("ContractReport", ["CivilTime", "OpenAPIContract", "UserInput", "WireJSON"]),

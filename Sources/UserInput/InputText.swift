@@ -43,7 +43,9 @@ package struct InputText {
         }
         var keys: Set<String> = []
         return try fields?.map { key, value in
-            guard keys.insert(key).inserted else { throw JSONError.duplicate(key, offset: start + value.lowerBound + 1) }
+            guard keys.insert(key).inserted else {
+                throw JSONError.duplicate(key, offset: start + value.lowerBound + 1)
+            }
             return (key, start + value.lowerBound..<start + value.upperBound)
         }
     }

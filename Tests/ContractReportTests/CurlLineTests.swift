@@ -5,9 +5,9 @@ import Testing
 /// A curl line says to a shell what was sent.
 struct CurlLineTests {
     /// The arguments that a shell makes of a command, `curl` itself being one that prints them and its input.
-    private func arguments(_ command: String) throws -> [String] {
+    private func arguments(_ command: String, shell: String = "/bin/bash") throws -> [String] {
         let process = Process()
-        process.executableURL = URL(fileURLWithPath: "/bin/bash")
+        process.executableURL = URL(fileURLWithPath: shell)
         let curl = #"curl() { printf '%s\0' "$@"; case "$*" in *"--data-binary @-"*) cat;; esac; }"#
         process.arguments = ["-c", "\(curl)\n\(command)"]
         process.environment = [
@@ -40,6 +40,27 @@ struct CurlLineTests {
         let command = line(body, [.init("Content-Type", "application/json")])
         #expect(try arguments(command).dropLast().last == body)
         #expect(command.split(separator: "\n").allSatisfy { $0.count < 300 })
+    }
+
+    @Test(arguments: ["/bin/sh", "/bin/bash"])
+    func anyTextPassesThroughAShellByteForByte(_ shell: String) throws {
+        let parts = [
+            "'", "'\u{301}", "\u{600}'", "'\u{200D}", "\u{FE0F}", "\"", "\\", "\\c", "$(echo RAN)", "`echo RAN`",
+            "$PATH",
+            "\n", "\r\n", "\t", "\u{1B}", "\u{202E}", "!", "%s", " ", ";", ")", "#", "*", "7", "🙂", "\u{212A}",
+            String(repeating: "K", count: 70), String(repeating: "n", count: 70),
+        ]
+        var state: UInt64 = 1
+        for length in 0..<120 {
+            let text = (0...length % 24).map { _ in
+                state = state &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
+                return parts[Int(state >> 33) % parts.count]
+            }.joined()
+            let command = line(text, [.init("X-Note", text + ".")])
+            let words = try arguments(command, shell: shell).map { Array($0.utf8) }
+            #expect(words.contains(Array("X-Note: \(text).".utf8)), "\(command)")
+            #expect(words.last { !$0.isEmpty } == Array(text.utf8), "\(command)")
+        }
     }
 
     @Test func aBodyTooLargeForAnArgumentIsPiped() throws {

@@ -99,7 +99,8 @@ import WireJSON
         let paths = ##"{"/a":{"get":1},"b":{"get":{"responses":{"200":{"$ref":"#/x"}}}}}"##
         let error = try #require(throws: DocumentError.self) { try document(paths: paths) }
         #expect(error.problems.map(\.pointer) == ["#/paths/~1a/get", "#/paths/b/get/responses/200/$ref", "#/paths/b"])
-        #expect(error.description == "#/paths/~1a/get: an operation must be an object, not integer 1 (and 2 more problems)")
+        #expect(
+            error.description == "#/paths/~1a/get: an operation must be an object, not integer 1 (and 2 more problems)")
     }
 
     @Test func textsOutsideTheDocumentAreNamed() throws {

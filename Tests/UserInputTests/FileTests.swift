@@ -3,7 +3,9 @@ import UserInput
 import WireJSON
 
 struct FileTests {
-    private func file(_ bytes: some Sequence<UInt8>) -> InputFile { InputFile(bytes: Array(bytes), name: "f", kind: .seed) }
+    private func file(_ bytes: some Sequence<UInt8>) -> InputFile {
+        InputFile(bytes: Array(bytes), name: "f", kind: .seed)
+    }
 
     private func message(_ bytes: some Sequence<UInt8>) -> String {
         do { return try file(bytes).json().text } catch { return error.description }
@@ -25,7 +27,8 @@ struct FileTests {
     @Test(arguments: [
         (" \n", "empty"), ("{\r\n\"ü\":1,}", "line 2, column 7: not JSON: trailing comma"),
         ("// a\n{}", "line 1, column 1: not JSON: comments"), ("{“a”:1}", "invalid character U+201C"),
-        (#"[{"a":1,"\u0061":2}]"#, "line 1, column 9: duplicate key"), ("a: 1\na: 2", "line 2, column 1: duplicate key"),
+        (#"[{"a":1,"\u0061":2}]"#, "line 1, column 9: duplicate key"),
+        ("a: 1\na: 2", "line 2, column 1: duplicate key"),
         ("a: 1\n---\nb: 2", "line 3, column 1: a second YAML document"), ("spec: * * * * *", "quote values"),
         ("a: &a [*a]", "no complete anchor"), ("a: !include b", "tag !include"), ("# a", "empty"),
     ])

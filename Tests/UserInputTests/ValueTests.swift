@@ -5,7 +5,8 @@ import UserInput
 struct ValueTests {
     @Test(arguments: [
         "2026-01-02", "2026-01-02T00:00", "2026-01-02 00:00:00", "2026-01-02 01:00:00+01:00", "2026-01-02T00:00Z",
-        "2026-01-02T05:30:00+0530", "2026-01-01 19:00:00.000000-05", "2026-01-02 01:00:00 +0100", "2026-01-02 00:00 UTC",
+        "2026-01-02T05:30:00+0530", "2026-01-01 19:00:00.000000-05", "2026-01-02 01:00:00 +0100",
+        "2026-01-02 00:00 UTC",
     ])
     func dates(_ text: String) { #expect(Instant(input: text)?.rfc3339() == "2026-01-02T00:00:00Z") }
 
@@ -24,7 +25,9 @@ struct ValueTests {
         #expect(try BaseURL("https://[::1]" + suffix).api == "https://[::1]/api/v1")
     }
 
-    @Test(arguments: ["staging.example", "localhost:7070", "ftp://me:hush@h", "http://", "http://h:0", "http://h?k=hush"])
+    @Test(arguments: [
+        "staging.example", "localhost:7070", "ftp://me:hush@h", "http://", "http://h:0", "http://h?k=hush",
+    ])
     func invalidBaseURLs(_ text: String) throws {
         let error = try #require(throws: InputError.self) { try BaseURL(text) }
         #expect(error.reason.contains("such as http://") && !error.reason.contains("hush"))

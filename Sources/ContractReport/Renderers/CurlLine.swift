@@ -17,7 +17,11 @@ public struct CurlLine: Sendable {
     public init(_ exchange: RecordedExchange) {
         var words = [exchange.method == "HEAD" ? "curl -I" : "curl -i"]
         if exchange.method != "GET", exchange.method != "HEAD" { words.append("-X \(ShellWord(exchange.method).text)") }
-        words.append(ShellWord(SecretMask.shown(url: exchange.url)).text)
+        let url = SecretMask.shown(url: exchange.url)
+        // By default curl expands [1-3] and {a,b}, and removes /../ from a path.
+        if url.utf8.contains(where: { "[]{}".utf8.contains($0) }) { words.append("-g") }
+        if url.contains("/.") { words.append("--path-as-is") }
+        words.append((url.utf8.first == UInt8(ascii: "-") ? "--url " : "") + ShellWord(url).text)
         words += Self.headers(exchange)
         let body = Self.body(exchange.requestBody)
         if let argument = body.argument {
@@ -36,13 +40,16 @@ public struct CurlLine: Sendable {
             let name = header.name.lowercased()
             switch name {
             case _ where ownHeaders.contains(name): continue
+            // No header has such a name, and curl would read it as a file.
+            case _ where name.utf8.first == UInt8(ascii: "@"): continue
             case "x-api-key" where isKnown, "x-secret-key" where isKnown:
                 guard !exchange.isRepeatedByOperator else { continue }
                 words.append("-H \"\(header.name): $SCHEDULER0_API_\(name == "x-api-key" ? "KEY" : "SECRET")\"")
             case "authorization" where isKnown && header.value.hasPrefix("Basic "): words.append(login)
             default:
                 let value = SecretMask.shown(header.value, of: header.name)
-                words.append("-H " + ShellWord("\(header.name):\(value.isEmpty ? "" : " ")\(value)").text)
+                // "Name:" would remove the header; "Name;" sends it empty.
+                words.append("-H " + ShellWord(header.name + (value.isEmpty ? ";" : ": \(value)")).text)
             }
         }
         return words
@@ -56,7 +63,9 @@ public struct CurlLine: Sendable {
             guard let text = String(validating: bytes, as: UTF8.self), !text.contains("\0") else { break }
             let word = ShellWord(SecretMask.shown(text: text))
             guard word.text.utf8.count <= bodyLimitBytes else { break }
-            guard bytes.count > argumentLimitBytes else { return ("", "--data-raw " + word.text) }
+            guard bytes.count > argumentLimitBytes || bytes.last == UInt8(ascii: "\n") else {
+                return ("", "--data-raw " + word.text)
+            }
             return ("\(word.printed) |\n", "--data-binary @-")
         case .beginning, .unread: break
         }
@@ -67,7 +76,8 @@ public struct CurlLine: Sendable {
         switch body {
         case .whole(let bytes): "\(bytes.count) bytes"
         case .beginning(_, let length): "\(length) bytes"
-        case .unread(let reason): "not kept: " + PlainText.oneLine(reason)
+        // An interactive zsh has no comments.
+        case .unread(let reason): "not kept: " + ShellWord(reason).text
         }
     }
 }

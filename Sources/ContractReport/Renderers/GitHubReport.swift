@@ -1,3 +1,5 @@
+import UserInput
+
 /// The report for GitHub Actions: annotations for standard output, and Markdown for the step's summary.
 public struct GitHubReport: Sendable {
     /// GitHub shows ten annotations of a kind for a step; what is beyond is in the summary.
@@ -35,12 +37,12 @@ public struct GitHubReport: Sendable {
     }
 
     private static func command(_ level: String, title: String, _ message: String) -> String {
-        let title = escaped(title).replacing(":", with: "%3A").replacing(",", with: "%2C")
+        let title = escaped(title).replacingScalars([":": "%3A", ",": "%2C"])
         return "::\(level) title=\(title)::\(escaped(message))"
     }
 
     private static func escaped(_ text: String) -> String {
-        PlainText.block(text).replacing("%", with: "%25").replacing("\r", with: "%0D").replacing("\n", with: "%0A")
+        PlainText.block(text).replacingScalars(["%": "%25", "\r": "%0D", "\n": "%0A"])
     }
 
     // MARK: - Summary

@@ -1,3 +1,5 @@
+import UserInput
+
 /// Text made safe for XML 1.0 and HTML, as content and as an attribute's value.
 enum MarkupText {
     static func escaped(_ text: String) -> String {
@@ -22,7 +24,7 @@ enum MarkupText {
 
     /// For attributes, whose line breaks and tabs a parser turns into spaces.
     static func attribute(_ text: String) -> String {
-        escaped(text).replacing("\n", with: "&#10;").replacing("\t", with: "&#9;")
+        escaped(text).replacingScalars(["\n": "&#10;", "\t": "&#9;"])
     }
 
     private static func isCharacter(_ scalar: Unicode.Scalar) -> Bool {

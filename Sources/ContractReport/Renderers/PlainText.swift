@@ -42,13 +42,6 @@ enum PlainText {
         }.joined(separator: "\n")
     }
 
-    static func bashEscape(_ scalar: Unicode.Scalar) -> String {
-        let digits = String(scalar.value, radix: 16)
-        return scalar.value < 0x80
-            ? "\\x" + String(repeating: "0", count: 2 - digits.count) + digits
-            : "\\u" + String(repeating: "0", count: max(0, 4 - digits.count)) + digits
-    }
-
     static func indented(_ text: String, by prefix: String) -> String {
         text.split(separator: "\n", omittingEmptySubsequences: false).map { prefix + $0 }.joined(separator: "\n")
     }

@@ -1,4 +1,6 @@
-/// A text as one word of a shell, as short as it can be written.
+import UserInput
+
+/// A string as one word of a POSIX shell, with no control characters in the written form.
 struct ShellWord {
     /// A run of one character that is made by a command instead.
     private static let fillerLength = 64
@@ -6,32 +8,40 @@ struct ShellWord {
 
     private enum Piece {
         case text(String)
-        case filler(Character, count: Int)
+        case filler(Unicode.Scalar, count: Int)
     }
 
     private let pieces: [Piece]
+    /// Whether the pieces hold escapes for `printf %b`. Bash's `$'…'` is not used: dash ends it at an escaped quote.
+    private let isEscaped: Bool
 
-    init(_ text: String) {
+    init(_ original: String) {
+        isEscaped = original.unicodeScalars.contains(where: PlainText.isUnprintable)
+        let text = isEscaped ? original.unicodeScalars.map(Self.printfEscape).joined() : original
         var pieces: [Piece] = []
         var plain = ""
-        var rest = Substring(text)
+        var rest = Substring(text).unicodeScalars
         while let first = rest.first {
             let run = rest.prefix { $0 == first }
             rest = rest[run.endIndex...]
-            guard run.utf8.count >= Self.fillerLength, first.isASCII, first.isLetter || first.isNumber else {
-                plain += run
+            guard run.count >= Self.fillerLength, first.isASCII, Character(first).isLetter || Character(first).isNumber
+            else {
+                plain.unicodeScalars.append(contentsOf: run)
                 continue
             }
             if !plain.isEmpty { pieces.append(.text(plain)) }
             plain = ""
-            pieces.append(.filler(first, count: run.utf8.count))
+            pieces.append(.filler(first, count: run.count))
         }
         if !plain.isEmpty || pieces.isEmpty { pieces.append(.text(plain)) }
         self.pieces = pieces
     }
 
+    /// The word. A shell drops line feeds at its end; ``printed`` keeps them.
+    var text: String { isEscaped ? "\"$(\(printed))\"" : literal }
+
     /// Broken by `\` where it is long.
-    var text: String {
+    private var literal: String {
         var text = ""
         var used = 0
         for part in pieces.flatMap(Self.parts) {
@@ -54,6 +64,7 @@ struct ShellWord {
 
     /// A command that prints the text, however long.
     var printed: String {
+        if isEscaped { return "printf %b \(literal)" }
         let commands = pieces.map { piece -> String in
             switch piece {
             case .text(let text): "printf %s \(ShellWord(text).text)"
@@ -63,7 +74,7 @@ struct ShellWord {
         return "{ \(commands.joined(separator: "; ")); }"
     }
 
-    private static func command(_ character: Character, _ count: Int) -> String {
+    private static func command(_ character: Unicode.Scalar, _ count: Int) -> String {
         "head -c \(count) /dev/zero | tr '\\0' \(character)"
     }
 
@@ -95,24 +106,23 @@ struct ShellWord {
         return lines.joined(separator: "\n")
     }
 
-    /// Safe for a POSIX shell; what would move the cursor of a terminal is written in bash's `$'…'`.
     private static func quoted(_ text: String) -> String {
-        let isPlain = !text.isEmpty && text.utf8.allSatisfy(isHarmless)
-        if isPlain { return text }
-        guard text.unicodeScalars.contains(where: PlainText.isUnprintable) else {
-            return "'" + text.replacing("'", with: #"'\''"#) + "'"
+        // zsh expands a word that starts with =.
+        let isPlain = !text.isEmpty && text.first != "=" && text.utf8.allSatisfy(isHarmless)
+        return isPlain ? text : "'" + text.replacingScalars(["'": #"'\''"#]) + "'"
+    }
+
+    private static func printfEscape(_ scalar: Unicode.Scalar) -> String {
+        switch scalar {
+        case "\\": #"\\"#
+        case "\n": #"\n"#
+        case "\t": #"\t"#
+        case "\r": #"\r"#
+        // An interactive bash may expand ! inside "$(…)".
+        case _ where scalar == "!" || PlainText.isUnprintable(scalar):
+            String(scalar).utf8.map { "\\0\(("00" + String($0, radix: 8)).suffix(3))" }.joined()
+        default: String(scalar)
         }
-        let escaped = text.unicodeScalars.map { scalar -> String in
-            switch scalar {
-            case "'", "\\": "\\\(scalar)"
-            case "\n": "\\n"
-            case "\t": "\\t"
-            case "\r": "\\r"
-            case _ where PlainText.isUnprintable(scalar): PlainText.bashEscape(scalar)
-            default: String(scalar)
-            }
-        }
-        return "$'" + escaped.joined() + "'"
     }
 
     private static func isHarmless(_ byte: UInt8) -> Bool {

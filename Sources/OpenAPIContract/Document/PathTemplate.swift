@@ -59,7 +59,9 @@ struct PathTemplate: Hashable {
 
     private static func segment(_ text: Substring) -> Result<Segment, Fault> {
         // Not OpenAPI's notation, but Scheduler0's published document writes `/projects/:id`.
-        if text.first == ":", text.count > 1, text.dropFirst().allSatisfy({ $0.isLetter || $0.isNumber || "_-".contains($0) }) {
+        if text.first == ":", text.count > 1,
+            text.dropFirst().allSatisfy({ $0.isLetter || $0.isNumber || "_-".contains($0) })
+        {
             return .success(.parameter(String(text.dropFirst())))
         }
         var pieces: [Piece] = []
