@@ -18,8 +18,8 @@ def text() -> str:
     parts = ["# Control API", document["info"]["description"]]
     for tag in document["tags"]:
         rows = [_row(document, *found[1:]) for found in operations(document) if tag["name"] in found[3]["tags"]]
-        parts.append(f"## {tag['name']}\n\n{tag['description']}\n\n| Call | Does |\n|---|---|\n" + "\n".join(rows))
-    parts.append("Made from `Sources/MockCore/Control/control.json`, which the server answers at `/__admin/openapi.json`.")
+        parts.append(f"## {tag['name']}\n\n{tag['description']}\n\n| Request | Description |\n|---|---|\n" + "\n".join(rows))
+    parts.append("Generated from `Sources/MockCore/Control/control.json`, which is served at `/__admin/openapi.json`.")
     return "\n\n".join(parts) + "\n"
 
 
