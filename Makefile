@@ -105,7 +105,7 @@ test-flask:
 		$$python Tests/flask-apscheduler/triggers.py --command .build/debug/trigger-runs && \
 		$$python Tests/flask-apscheduler/samples.py --command ".build/debug/$(PRODUCT)" && \
 		$$python Tests/flask-apscheduler/cases.py --real 2>/dev/null && \
-		$$python Tests/flask-apscheduler/cases.py --command ".build/debug/$(PRODUCT)" --allowed 0.02
+		$$python Tests/flask-apscheduler/cases.py --command ".build/debug/$(PRODUCT)"
 
 # What a green run says of the real server, tried with a small service and both SDKs.
 test-differences:
@@ -181,4 +181,4 @@ packages:
 	@bash .ci/packages headers
 
 test-packages:
-	@bash .ci/packages headers python gateways browser node curl
+	@bash .ci/packages headers python gateways browser node go curl

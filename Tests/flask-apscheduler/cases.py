@@ -6,6 +6,7 @@ on the wire but that text, as `text/html`. The other lines:
 
     POST /__advance SECONDS     moves the clock, which begins at 2031-01-01T00:00:00Z and moves no other way
     GET /__calls                the functions that were called meanwhile
+    ! REASON                    the mock is expected to differ on the next request; it is a failure if it does not
 
 Usage:
     cases.py --real [--record]  asks the real thing (app.py); --record writes its answers into the files
@@ -142,10 +143,9 @@ def main():
     parser.add_argument("--record", action="store_true")
     parser.add_argument("--command")
     parser.add_argument("--only", default="", help="cases whose title has this text")
-    parser.add_argument("--allowed", type=float, default=0, help="the part of answers that may differ")
     options = parser.parse_args()
     server = Real() if options.real else Mock(options.command)
-    asked = failed = 0
+    asked = failed = known = 0
     try:
         for file in sorted(HERE.glob("cases/*.txt")):
             lines, title = [], ""
@@ -158,21 +158,26 @@ def main():
                 if line.startswith("= "):
                     continue
                 lines.append(line)
-                if not line or line.startswith("# ") or options.only not in title:
+                if not line or line.startswith(("# ", "! ")) or options.only not in title:
                     continue
                 answer = ask(server, line)
                 asked += 1
                 lines.append("= " + answer)
                 expected = old[number + 1][2:] if number + 1 < len(old) else ""
-                if answer != expected and not options.record:
+                if old[number - 1].startswith("! ") and not options.real:
+                    known += answer != expected
+                    failed += answer == expected
+                    result = "expected failure" if answer != expected else "UNEXPECTED PASS"
+                    print(f"{result}: {file.name}:{number + 1} ({title}): {old[number - 1][2:]}")
+                elif answer != expected and not options.record:
                     failed += 1
                     print(f"{file.name}:{number + 1} ({title})\n  {line[:300]}\n  real  {expected[:600]}\n  ours  {answer[:600]}")
             if options.record:
                 file.write_text("\n".join(lines) + "\n", encoding="utf-8")
     finally:
         server.stop()
-    print(f"{asked - failed} passed, {failed} failed")
-    return 1 if failed > asked * options.allowed else 0
+    print(f"{asked} responses compared: {known} expected failures, {failed} unexpected results")
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":
