@@ -1,7 +1,11 @@
-"""The samples in the README and the guides, run as they are written."""
+"""The samples in the guides, run as they are written. python/tests runs the README's test from a wheel."""
 
+import os
 import pathlib
 import re
+import subprocess
+
+from scheduler0_mock import Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
@@ -12,6 +16,42 @@ def blocks(page, language):
     return found
 
 
-def test_readme(pytester):
-    pytester.makepyfile(blocks("README.md", "python")[0])
-    pytester.runpytest_subprocess().assert_outcomes(passed=1)
+def test_the_edge_case_guide_prints_what_its_comments_say():
+    setup, *samples = blocks("docs/testing.md", "sh")
+    with Server(api_level="1.0") as server:
+        environment = {**os.environ, "SCHEDULER0_BASE_URL": server.url, "no_proxy": "127.0.0.1"}
+        for line in "".join(samples).splitlines():
+            command, _, expected = line.partition("  # ")
+            script = setup + command + ("" if expected else " --fail-with-body")
+            done = subprocess.run(["sh", "-ec", script], env=environment, capture_output=True, text=True, timeout=60)
+            assert done.returncode == 0 and expected in done.stdout, f"{line}\n{done.stdout}"
+
+
+def test_the_javascript_sample(cli, tmp_path):
+    (tmp_path / "report.mjs").write_text(blocks("docs/ci.md", "js")[0] + """
+function makeDailyReport() { return admin("POST", "jobs", { spec: "0 0 9 * * *", timezone: "UTC" }) }
+test("a misspelt fault throws", () => assert.rejects(admin("PUT", "faults/no-leeder", {}), /no-leader/))
+""")
+    done = cli("exec", "--", "node", "report.mjs")
+    assert done.returncode == 0 and "pass 2" in done.stdout, done.stdout + done.stderr
+
+
+def test_the_go_sample(cli, tmp_path):
+    (tmp_path / "report_test.go").write_text(blocks("docs/ci.md", "go")[0] + """
+func makeDailyReport(t *testing.T, world string) {
+    admin(t, "POST", world+"/__admin/jobs", `{"spec":"0 0 9 * * *","timezone":"UTC"}`, nil)
+}
+""")
+    done = cli("exec", "--", "go", "test", "-v", "-vet=off", "-count=2", "report_test.go", timeout=600)
+    assert done.returncode == 0 and done.stdout.count("PASS: TestDailyReport") == 2, done.stdout + done.stderr
+
+
+def test_the_shell_sample_starts_and_stops_a_server(tmp_path):
+    tests = tmp_path / "run-my-tests"
+    tests.write_text('#!/bin/sh\nscheduler0-mock healthcheck --url "$SCHEDULER0_BASE_URL" && exit 7\n')
+    tests.chmod(0o755)
+    command = ["sh", "-c", blocks("docs/ci.md", "sh")[0]]
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as shell:
+        assert shell.wait(60) == 7
+        # The server shares the pipe, which closes only when it has stopped too.
+        assert "listening on" in shell.communicate(timeout=60)[0]
