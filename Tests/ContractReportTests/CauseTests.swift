@@ -120,7 +120,7 @@ struct CauseTests {
     }
 
     @Test(arguments: [
-        ("", "no JSON"), ("[]", "/accepted: expected a list"),
+        ("", "empty"), ("[]", "/accepted: expected a list"),
         (#"{"accepted":[{}]}"#, "/accepted/0/cause: expected a text"),
         (#"{"accepted":[{"cause":"x","where":[1]}]}"#, "/accepted/0/where: expected a list of texts"),
     ])

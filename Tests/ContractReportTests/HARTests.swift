@@ -110,7 +110,7 @@ struct HARTests {
     }
 
     @Test(arguments: [
-        ("", "line 1, column 1: no JSON"),
+        ("", "empty; expected a HAR file"),
         ("{\n  \"log\": }", "line 2, column"),
         ("[]", "/log: a HAR is an object with the member log"),
         (#"{"log":{}}"#, "/log/entries: expected a list, found none"),

@@ -1,3 +1,4 @@
+package import UserInput
 import WireJSON
 
 /// Breaches that are known and accepted, by their causes: only what is new makes a report red.
@@ -26,22 +27,43 @@ public struct Baseline: Sendable, Hashable {
     }
 
     public init(parsing text: [UInt8]) throws(Fault) {
-        let json: JSON
-        do { json = try JSON.parse(text) } catch { throw Fault(description: "no JSON: \(error)") }
-        guard let entries = json["accepted"]?.arrayValue else {
-            throw Fault(description: "/accepted: expected a list of breaches; --write-baseline writes one")
+        try self.init(InputFile(bytes: text, name: "", kind: .baseline))
+    }
+
+    package init(_ file: InputFile) throws(Fault) {
+        func fault(_ pointer: String, _ reason: String) -> Fault {
+            let line = file.place(of: pointer).map { " (\($0))" } ?? ""
+            return Fault(description: InputError(file: file.name, place: pointer, reason + line).description)
         }
+        func checkFields(of value: JSON, at pointer: String, _ known: [String]) throws(Fault) {
+            for key in value.objectValue?.keys ?? [] where !known.contains(key) && !Self.isNote(key) {
+                throw fault("\(pointer)/\(key)", "unknown field; expected \(known.joined(separator: ", ")) or comment")
+            }
+        }
+        let json: JSON
+        do { json = try file.json() } catch { throw Fault(description: error.description) }
+        guard let entries = json["accepted"]?.arrayValue else {
+            throw fault("/accepted", "expected a list of violations; --write-baseline writes one")
+        }
+        try checkFields(of: json, at: "", ["accepted"])
         for (index, entry) in entries.enumerated() {
+            try checkFields(of: entry, at: "/accepted/\(index)", ["what", "cause", "where"])
             guard let cause = entry["cause"]?.stringValue else {
-                throw Fault(description: "/accepted/\(index)/cause: expected a text")
+                throw fault("/accepted/\(index)/cause", "expected a text")
             }
             let list = entry["where"] ?? []
             guard let names = list.arrayValue?.map(\.stringValue), !names.contains(nil) else {
-                throw Fault(description: "/accepted/\(index)/where: expected a list of texts")
+                throw fault("/accepted/\(index)/where", "expected a list of texts")
             }
             places[cause, default: []].formUnion(names.compactMap(\.self))
             words[cause] = entry["what"]?.stringValue ?? cause
         }
+    }
+
+    /// Fields in which people record why a violation is accepted.
+    private static func isNote(_ key: String) -> Bool {
+        ["comment", "note", "reason", "why", "issue", "ticket", "owner"].contains(key)
+            || ["x-", "_", "$"].contains { key.hasPrefix($0) }
     }
 
     /// The file's text: the same for the same breaches, one place a line, so that a change is easy to review.

@@ -27,11 +27,11 @@ struct APIPath {
         return result
     }
 
-    /// What the mock serves beside the API: `/__admin/…`, `/__sink/…`, `/openapi.json`, those of a world too.
+    /// What the mock serves beside the API: `/__admin/…`, `/__sink/…`, `/scheduler/…`, `/openapi.json`, in any world.
     static func isControl(_ path: String) -> Bool {
         var segments = path.split(separator: "/")[...]
         if segments.first == "worlds", segments.count > 2 { segments = segments.dropFirst(2) }
         guard let first = segments.first else { return false }
-        return first.hasPrefix("__") || (first == "openapi.json" && segments.count == 1)
+        return first.hasPrefix("__") || first == "scheduler" || (first == "openapi.json" && segments.count == 1)
     }
 }

@@ -86,6 +86,7 @@ public struct ExchangeChecker: Sendable {
     ) {
         checked.responseJSON = json ?? Self.json(recorded.responseBody, recorded.responseHeaders)
         guard let status = recorded.status else { return }
+        if operation.responses.isEmpty { checked.unchecked.append("response body: no response is documented") }
         let exchange = Exchange(
             method: recorded.method, path: operation.pathTemplate, status: status,
             responseHeaders: recorded.responseHeaders.map { ($0.name, $0.value) },

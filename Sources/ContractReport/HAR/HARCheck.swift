@@ -1,4 +1,5 @@
 public import OpenAPIContract
+package import UserInput
 public import WireJSON
 
 /// Checks recorded traffic: HAR 1.2, as browsers, proxies and HTTP tools write it.
@@ -11,6 +12,10 @@ public struct HARCheck: Sendable {
         public var minimumCoverage: Double?
         /// Breaches that are accepted.
         public var baseline: Baseline?
+        /// Only entries at or under this path are checked. It has no trailing slash.
+        package var basePath = ""
+        /// Known deviations that are listed and do not fail the run.
+        package var habits: [Habit] = []
 
         public init(hosts: [String] = [], strictRequests: Bool = false, minimumCoverage: Double? = nil) {
             self.hosts = hosts
@@ -34,25 +39,52 @@ public struct HARCheck: Sendable {
     ///
     /// - Throws: When the bytes are no HAR, or hold nothing to check: a report about nothing must not be green.
     public func report(of bytes: [UInt8], fileName: String) throws(HARError) -> Report {
-        let entries = try HARReader(fileName: fileName).entries(of: bytes)
-        let chosen = entries.filter { isChosen($0.exchange.url) }
-        guard !chosen.isEmpty else { throw nothingToCheck(entries, fileName) }
-        var report = Report(
-            kind: .har, target: fileName, document: checker.document,
-            coverage: Coverage(of: checker.document, source: source),
-            startedAt: chosen.first?.exchange.startedAt)
+        try report(of: InputFile(bytes: bytes, name: fileName, kind: .har), addingTo: nil)
+    }
+
+    /// Checks one more file, continuing the report of the files before it.
+    package func report(of file: InputFile, addingTo earlier: Report?) throws(HARError) -> Report {
+        var report =
+            earlier
+            ?? Report(
+                kind: .har, target: file.name, document: checker.document,
+                coverage: Coverage(of: checker.document, source: source), startedAt: nil)
+        if earlier != nil { report.target += ", \(file.name)" }
         report.minimumCoverage = options.minimumCoverage
         report.baseline = options.baseline
-        for entry in chosen { add(entry, to: &report, fileName) }
-        let others = entries.count - chosen.count
-        if others > 0 { report.notes.append("\(PlainText.count(others, "entry", "entries")) for other hosts left out") }
-        guard report.exchangeCount > 0 else { throw nothingChecked(report, fileName) }
+        report.habits = options.habits
+        let countBefore = report.exchangeCount
+        var isAnyChosen = false
+        var leftOut: [String: Int] = [:]
+        try HARReader(fileName: file.name, isChosen: isChosen).read(file) { entry in
+            guard isChosen(entry.exchange.url) else {
+                leftOut[RequestURL(entry.exchange.url).authority.lowercased(), default: 0] += 1
+                return
+            }
+            isAnyChosen = true
+            report.startedAt = report.startedAt ?? entry.exchange.startedAt
+            add(entry, to: &report, file.name)
+        }
+        guard isAnyChosen else { throw nothingToCheck(leftOut.keys.sorted(), file.name) }
+        if !leftOut.isEmpty {
+            let entries = PlainText.count(leftOut.values.reduce(0, +), "entry", "entries")
+            report.notes.append("\(entries) for other hosts \(options.basePath.isEmpty ? "" : "or paths ")left out")
+        }
+        guard report.exchangeCount > countBefore else { throw nothingChecked(report, file.name) }
         return report
     }
 
     private func add(_ entry: HAREntry, to report: inout Report, _ fileName: String) {
         if let reason = entry.skipReason { return report.addUnchecked(reason) }
-        let checked = checker.check(entry.exchange)
+        var checked = checker.check(entry.exchange)
+        if entry.isFromMock {
+            checked.request.removeAll(where: Self.isCausedByMask)
+            checked.response.removeAll(where: Self.isCausedByMask)
+            // Served, but not by this API: Flask-APScheduler under another prefix.
+            if entry.exchange.status != 404, APIPath(of: entry.exchange.path, in: checker.document).text == nil {
+                return report.addUnchecked("outside the API")
+            }
+        }
         if checked.operation == nil, checked.undocumented == nil {
             for reason in checked.unchecked { report.addUnchecked(reason) }
             return
@@ -63,20 +95,27 @@ public struct HARCheck: Sendable {
             source: "\(fileName), \(entry.pointer)")
     }
 
+    private static func isCausedByMask(_ violation: Violation) -> Bool {
+        ["pattern", "format", "minLength", "enum"].contains(violation.keyword)
+            && violation.found.contains(SecretMask.hidden)
+    }
+
     private func isChosen(_ url: String) -> Bool {
         guard !options.hosts.isEmpty else { return true }
         let url = RequestURL(url)
-        return options.hosts.contains { $0.lowercased() == url.host || $0.lowercased() == url.authority.lowercased() }
+        var authority = url.authority.lowercased()
+        if authority == url.host { authority += url.scheme == "https" ? ":443" : ":80" }
+        return options.hosts.contains { $0.lowercased() == url.host || $0.lowercased() == authority }
+            && (url.path + "/").hasPrefix(options.basePath + "/")
     }
 
-    private func nothingToCheck(_ entries: [HAREntry], _ fileName: String) -> HARError {
-        guard !entries.isEmpty else {
+    private func nothingToCheck(_ hosts: [String], _ fileName: String) -> HARError {
+        guard !hosts.isEmpty else {
             return HARError(fileName: fileName, place: "/log/entries", message: "no entries, so nothing to check")
         }
-        let hosts = Set(entries.map { RequestURL($0.exchange.url).authority.lowercased() }).sorted()
         return HARError(
             fileName: fileName, place: "/log/entries",
-            message: "no entry is for \(options.hosts.joined(separator: ", ")); "
+            message: "no entry is for \(options.hosts.joined(separator: ", "))\(options.basePath); "
                 + "the file has \(hosts.prefix(10).map(PlainText.oneLine).joined(separator: ", "))")
     }
 

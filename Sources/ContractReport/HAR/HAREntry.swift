@@ -5,4 +5,6 @@ struct HAREntry {
     var exchange: RecordedExchange
     /// Why it is no call of the API that could be checked.
     var skipReason: String?
+    /// The mock wrote the file, so its secrets are masked.
+    var isFromMock = false
 }

@@ -1,4 +1,5 @@
 import CivilTime
+import UserInput
 import WireJSON
 
 /// Reads the entries of a HAR file.
@@ -7,28 +8,50 @@ import WireJSON
 /// write the same.
 struct HARReader {
     let fileName: String
+    /// Entries whose URL is not chosen are left unread.
+    let isChosen: (String) -> Bool
 
-    func entries(of bytes: [UInt8]) throws(HARError) -> [HAREntry] {
-        let json: JSON
-        do { json = try JSON.parse(Self.withoutByteOrderMark(bytes)) } catch {
-            throw HARError(
-                fileName: fileName, place: Self.place(of: error.offset, in: bytes), message: "no JSON: \(error.message)"
-            )
+    /// Parses one entry at a time, so that memory use stays close to the size of the file.
+    func read(_ file: InputFile, _ each: (HAREntry) -> Void) throws(HARError) {
+        do { try file.withText { try read($0, each) } } catch let error as InputError {
+            throw HARError(fileName: fileName, place: error.place, message: error.reason)
+        } catch let error as HARError {
+            let line = file.place(of: error.place).map { " (\($0))" } ?? ""
+            throw HARError(fileName: fileName, place: error.place, message: error.message + line)
+        } catch {
+            throw HARError(fileName: fileName, place: "", message: "\(error)")
         }
-        let log = HARValue(json, "", fileName).member("log")
-        guard log.json?.objectValue != nil else {
+    }
+
+    private func read(_ text: InputText, _ each: (HAREntry) -> Void) throws {
+        let (head, entries) = try split(text, split(text, text.whole, at: "log").part, at: "entries")
+        let log = HARValue(head, "/log", fileName)
+        guard head?.objectValue != nil else {
             throw log.fault("a HAR is an object with the member log, which is an object")
         }
         let version = log.member("version")
         if let text = version.json?.stringValue, !text.isEmpty, !text.hasPrefix("1.") {
             throw version.fault("version \(text) is not 1.1 or 1.2")
         }
-        let entries = log.member("entries")
-        var result: [HAREntry] = []
-        for (index, entry) in try entries.array().enumerated() {
-            result.append(try self.entry(HARValue(entry, "\(entries.pointer)/\(index)", fileName)))
+        var index = 0
+        let isList = try JSONSkimmer.elements(of: text.bytes, in: entries ?? 0..<0) { range in
+            var entry = try self.entry(HARValue(text.value(in: range), "/log/entries/\(index)", fileName))
+            entry.isFromMock = head?["creator"]?["name"] == "scheduler0-mock"
+            each(entry)
+            index += 1
         }
-        return result
+        if !isList { _ = try HARValue(entries.map { try text.value(in: $0) }, "/log/entries", fileName).array() }
+    }
+
+    /// Parses the value in `range` except for one field, whose position is returned.
+    private func split(_ text: InputText, _ range: Range<Int>?, at key: String) throws -> (
+        rest: JSON?, part: Range<Int>?
+    ) {
+        guard let range else { return (nil, nil) }
+        guard let fields = try text.fields(in: range) else { return (try text.value(in: range), nil) }
+        var rest = JSONObject()
+        for field in fields where field.key != key { rest.append(field.key, try text.value(in: field.value)) }
+        return (.object(rest), fields.first { $0.key == key }?.value)
     }
 
     private func entry(_ entry: HARValue) throws(HARError) -> HAREntry {
@@ -36,6 +59,9 @@ struct HARReader {
         let response = entry.member("response")
         let method = try request.member("method").string()
         let url = try request.member("url").string()
+        guard isChosen(url) else {
+            return HAREntry(pointer: entry.pointer, exchange: RecordedExchange(method: method, url: url, status: nil))
+        }
         if let scheme = Self.schemeBesideHTTP(url) {
             let exchange = RecordedExchange(method: method, url: url, status: nil)
             return HAREntry(pointer: entry.pointer, exchange: exchange, skipReason: "no HTTP: \(scheme)")
@@ -44,18 +70,12 @@ struct HARReader {
             throw request.member("url").fault("expected an absolute http or https URL, found \(url)")
         }
         let status = try response.member("status").integer()
-        let requestHeaders = try headers(request)
-        var responseHeaders = try headers(response)
-        let content = response.member("content")
-        if let type = content.member("mimeType").json?.stringValue, !type.isEmpty, !type.hasPrefix("x-unknown"),
-            !responseHeaders.contains(where: { $0.name.lowercased() == "content-type" })
-        {
-            responseHeaders.append(.init("Content-Type", type))
-        }
+        let requestHeaders = try headers(request, typedBy: "postData")
+        let responseHeaders = try headers(response, typedBy: "content")
         let mayHaveBody = method != "HEAD" && status != 204 && status != 304
         let exchange = RecordedExchange(
             method: method, url: url, requestHeaders: requestHeaders, requestBody: try requestBody(request),
-            status: status == 0 ? nil : status, responseHeaders: responseHeaders,
+            status: status <= 0 ? nil : status, responseHeaders: responseHeaders,
             responseBody: try responseBody(response, mayHaveBody: mayHaveBody),
             durationMilliseconds: max(0, entry.member("time").json?.doubleValue ?? 0),
             startedAt: entry.member("startedDateTime").json?.stringValue.flatMap { Instant(rfc3339: $0) })
@@ -65,8 +85,10 @@ struct HARReader {
     /// What browsers record beside HTTP.
     private static func schemeBesideHTTP(_ url: String) -> String? {
         let scheme = url.prefix { $0 != ":" }.lowercased()
-        let others: Set = ["ws", "wss", "data", "blob", "about", "file", "chrome", "chrome-extension", "moz-extension"]
-        return others.contains(scheme) ? scheme : nil
+        let isScheme = url.contains(":") && scheme.allSatisfy { $0.isLetter || $0 == "-" || $0 == "+" }
+        // In localhost:7070/jobs the scheme is missing.
+        let isHost = url.dropFirst(scheme.count + 1).first?.isNumber == true
+        return isScheme && !isHost && !["", "http", "https"].contains(scheme) ? scheme : nil
     }
 
     private static func skipReason(_ exchange: RecordedExchange) -> String? {
@@ -77,6 +99,15 @@ struct HARReader {
         }
         let asksForMethod = exchange.requestHeaders.contains { $0.name.lowercased() == "access-control-request-method" }
         return exchange.method == "OPTIONS" && asksForMethod ? "a browser's CORS preflight" : nil
+    }
+
+    /// The headers, with the body's `mimeType` as Content-Type where the tool recorded no such header.
+    private func headers(_ message: HARValue, typedBy body: String) throws(HARError) -> [RecordedExchange.Field] {
+        let fields = try headers(message)
+        guard let type = message.json?[body]?["mimeType"]?.stringValue, !type.isEmpty, !type.hasPrefix("x-unknown"),
+            !fields.contains(where: { $0.name.lowercased() == "content-type" })
+        else { return fields }
+        return fields + [.init("Content-Type", type)]
     }
 
     private func headers(_ message: HARValue) throws(HARError) -> [RecordedExchange.Field] {
@@ -96,22 +127,37 @@ struct HARReader {
 
     private func requestBody(_ request: HARValue) throws(HARError) -> RecordedBody {
         let data = request.member("postData")
-        guard data.json?.objectValue != nil else {
-            let size = request.member("bodySize").json?.intValue ?? 0
-            return size > 0 ? .unread(reason: "not in the file") : .none
-        }
         let text = data.member("text")
-        if text.json?.stringValue != nil { return try body(text, encoding: data.member("encoding")) }
-        guard data.member("params").json?.arrayValue?.isEmpty == false else { return .none }
-        return .unread(reason: "the file has its parts, not its bytes")
+        if text.json?.stringValue?.isEmpty == false { return try body(text, encoding: data.member("encoding")) }
+        if data.member("params").json?.arrayValue?.isEmpty == false {
+            return .unread(reason: "the file has its parts, not its bytes")
+        }
+        return try hadBody(request, data) == true ? .unread(reason: "not in the file") : .none
     }
 
     private func responseBody(_ response: HARValue, mayHaveBody: Bool) throws(HARError) -> RecordedBody {
+        // Playwright's and Chrome's marks for a transfer that was cancelled after the headers.
+        if ["_failureText", "_error"].contains(where: { response.json?[$0]?.stringValue?.isEmpty == false }) {
+            return .unread(reason: "the transfer did not finish")
+        }
         let content = response.member("content")
         let text = content.member("text")
-        if text.json?.stringValue != nil { return try body(text, encoding: content.member("encoding")) }
-        let size = content.member("size").json?.intValue ?? response.member("bodySize").json?.intValue ?? -1
-        return mayHaveBody && size != 0 ? .unread(reason: "not in the file") : .none
+        if text.json?.stringValue?.isEmpty == false { return try body(text, encoding: content.member("encoding")) }
+        let isOmitted = try hadBody(response, content) ?? (text.json?.stringValue == nil)
+        return mayHaveBody && isOmitted ? .unread(reason: "not in the file") : .none
+    }
+
+    /// Whether a message without recorded text had a body on the wire; nil when the entry does not say.
+    private func hadBody(_ message: HARValue, _ content: HARValue) throws(HARError) -> Bool? {
+        let fields = try headers(message)
+        if let length = fields.first(where: { $0.name.lowercased() == "content-length" }).flatMap({ Int($0.value) }) {
+            return length > 0
+        }
+        if content.json?["_file"] != nil || fields.contains(where: { $0.name.lowercased() == "transfer-encoding" }) {
+            return true
+        }
+        let size = max(content.json?["size"]?.intValue ?? -1, message.json?["bodySize"]?.intValue ?? -1)
+        return size < 0 ? nil : size > 0
     }
 
     private func body(_ text: HARValue, encoding: HARValue) throws(HARError) -> RecordedBody {
@@ -123,18 +169,5 @@ struct HARReader {
             return .whole(bytes)
         case let other: return .unread(reason: "written in the encoding \(other)")
         }
-    }
-
-    // MARK: - Text
-
-    private static func withoutByteOrderMark(_ bytes: [UInt8]) -> [UInt8] {
-        bytes.starts(with: [0xef, 0xbb, 0xbf]) ? Array(bytes.dropFirst(3)) : bytes
-    }
-
-    private static func place(of offset: Int, in bytes: [UInt8]) -> String {
-        let before = withoutByteOrderMark(bytes).prefix(max(0, offset))
-        let line = before.count { $0 == UInt8(ascii: "\n") } + 1
-        let column = before.reversed().prefix { $0 != UInt8(ascii: "\n") }.count + 1
-        return "line \(line), column \(column)"
     }
 }

@@ -36,7 +36,8 @@ public struct HARWriter: Sendable {
     }
 
     private func response(_ exchange: RecordedExchange) -> JSON {
-        let body = exchange.responseBody.bytes
+        // The mock logs the body that GET would have returned.
+        let body = exchange.method == "HEAD" ? [] : exchange.responseBody.bytes
         let location = exchange.responseHeaders.first { $0.name.lowercased() == "location" }?.value ?? ""
         return [
             "status": .int(Int64(exchange.status ?? 0)), "statusText": "", "httpVersion": "HTTP/1.1", "cookies": [],

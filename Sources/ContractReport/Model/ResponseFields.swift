@@ -1,49 +1,62 @@
+import UserInput
 import WireJSON
 
 /// The members that the schemas of a document give to its responses.
 ///
 /// The compiled schemas answer whether a value fits, not what could be in one, so this reads the document's JSON.
-struct ResponseFields {
+final class ResponseFields {
     /// Members deeper than this are not counted; a schema that contains itself would have no end of them.
     private static let maximumDepth = 12
-    private static let maximumReferences = 64
+    /// References are followed until a response has this many subschemas. The number of paths through schemas that
+    /// refer to each other grows exponentially.
+    private static let maximumSubschemas = 1_000
 
-    let source: JSON
+    private let source: JSON
+    private var targets: [String: JSON] = [:]
+    private var fieldsBySchema: [JSON: Set<String>] = [:]
+
+    init(source: JSON) { self.source = source }
 
     /// Pointers into the body of the response that stands at `pointer` (`#/paths/~1jobs/get/responses/200`).
     func fields(ofResponseAt pointer: String) -> Set<String> {
         guard let content = resolved(value(at: pointer))?["content"]?.objectValue,
-            let type = content.first(where: { $0.key.contains("json") })
+            let schema = content.first(where: { $0.key.contains("json") })?.value["schema"]
         else { return [] }
-        var found: Set<String> = []
-        if let schema = type.value["schema"] { collect(schema, at: "", depth: 0, followed: [], into: &found) }
+        let found = fieldsBySchema[schema] ?? fields(of: schema)
+        fieldsBySchema[schema] = found
         return found
     }
 
-    private func collect(
-        _ schema: JSON, at place: String, depth: Int, followed: [String], into found: inout Set<String>
-    ) {
-        guard depth < Self.maximumDepth, followed.count < Self.maximumReferences else { return }
-        if let reference = schema["$ref"]?.stringValue {
-            // A schema inside itself has no members that were not met on the way.
-            guard !followed.contains(reference), let target = value(at: reference) else { return }
-            collect(target, at: place, depth: depth, followed: followed + [reference], into: &found)
-        }
-        for member in schema["properties"]?.objectValue ?? [:] {
-            let inner = place + "/" + Self.escaped(member.key)
-            found.insert(inner)
-            collect(member.value, at: inner, depth: depth + 1, followed: followed, into: &found)
-        }
-        for key in ["items", "additionalProperties"] {
-            if let inner = schema[key] {
-                collect(inner, at: place + "/*", depth: depth + 1, followed: followed, into: &found)
+    /// Breadth first, so that the limit omits only the deepest fields.
+    private func fields(of root: JSON) -> Set<String> {
+        var found: Set<String> = []
+        var queue = [(schema: root, place: "", depth: 0, followed: [String]())]
+        var next = 0
+        while next < queue.count {
+            let (schema, place, depth, followed) = queue[next]
+            next += 1
+            guard depth < Self.maximumDepth else { continue }
+            if let reference = schema["$ref"]?.stringValue {
+                // A schema inside itself has no members that were not met on the way.
+                guard queue.count < Self.maximumSubschemas, !followed.contains(reference),
+                    let target = targets[reference] ?? value(at: reference)
+                else { continue }
+                targets[reference] = target
+                queue.insert((target, place, depth, followed + [reference]), at: next)
+            }
+            for member in schema["properties"]?.objectValue ?? [:] {
+                let inner = place + "/" + Self.escaped(member.key)
+                found.insert(inner)
+                queue.append((member.value, inner, depth + 1, followed))
+            }
+            for key in ["items", "additionalProperties"] {
+                if let inner = schema[key] { queue.append((inner, place + "/*", depth + 1, followed)) }
+            }
+            for key in ["allOf", "anyOf", "oneOf"] {
+                for part in schema[key]?.arrayValue ?? [] { queue.append((part, place, depth, followed)) }
             }
         }
-        for key in ["allOf", "anyOf", "oneOf"] {
-            for part in schema[key]?.arrayValue ?? [] {
-                collect(part, at: place, depth: depth, followed: followed + [key], into: &found)
-            }
-        }
+        return found
     }
 
     /// Those of `fields` that `body` has.
@@ -97,6 +110,6 @@ struct ResponseFields {
 
     private static func escaped(_ token: String) -> String {
         guard token.utf8.contains(where: { $0 == UInt8(ascii: "~") || $0 == UInt8(ascii: "/") }) else { return token }
-        return token.replacing("~", with: "~0").replacing("/", with: "~1")
+        return token.replacingScalars(["~": "~0", "/": "~1"])
     }
 }
