@@ -1,4 +1,5 @@
 import Sockets
+import UserInput
 
 /// Asks a Scheduler0 server, this one or a real one, whether it is well.
 ///
@@ -8,8 +9,8 @@ public struct HealthProbe: Sendable {
 
     /// - Parameter baseURL: `http://127.0.0.1:7070`; nil is returned for what is no http or https URL.
     public init?(baseURL: String) {
-        guard HTTPAddress(baseURL) != nil else { return nil }
-        self.baseURL = baseURL.hasSuffix("/") ? String(baseURL.dropLast()) : baseURL
+        guard let url = try? BaseURL(baseURL) else { return nil }
+        self.baseURL = url.root
     }
 
     /// What is wrong with the server; nil when it is well. Takes 5 s at most.

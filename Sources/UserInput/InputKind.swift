@@ -11,6 +11,7 @@ package struct InputKind: Sendable {
     package static let recording = InputKind(name: "a recording", limitMiB: 256)
     package static let baseline = InputKind(name: "a baseline", limitMiB: 16)
     package static let profile = InputKind(name: "a profile", limitMiB: 16)
+    package static let controlBody = InputKind(name: "a JSON body", limitMiB: 8)
 
     func checkSize(_ byteCount: Int, file: String = "") throws(InputError) {
         guard byteCount > limitMiB << 20 else { return }

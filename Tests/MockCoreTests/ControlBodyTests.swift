@@ -10,7 +10,7 @@ import WireJSON
         ("clock", "{}", "mode is missing: one of real, frozen, ticking"),
         (
             "clock", #"{"mode":"frozen","now":"2026-02-30T00:00:00Z"}"#,
-            "now \"2026-02-30T00:00:00Z\" is not an RFC 3339 date"
+            "now \"2026-02-30T00:00:00Z\" is not a date"
         ),
         ("clock", "[]", "the body is []: an object with mode, now, rate is needed"),
         ("tasks", #"{"mode":"after"}"#, "delay is missing: how long a task stays in each state, such as PT5S"),

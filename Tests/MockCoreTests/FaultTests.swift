@@ -112,7 +112,7 @@ import WireJSON
         ("status", #"{"tiems":1}"#, #"unknown member "tiems""#, "did you mean times? "),
         ("status", #"{"times":0}"#, "times 0 is not a number from 1 up", ""),
         ("status", #"{"chance":2}"#, "chance 2 is not a number from 0 to 1", ""),
-        ("slow", #"{"delay":"2s"}"#, #"delay "2s" is not a duration"#, "write it as in PT1H30M"),
+        ("slow", #"{"delay":"2"}"#, #"delay "2" is not a duration"#, "write it as in 90s"),
         ("status", #"{"where":{"job":7}}"#, "where.job does not go with status", "it goes by method, path, operation"),
         ("status", #"{"where":{"path":"/job"}}"#, "where matches nothing: no API has /job", "did you mean"),
         (

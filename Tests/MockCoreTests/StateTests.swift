@@ -110,17 +110,17 @@ import WireJSON
     }
 
     @Test(arguments: [
-        (#"{"job":[]}"#, "/job", "unknown member"),
+        (#"{"job":[]}"#, "/job", "unknown field"),
         (#"{"accounts":{}}"#, "/accounts", "is not a list"),
-        (#"{"accounts":[{"name":"a"}]}"#, "/accounts/0", "id is missing"),
+        (#"{"credentials":[{}]}"#, "/credentials/0", "apiKey is missing"),
         (#"{"accounts":[{"id":"1","name":"a"}]}"#, "/accounts/0/id", "is not a whole number"),
-        (#"{"accounts":[{"id":1,"name":"a","nick":"b"}]}"#, "/accounts/0/nick", "unknown member"),
+        (#"{"accounts":[{"id":1,"name":"a","nick":"b"}]}"#, "/accounts/0/nick", "unknown field"),
         (#"{"accounts":[{"id":1,"name":"a","apiLevel":"9"}]}"#, "/accounts/0/apiLevel", "is not one of 1.0, 1.2"),
         (#"{"accounts":[{"id":1,"name":"a"},{"id":1,"name":"b"}]}"#, "/accounts/1", "is there already"),
-        (#"{"projects":[{"id":1,"accountId":9,"name":"p"}]}"#, "/projects/0", "not there"),
+        (#"{"accounts":[],"projects":[{"accountId":9}]}"#, "/projects/0/accountId", "there is no account 9"),
         (
             #"{"accounts":[{"id":1,"name":"a","dateCreated":"yesterday"}]}"#, "/accounts/0/dateCreated",
-            "neither an RFC 3339 date nor a time from now"
+            "nor a time from now"
         ),
         (
             #"{"accounts":[{"id":1,"name":"a"}],"projects":[{"id":1,"accountId":1,"name":"p"}],"jobs":[{"id":1,"accountId":1,"projectId":1,"spec":"99 * * * *"}]}"#,
@@ -132,7 +132,7 @@ import WireJSON
         (#"{"accounts":[{"id":1,"name":"a\u0000b"}]}"#, "/accounts/0/name", "U+0000"),
         (#"{"raftIndex":"x"}"#, "/raftIndex", "is not a whole number"),
         (#"{"raftIndex":9223372036854775807}"#, "/raftIndex", "is not a number from 0"),
-        (#"{"createdAt":"x"}"#, "/createdAt", "neither an RFC 3339 date"),
+        (#"{"createdAt":"x"}"#, "/createdAt", "neither a date"),
         (#"{"faults":[{"name":"strom"}]}"#, "/faults/0", "there is no fault"),
         (
             #"{"accounts":[{"id":1,"name":"a"},{"id":2,"name":"b"}],"projects":[{"id":7,"accountId":2,"name":"p"}],"jobs":[{"id":1,"accountId":1,"projectId":7,"spec":"0 9 * * *"}]}"#,

@@ -1,4 +1,5 @@
 public import OpenAPIContract
+import UserInput
 import WireJSON
 
 /// The document of the control API, `Control/control.json`: its routes, parameters and bodies stand there and nowhere
@@ -51,6 +52,9 @@ public struct ControlDocument: Sendable {
         for item in call.query where !known.contains(item.name) {
             throw .unknown("parameter", item.name, known: known)
         }
+        for name in known where call.query.count(where: { $0.name == name }) > 1 {
+            throw .body("the parameter \(name) is given twice", hint: "it takes only one value")
+        }
         var values = JSONObject()
         for parameter in operation.parameters {
             let schema = reader.part(at: parameter.pointer)["schema"] ?? [:]
@@ -72,8 +76,10 @@ public struct ControlDocument: Sendable {
             return ControlValues(.null)
         }
         let json: JSON
-        do { json = call.body.isEmpty ? .null : try JSON.parse(call.body) } catch {
-            throw .body("the body is no JSON: \(error.message)")
+        do {
+            json = call.body.isEmpty ? .null : try InputFile(bytes: call.body, name: "", kind: .controlBody).json()
+        } catch {
+            throw .body("the body cannot be read: \(error)")
         }
         guard let described = operation.requestBody, let content = described.content.first else {
             guard json.isNull || json == [:] else {

@@ -1,4 +1,5 @@
 public import CivilTime
+import UserInput
 public import WireJSON
 
 /// Values that the control API's document has accepted: they are read as what they have to be and not checked again.
@@ -11,7 +12,7 @@ public struct ControlValues: Sendable {
     public func text(_ name: String) -> String? { json[name]?.stringValue }
     public func number(_ name: String) -> Int64? { json[name]?.intValue }
     public func flag(_ name: String) -> Bool { json[name]?.boolValue ?? false }
-    public func span(_ name: String) -> Span? { text(name).flatMap(Span.init(iso8601:)) }
-    public func instant(_ name: String) -> Instant? { text(name).flatMap(Instant.init(rfc3339:)) }
+    public func span(_ name: String) -> Span? { text(name).flatMap(Span.init(input:)) }
+    public func instant(_ name: String) -> Instant? { text(name).flatMap { Instant(input: $0) } }
     public func list(_ name: String) -> [ControlValues] { (json[name]?.arrayValue ?? []).map(ControlValues.init) }
 }

@@ -1,5 +1,6 @@
 import CivilTime
 import OpenAPIContract
+import UserInput
 import WireJSON
 
 /// Reads values of a request by the schemas of a document. What is wrong is refused with its place, what was found there,
@@ -31,10 +32,27 @@ struct ValueReader: Sendable {
         return try read(.string(text), schema, at: place)
     }
 
-    private func single(_ value: JSON, _ schema: JSON, at place: String) throws(ControlError) -> JSON {
+    private func single(_ given: JSON, _ schema: JSON, at place: String) throws(ControlError) -> JSON {
+        let value = canonical(given, schema)
         guard isRight(value, schema) else { throw wrong(value, schema, at: place) }
         if let longest = span(schema["x-longest"]), let span = span(value), span > longest {
-            throw .body("\(place) \(value.text) is longer than \(longest)")
+            throw .body("\(place) \(given.text) is longer than \(longest)")
+        }
+        return value
+    }
+
+    /// Durations are stored and returned as ISO 8601 and dates as RFC 3339, however they were written.
+    private func canonical(_ value: JSON, _ schema: JSON) -> JSON {
+        guard let text = value.stringValue else {
+            // 1.2 for "1.2", as YAML reads it.
+            guard let number = value.doubleValue else { return value }
+            return choices(schema).first { $0.stringValue == "\(number)" } ?? value
+        }
+        if schema["x-duration"] == true, span(value) == nil, let span = Span(input: text) {
+            return .string(span.iso8601)
+        }
+        if schema["format"] == "date-time", Instant(rfc3339: text) == nil, let instant = Instant(input: text) {
+            return .string(instant.rfc3339())
         }
         return value
     }
@@ -161,7 +179,7 @@ struct ValueReader: Sendable {
         let choices = choices(schema)
         if !choices.isEmpty { return "one of \(choices.filter { !$0.isNull }.map(plain).joined(separator: ", "))" }
         if schema["x-duration"] == true { return "a duration" }
-        if schema["format"] == "date-time" { return "an RFC 3339 date" }
+        if schema["format"] == "date-time" { return "a date" }
         let names = names(of: (schema["oneOf"]?.arrayValue ?? [schema]).map { Form(resolved($0)) })
         if !names.isEmpty { return "an object with \(names.joined(separator: ", "))" }
         switch schema["type"]?.stringValue {
@@ -181,9 +199,9 @@ struct ValueReader: Sendable {
 
     private func hint(_ schema: JSON) -> String? {
         if schema["x-duration"] == true {
-            return "write it as in PT1H30M, P1D or PT0.5S: no sign, and no months or years, which differ in length"
+            return "write it as in \(Span.inputExamples): no sign, and no months or years, which differ in length"
         }
-        return schema["format"] == "date-time" ? "write it as in 2026-01-01T00:00:00Z" : nil
+        return schema["format"] == "date-time" ? "write it as in \(Instant.inputExamples)" : nil
     }
 
     /// A fixed value as it stands in a sentence.

@@ -12,7 +12,9 @@ struct FaultReader {
     private static let tally = ["name", "since", "matched", "applied", "left"]
 
     /// `setting` is as the document of the control API has it.
-    func read(_ setting: ControlValues, name: String) throws(ControlError) -> ActiveFault {
+    func read(_ setting: ControlValues, name: String, isStored: Bool = false) throws(ControlError) -> ActiveFault {
+        // Earlier versions stored such paths, and their data must still load.
+        if !isStored, let path = setting.json["where"]?["path"]?.stringValue { try checkNotation(of: path) }
         let fault = try entry(setting.text("fault") ?? name)
         var given = JSONObject()
         for (key, value) in setting.json.objectValue ?? [:] where !Self.common.contains(key) {
@@ -45,7 +47,9 @@ struct FaultReader {
         let tally = try document.read(
             .object(JSONObject(members.filter { Self.tally.contains($0.key) })), as: "FaultTally")
         let setting = JSONObject(members.filter { !Self.tally.contains($0.key) })
-        var fault = try read(try document.read(.object(setting), as: "FaultSetting"), name: tally.text("name") ?? "")
+        var fault = try read(
+            try document.read(.object(setting), as: "FaultSetting"), name: tally.text("name") ?? "",
+            isStored: tally.has("since"))
         fault.since = tally.instant("since") ?? fault.since
         fault.matched = tally.number("matched") ?? 0
         fault.applied = tally.number("applied") ?? 0
@@ -95,8 +99,32 @@ struct FaultReader {
 
     // MARK: What can match nothing
 
+    /// Rejects a filter of the request log that names no call of any API.
+    fileprivate func check(filter: ControlValues) throws(ControlError) {
+        var place: [FaultCondition: JSON] = [:]
+        for condition in [FaultCondition.method, .path, .operation] {
+            place[condition] = filter.json[condition.rawValue].map { normal($0, condition) }
+        }
+        if let path = filter.text("path") {
+            try checkNotation(of: path)
+            if path.hasSuffix("*"), "/api/v1/".hasPrefix(path.dropLast()) { place[.path] = nil }
+        }
+        try check(place, nil, nil)
+    }
+
+    /// These would pass for the value of a path parameter, and then match no request.
+    private func checkNotation(of path: String) throws(ControlError) {
+        guard
+            path.hasSuffix("/") || path.dropLast().contains("*")
+                || ["//", "?", "/:", "/<"].contains(where: { path.contains($0) })
+        else { return }
+        throw .body(
+            "the path \"\(path)\" matches nothing",
+            hint: "write it as in /jobs, /jobs/7, /jobs/{id} or /jobs*, without a trailing slash or a query")
+    }
+
     private func check(
-        _ place: [FaultCondition: JSON], _ fault: FaultEntry, _ effect: (any RequestFaultEffect)?
+        _ place: [FaultCondition: JSON], _ fault: FaultEntry?, _ effect: (any RequestFaultEffect)?
     ) throws(ControlError) {
         if let task = place[.task]?.stringValue, !AsyncTasks.services.contains(task) {
             throw .body(
@@ -110,7 +138,7 @@ struct FaultReader {
         }
         let method = place[.method]?.stringValue, path = place[.path]?.stringValue
         let fitting = all.filter { Self.fits($0, method, path.map(PathPattern.init), place[.operation]?.stringValue) }
-        if let effect, !fitting.isEmpty {
+        if let fault, let effect, !fitting.isEmpty {
             let canMeet = fitting.contains { world.document.routes.byID[$0.id].map(effect.canMeet) ?? false }
             guard !canMeet else { return }
             throw .body("where matches nothing: such a call never meets \(fault.name)", hint: fault.sees)
@@ -120,7 +148,7 @@ struct FaultReader {
         let similar = Lookalike.find(method: method ?? "GET", path: path ?? "", among: all)
             .map { "\($0.operation.method) \($0.operation.pathTemplate)" }
         throw .body(
-            "where matches nothing: no API has \(call)",
+            "\(fault == nil ? "the filter" : "where") matches nothing: no API has \(call)",
             hint: similar.isEmpty
                 ? "scheduler0-mock routes lists all calls" : "did you mean \(similar.joined(separator: ", "))?")
     }
@@ -140,5 +168,17 @@ struct FaultReader {
         let prefix = world.document.routes.prefix
         let current = OldPaths.current(prefix + path, prefix: prefix)
         return current.handlers != nil || current.path != prefix + path
+    }
+}
+
+extension Call {
+    /// Whether the path fits a template such as `/jobs/{id}`.
+    package func matches(template: String) -> Bool { PathPattern(Call.apiPath(template)).meets(apiPath) }
+}
+
+extension World {
+    /// Throws when `method`, `path` and `operation` together name no call of any API.
+    package func checkRequestFilter(_ filter: ControlValues) throws(ControlError) {
+        try FaultReader(world: self).check(filter: filter)
     }
 }

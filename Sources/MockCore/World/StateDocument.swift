@@ -21,30 +21,44 @@ struct StateDocument {
 
     /// Fills empty tables from `source`. Throws `WorldError.seed`; the caller's transaction undoes the rest.
     func read(_ source: StateSource, file: String) throws {
-        let reader = StateReader(file: file, now: engine.clock.now)
+        var reader = StateReader(file: file, now: engine.clock.now)
         let known = Self.knownMembers
         for key in source.keys where !known.contains(key) {
-            throw reader.fail("/\(key)", "unknown member; known are \(known.joined(separator: ", "))")
+            throw reader.unknown(key, in: "", known: known)
         }
-        try readWorld(source.members(Self.otherMembers), reader)
+        try readWorld(source.members(Self.otherMembers), &reader)
+        let rows = SeedRows(source: source, reader: reader, db: db) { [reader] row, table, pointer in
+            try insert(row, into: table, pointer: pointer, reader)
+        }
         for table in StateTable.all {
             let isList = try source.rows(of: table.name) { index, row in
-                try insert(row, into: table, pointer: "/\(table.name)/\(index)", reader)
+                try rows.add(row, to: table, pointer: "/\(table.name)/\(index)")
             }
             guard isList else { throw reader.fail("/\(table.name)", "is not a list") }
         }
+        if scheduler0.options.deliveries == .live { try rules(reader).checkWebhookURLs(in: source) }
         try plan(reader)
+        for job in rows.resumedJobs { try Planner(api: scheduler0, db: db).plan(job: job) }
+        if !rows.borrowed.isEmpty {
+            scheduler0.hints.append(
+                "a seed replaces the quickstart world; \(file) has no accounts, so it gets the quickstart "
+                    + rows.borrowed.joined(separator: ", "))
+        }
+    }
+
+    private func rules(_ reader: StateReader) -> StateRules {
+        StateRules(reader: reader, db: db, dialect: scheduler0.quirks.cronDialect)
     }
 
     /// The members that are no tables.
-    private func readWorld(_ object: JSONObject, _ reader: StateReader) throws {
+    private func readWorld(_ object: JSONObject, _ reader: inout StateReader) throws {
         /// What a control call sets, as its document has it.
         func setting(_ key: String, as schema: String) throws -> ControlValues? {
             do throws(ControlError) {
                 guard let value = object[key] else { return nil }
                 return try ControlDocument.builtIn.read(value, as: schema)
             } catch {
-                throw reader.fail("/\(key)", error.error)
+                throw reader.fail("/\(key)", "\(error.error) (\(error.hint))")
             }
         }
         func keep(_ key: String, as name: String, _ column: @autoclosure () -> StateTable.Column) throws {
@@ -63,6 +77,8 @@ struct StateDocument {
         if let clock = try setting("clock", as: "ClockSetting") {
             engine.clock.set(ClockState.mode(clock, of: engine.clock))
             try engine.saveClock(db)
+            reader.now = engine.clock.now
+            try engine.keep("created_at", reader.now.milliseconds, db)
         }
         if let pace = try setting("tasks", as: "TaskPace") { try scheduler0.setTaskPace(TaskPace(pace), db) }
         if let script = try setting("prompts", as: "PromptScript") {
@@ -88,31 +104,26 @@ struct StateDocument {
         try engine.keepFaults(db)
     }
 
-    private func insert(_ row: JSON, into table: StateTable, pointer: String, _ reader: StateReader) throws {
-        guard let object = row.objectValue else { throw reader.fail(pointer, "is not an object") }
-        for key in object.keys where !table.keys.contains(key) {
-            let known = table.columns.map(\.key).joined(separator: ", ")
-            throw reader.fail("\(pointer)/\(key)", "unknown member; known are \(known)")
-        }
-        try StateRules(reader: reader, db: db, dialect: scheduler0.quirks.cronDialect).check(
-            object, of: table, pointer: pointer)
+    private func insert(_ object: JSONObject, into table: StateTable, pointer: String, _ reader: StateReader) throws {
+        try rules(reader).check(object, of: table, pointer: pointer)
+        var reader = reader
+        if let zone = object["timezone"]?.stringValue.flatMap({ Zone(identifier: $0) }) { reader.zone = zone }
         let values = try table.columns.map {
             try reader.value(object[$0.key], $0, pointer: pointer) ?? Int64?.none as any StoredValue
         }
         do {
             try db.run(table.insertion, SQLArguments(values))
         } catch let error as DatabaseError {
+            if case .missingReference = error.cause { try rules(reader).checkReferences(object, pointer: pointer) }
             throw reader.fail(pointer, reason(error))
         }
     }
 
     private func reason(_ error: DatabaseError) -> String {
         switch error.cause {
-        case .missingReference:
-            "names something that is not there: accountId, projectId, executorId and jobId must exist earlier in the document"
         case .notUnique:
             "is there already (\(error.message))"
-        case .other: error.message
+        case .missingReference, .other: error.message
         }
     }
 

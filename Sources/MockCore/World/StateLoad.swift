@@ -1,4 +1,5 @@
 public import CivilTime
+import UserInput
 import WireJSON
 
 /// `PUT /__admin/state`: the document is read into a world of its own beside the one that it is for, which is served
@@ -17,24 +18,32 @@ public struct StateLoad: Sendable {
             let world = try World(
                 unopened: options, databasePath: isInFile ? "" : nil, document: document, wall: clock.wall)
             world.engine.clock = clock
-            try body.withBytes { text in
-                guard let source = try StateSource(text: text) else { throw WorldError.noObject(file: "state") }
-                try world.engine.store.access { db in
-                    try world.engine.transaction(db) {
-                        try world.engine.saveClock(db)
-                        try world.plant(source, file: "state", db)
-                    }
-                }
+            try body.withBytes { bytes in
+                try InputText.decoding(bytes, as: .seed) { try Self.load($0, into: world) }
             }
             return LoadedState(world: world)
-        } catch WorldError.seed(_, let pointer, let reason) {
-            throw ControlError(
-                status: 400, error: "at \(pointer.isEmpty ? "the top" : pointer): \(reason)",
-                hint: "nothing was changed")
-        } catch let error as JSONError {
-            throw .body("the body is no JSON: \(error)", hint: "nothing was changed")
+        } catch let error as ControlError {
+            throw error
+        } catch let error as InputError {
+            throw .body("the body cannot be read: \(error)", hint: "nothing was changed")
         } catch {
             throw .ours(error)
+        }
+    }
+
+    private static func load(_ text: InputText, into world: World) throws {
+        do {
+            guard let source = try StateSource(text: text) else { throw WorldError.noObject(file: "state") }
+            try world.engine.store.access { db in
+                try world.engine.transaction(db) {
+                    try world.engine.saveClock(db)
+                    try world.plant(source, file: "state", db)
+                }
+            }
+        } catch WorldError.seed(_, let pointer, let reason) {
+            let line = text.place(of: pointer).map { "see \($0); " } ?? ""
+            throw ControlError.body(
+                "at \(pointer.isEmpty ? "the top" : pointer): \(reason)", hint: "\(line)nothing was changed")
         }
     }
 }

@@ -1,29 +1,41 @@
 import CivilTime
 import Scheduler0API
+import UserInput
 import WireJSON
 
 /// Reads one value of a seed or state document into what the store keeps; a wrong one is refused with its pointer.
 struct StateReader {
     let file: String
-    let now: Instant
+    /// Relative dates count from here.
+    var now: Instant
+    /// The zone of dates without an offset.
+    var zone = Zone.utc
 
     func fail(_ pointer: String, _ reason: String) -> WorldError {
         .seed(file: file, pointer: pointer, reason: reason)
     }
 
+    func unknown(_ key: String, in pointer: String, known: [String]) -> WorldError {
+        let guess = Spelling.nearest(to: key, among: known).map { "did you mean \($0)?" }
+        return fail(
+            "\(pointer)/\(key)", "unknown field; " + (guess ?? "expected one of \(known.joined(separator: ", "))"))
+    }
+
+    /// The real server writes Go's zero time for a date that is not set; `POST /jobs` also accepts an empty string.
+    static func isNoDate(_ json: JSON) -> Bool {
+        json.stringValue.map { $0.isEmpty || $0.hasPrefix("0001-01-01T00:00:00") } ?? false
+    }
+
     func value(
         _ json: JSON?, _ column: StateTable.Column, pointer: String
     ) throws -> (any StoredValue)? {
-        guard let json else {
+        guard let json, !json.isNull else {
             guard let otherwise = column.otherwise else { throw fail(pointer, "\(column.key) is missing") }
             return fallback(otherwise)
         }
         // Written out only for a message.
         var place: String { "\(pointer)/\(column.key)" }
-        if json.isNull {
-            guard case .null? = column.otherwise else { throw fail(place, "may not be null") }
-            return nil
-        }
+        if case .instant = column.kind, case .null? = column.otherwise, Self.isNoDate(json) { return nil }
         return try value(json, kind: column.kind, pointer: place)
     }
 
@@ -69,31 +81,31 @@ struct StateReader {
     }
 
     private func text(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> String {
-        guard let text = json.stringValue else { throw fail(pointer(), "\(found(json)) is not a text") }
+        guard let text = json.stringValue else {
+            throw fail(pointer(), "\(found(json)) is not a string; put it in quotes")
+        }
         guard !text.utf8.contains(0) else { throw fail(pointer(), "may not contain the character U+0000") }
         return text
     }
 
     private func texts(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> [String] {
-        guard let elements = json.arrayValue else { throw fail(pointer(), "\(found(json)) is not a list of texts") }
+        guard let elements = json.arrayValue else { throw fail(pointer(), "\(found(json)) is not a list of strings") }
         return try elements.enumerated().map { try text($1, "\(pointer())/\($0)") }
     }
 
-    /// An RFC 3339 date, or a signed duration from now: `+1h30m`, `-2d`.
+    /// A date, or a signed duration from now: `+1h30m`, `-2d`.
     private func instant(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> Instant {
         let text = try text(json, pointer())
-        if let instant = Instant(rfc3339: text) { return instant }
-        if let span = Self.relative(text), let instant = now.adding(span) { return instant }
-        throw fail(pointer(), "\"\(text)\" is neither an RFC 3339 date nor a time from now such as +1h or -2d")
+        if let instant = Instant(input: text, in: zone) { return instant }
+        if let span = Self.relative(text), let instant = now.adding(span), instant.isWritable { return instant }
+        throw fail(
+            pointer(), "\"\(text)\" is neither a date (\(Instant.inputExamples)) nor a time from now such as +1h or -2d"
+        )
     }
 
     private static func relative(_ text: String) -> Span? {
         guard let sign = text.first, sign == "+" || sign == "-" else { return nil }
-        let rest = String(text.dropFirst())
-        guard rest.first?.isNumber == true else { return nil }
-        let span: Span? =
-            rest.hasSuffix("d") ? Int64(rest.dropLast()).map(Span.days) : Span(goDuration: rest)
-        return span.map { sign == "-" ? -$0 : $0 }
+        return Span(input: String(text.dropFirst())).map { sign == "-" ? -$0 : $0 }
     }
 
     private func found(_ json: JSON) -> String { String(json.text.prefix(60)) }

@@ -41,7 +41,32 @@ struct StateRules {
     /// What a control call would have set has to be as the document of the control API has it.
     private func control(_ value: JSON, _ schema: String, _ pointer: String) throws {
         do throws(ControlError) { _ = try ControlDocument.builtIn.read(value, as: schema) } catch {
-            throw reader.fail(pointer, error.error)
+            throw reader.fail(pointer, "\(error.error) (\(error.hint))")
+        }
+    }
+
+    /// Names the reference that the database rejected.
+    func checkReferences(_ row: JSONObject, pointer: String) throws {
+        for kind in ["account", "project", "executor"] {
+            guard let id = row["\(kind)Id"]?.intValue,
+                try db.count("SELECT COUNT(*) FROM \(kind)s WHERE id = ?", [id]) == 0
+            else { continue }
+            throw reader.fail(
+                "\(pointer)/\(kind)Id",
+                "there is no \(kind) \(id); a seed replaces the quickstart world, so add it to \"\(kind)s\"")
+        }
+    }
+
+    /// Rejects a hand-written webhook executor whose every run would fail. Exported state always has the field and a
+    /// creation date, and must load as it is.
+    func checkWebhookURLs(in source: StateSource) throws {
+        _ = try source.rows(of: "executors") { index, row in
+            let url = row["webhookUrl"]?.stringValue
+            guard row["type"] == "webhook_url", url == nil || url == "" && row["dateCreated"] == nil,
+                try db.count("SELECT COUNT(*) FROM outcome_scripts WHERE executor_id = ?", [row["id"]?.intValue ?? 0])
+                    == 0
+            else { return }
+            throw reader.fail("/executors/\(index)", "webhookUrl is required for a webhook_url executor")
         }
     }
 
@@ -58,7 +83,7 @@ struct StateRules {
             do {
                 _ = try CronSpec(parsing: spec, dialect: dialect)
             } catch { throw reader.fail("\(pointer)/spec", error.description) }
-        } else if row["startDate"]?.stringValue == nil {
+        } else if StateReader.isNoDate(row["startDate"] ?? "") {
             throw reader.fail(pointer, "a job needs a spec or a startDate")
         }
         if let zone = row["timezone"]?.stringValue, Zone(identifier: zone) == nil {

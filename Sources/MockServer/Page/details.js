@@ -58,8 +58,8 @@ function message(title, part, notes = []) {
 const quote = text => `'${String(text).replaceAll("'", "'\\''")}'`;
 function curl(method, url, { headers = {}, body = null }) {
   const own = /^(host|content-length|connection|transfer-encoding|accept-encoding)$/i;
-  return [`curl -X ${method} ${quote(url)}`, ...Object.entries(headers).filter(([name]) => !own.test(name)).map(([name, value]) => `-H ${quote(`${name}: ${value}`)}`),
-    ...body === null ? [] : [`-d ${quote(typeof body === "string" ? body : JSON.stringify(body))}`]].join(" \\\n  ");
+  return [`curl -X ${method} ${quote(url)} -g`, ...Object.entries(headers).filter(([name]) => !own.test(name)).map(([name, value]) => `-H ${quote(`${name}: ${value}`)}`),
+    ...body === null ? [] : [`--data-raw ${quote(typeof body === "string" ? body : JSON.stringify(body))}`]].join(" \\\n  ");
 }
 const copy = text => h("button", { class: "act", onclick: async event => {
   const button = event.target;

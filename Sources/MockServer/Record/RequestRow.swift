@@ -44,6 +44,7 @@ struct RequestRow: RecordRow {
     /// Whether a filter names this path: whole, without `/api/v1`, or up to a `*` at its end.
     func isAt(_ path: String) -> Bool {
         let paths = [call.path, call.apiPath]
+        if path.contains("{") { return call.matches(template: path) }
         return path.hasSuffix("*") ? paths.contains { $0.hasPrefix(path.dropLast()) } : paths.contains(path)
     }
 

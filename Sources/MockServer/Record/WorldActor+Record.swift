@@ -11,6 +11,13 @@ extension WorldActor {
         let document = world.document.contract
         switch call.operation.id {
         case "listRequests":
+            do throws(ControlError) { try world.checkRequestFilter(call.parameters) } catch {
+                // Requests to unknown paths are logged too, and a test may look or wait for one.
+                let isWaiting = call.parameters.number("atLeast") ?? 0 > 0 && !call.parameters.has("operation")
+                guard isWaiting || requests.all.contains(where: { Self.passes($0, call.parameters) }) else {
+                    return .reply(error.reply)
+                }
+            }
             return list(requests, "requests", call.parameters, { Self.passes($0, call.parameters) }) {
                 .object($0.summary(document))
             }

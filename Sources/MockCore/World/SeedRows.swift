@@ -1,0 +1,190 @@
+import WireJSON
+
+/// Completes the rows of a seed that were written by hand or copied from the API's responses. See `docs/seeds.md`.
+final class SeedRows {
+    typealias Insert = (JSONObject, StateTable, _ pointer: String) throws -> Void
+
+    private static let quickstartID: Int64 = 123
+    /// The API's names for fields of an execution.
+    private static let executionNames = [
+        "executionVersion": "version", "jobQueueVersion": "queueVersion", "lastExecutionDatetime": "lastExecution",
+        "nextExecutionDatetime": "nextExecution",
+    ]
+    /// Fields of the API's rows that are not columns of their table.
+    private static let apiFields = [
+        "accounts": ["features"], "jobs": ["lastExecutionDate", "executionId"],
+        "executions": ["nodeId", "dateModified"] + Array(executionNames.keys),
+    ]
+
+    private let source: StateSource
+    private let reader: StateReader
+    private let db: Database
+    private let insert: Insert
+    /// The lists that the seed has.
+    private let lists: Set<String>
+    private var lastIDs: [String: Int64] = [:]
+    /// Jobs with a `lastExecutionDate`. Their next run still has to be planned.
+    private(set) var resumedJobs: [Int64] = []
+    /// The pointer of the row that is being added.
+    private var pointer = ""
+    /// The lists taken from the quickstart world.
+    private(set) var borrowed: [String] = []
+
+    init(source: StateSource, reader: StateReader, db: Database, insert: @escaping Insert) {
+        (self.source, self.reader, self.db) = (source, reader, db)
+        self.insert = insert
+        lists = Set(source.keys.filter(source.has))
+    }
+
+    func add(_ json: JSON, to table: StateTable, pointer: String) throws {
+        self.pointer = pointer
+        guard let given = json.objectValue else { throw reader.fail(pointer, "is not an object") }
+        for (key, _) in given where !table.keys.contains(key) && Self.apiFields[table.name]?.contains(key) != true {
+            throw reader.unknown(key, in: pointer, known: table.columns.map(\.key))
+        }
+        var row = JSONObject(given.filter { !$0.value.isNull })
+        if let key = table.columns.first?.key, key == "id" || key == "number" {
+            try row.fill(key, .int(nextID(key, in: table.name)))
+        }
+        if table.keys.contains("accountId") {
+            if row["accountId"] == nil { row["accountId"] = .int(try defaultAccount(of: row)) }
+            // The execution log may outlive its account.
+            if !lists.contains("accounts"), table.name != "executions", let id = row["accountId"]?.intValue {
+                try provideAccount(id)
+            }
+        }
+        try complete(&row, of: table.name)
+        try insert(row, table, pointer)
+        if table.name == "accounts" { try addFeatures(of: row) }
+        if table.name == "jobs" { try noteLastRun(of: row) }
+    }
+
+    private func complete(_ row: inout JSONObject, of list: String) throws {
+        let id = row["id"] ?? .null
+        switch list {
+        case "accounts":
+            row.fill("name", .string("Account \(id.text)"))
+            if let level = row["apiLevel"]?.doubleValue { row["apiLevel"] = .string("\(level)") }
+        case "credentials":
+            row.fill("apiSecret", "api-secret")
+            row.fill("scopes", ["read", "write", "execute"])
+        case "projects": row.fill("name", .string("Project \(id.text)"))
+        case "executors":
+            row.fill("name", .string("Executor \(id.text)"))
+            if row["webhookUrl"] != nil { row.fill("type", "webhook_url") }
+            if row["command"] != nil { row.fill("type", "local") }
+        case "jobs":
+            if let data = row["data"], data.objectValue != nil || data.arrayValue != nil {
+                row["data"] = .string(data.text)
+            }
+            if row["executorId"] == 0 { row["executorId"] = .none }
+            try provideProject(for: &row)
+        case "executions":
+            for (name, column) in Self.executionNames {
+                guard let value = row[name] else { continue }
+                guard row[column] == nil else { throw reader.fail("\(pointer)/\(name)", "is also given as \(column)") }
+                row[column] = value
+            }
+            let job = row["jobId"]?.intValue ?? 0
+            try row.fill("projectId", .int(number("SELECT project_id FROM jobs WHERE id = ?", [job]) ?? 0))
+        case "flaskJobs": row.fill("name", id)
+        default: break
+        }
+    }
+
+    // MARK: - IDs, accounts and projects
+
+    /// Counts on from the largest ID in the list, which may be in a later row.
+    private func nextID(_ key: String, in list: String) throws -> Int64 {
+        var last = lastIDs[list] ?? 0
+        if last == 0 { _ = try source.rows(of: list) { _, row in last = max(last, row[key]?.intValue ?? 0) } }
+        let next = min(last, .max - 1) + 1
+        lastIDs[list] = next
+        return next
+    }
+
+    private func defaultAccount(of row: JSONObject) throws -> Int64 {
+        for kind in ["project", "executor", "job"] {
+            guard let id = row["\(kind)Id"]?.intValue else { continue }
+            if let owner = try number("SELECT account_id FROM \(kind)s WHERE id = ?", [id]) { return owner }
+        }
+        // Account 1 is the system account.
+        return try number("SELECT account_id FROM credentials ORDER BY id LIMIT 1")
+            ?? number("SELECT id FROM accounts WHERE id > 1 ORDER BY id LIMIT 1")
+            ?? (lists.contains("accounts") ? 1 : Self.quickstartID)
+    }
+
+    /// For a seed without accounts. The first account it uses gets the quickstart credential and executor.
+    private func provideAccount(_ id: Int64) throws {
+        let isFirst = borrowed.isEmpty
+        if isFirst { try borrow(["accounts", "accountFeatures"], for: nil) }
+        if try number("SELECT id FROM accounts WHERE id = ?", [id]) == nil {
+            try create(["id": .int(id), "name": .string("Account \(id)")], in: "accounts")
+        }
+        guard isFirst else { return }
+        try borrow(["credentials", "executors"] + (id == Self.quickstartID ? ["projects"] : []), for: id)
+    }
+
+    private func borrow(_ names: [String], for account: Int64?) throws {
+        let quickstart = try JSON.parse(Embedded.quickstart)
+        for list in names where !lists.contains(list) {
+            borrowed.append(list)
+            for var row in quickstart[list]?.arrayValue?.compactMap(\.objectValue) ?? [] {
+                if let account { row["accountId"] = .int(account) }
+                try create(row, in: list)
+            }
+        }
+    }
+
+    private func provideProject(for job: inout JSONObject) throws {
+        guard job["projectId"] == nil || !lists.contains("projects"), let account = job["accountId"]?.intValue else {
+            return
+        }
+        try job.fill(
+            "projectId",
+            .int(
+                number(
+                    "SELECT id FROM projects WHERE account_id = ? AND date_deleted IS NULL ORDER BY id LIMIT 1",
+                    [account])
+                    ?? db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM projects")))
+        guard let id = job["projectId"]?.intValue, id > 0,
+            try number("SELECT id FROM projects WHERE id = ?", [id]) == nil
+        else { return }
+        try create(["id": .int(id), "accountId": .int(account), "name": .string("Project \(id)")], in: "projects")
+    }
+
+    // MARK: - Fields that only the API's rows have
+
+    private func addFeatures(of account: JSONObject) throws {
+        guard let features = (account["features"] ?? []).arrayValue else {
+            throw reader.fail("\(pointer)/features", "is not a list")
+        }
+        for feature in features {
+            try create(
+                ["accountId": account["id"] ?? .null, "featureId": feature["featureId"] ?? feature],
+                in: "accountFeatures")
+        }
+    }
+
+    private func noteLastRun(of job: JSONObject) throws {
+        guard let given = job["lastExecutionDate"], let id = job["id"]?.intValue,
+            try reader.value(given, StateTable.column("lastExecutionDate", .instant, .null), pointer: pointer) != nil
+        else { return }
+        resumedJobs.append(id)
+        try create(["jobId": .int(id), "lastRun": given], in: "schedules")
+    }
+
+    private func create(_ row: JSONObject, in list: String) throws {
+        for table in StateTable.all where table.name == list { try insert(row, table, pointer) }
+    }
+
+    private func number(_ sql: String, _ arguments: SQLArguments = []) throws -> Int64? {
+        try db.first(sql, arguments) { $0[0] as Int64 }
+    }
+}
+
+extension JSONObject {
+    fileprivate mutating func fill(_ key: String, _ value: @autoclosure () throws -> JSON) rethrows {
+        if self[key] == nil { append(key, try value()) }
+    }
+}
