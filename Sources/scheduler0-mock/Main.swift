@@ -22,6 +22,7 @@ enum Main {
                     Scheduler0Mock.helpMessage(for: $0, includeHidden: true)
                 }
             }
+            try GivenOptions(arguments).check(for: command, .ofProcess)
             try command.run()
             return 0
         } catch let failure as CommandFailure {
@@ -29,7 +30,7 @@ enum Main {
             return failure.exitCode
         } catch {
             let code = Scheduler0Mock.exitCode(for: error)
-            let text = Scheduler0Mock.fullMessage(for: error)
+            let text = ValueExamples.adding(to: Scheduler0Mock.fullMessage(for: error))
             // Help and version are asked for, so they are no error.
             if !text.isEmpty { (code.isSuccess ? Standard.output : Standard.error).write("\(text)\n") }
             return code == .validationFailure ? 2 : code.rawValue

@@ -34,10 +34,10 @@ struct ContractTests {
             ["--base-url", "http://127.0.0.1:1", "--only", "nonsense"] + login,
             #"contract: no story is called "nonsense"; --list names them all"#
         ),
-        (["--har", "/nonsense"], "--har: /nonsense cannot be read"),
+        (["--har", "/nonsense"], "--har: /nonsense cannot be read: there is no such file"),
         (
             ["--base-url", "http://127.0.0.1:1", "--openapi", "/nonsense"] + login,
-            "--openapi: /nonsense cannot be read"
+            "--openapi: /nonsense cannot be read: there is no such file"
         ),
         (
             ["--base-url", "http://127.0.0.1:1", "--report", "pdf=a"] + login,
@@ -52,13 +52,13 @@ struct ContractTests {
         #expect(try await obstacle(arguments) == line)
     }
 
-    @Test func aDocumentInYAMLIsToldApart() async throws {
+    @Test func anErrorInAYAMLDocumentHasItsLine() async throws {
         let path = temporaryPath("document.yaml")
         try "# mine\nopenapi: 3.1.0\ninfo: {title: a, version: b}\n".write(
             toFile: path, atomically: true, encoding: .utf8)
         defer { try? FileManager.default.removeItem(atPath: path) }
         let line = try await obstacle(["--base-url", "http://127.0.0.1:1", "--openapi", path] + Self.login)
-        #expect(line == "--openapi: \(path) is YAML, and only JSON is read: yq -o json \(path) makes it so")
+        #expect(line == "--openapi: \(path): #: paths is missing (line 2, column 1)")
     }
 
     @Test func wrongCredentialsCannotCheckAnything() async throws {

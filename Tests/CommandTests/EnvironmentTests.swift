@@ -44,7 +44,7 @@ struct EnvironmentTests {
         #expect(Period(argument: "0s") == nil)
         #expect(Period(argument: "-5m") == nil)
         #expect(Moment(argument: "2026-01-01T00:00:00Z") != nil)
-        #expect(Moment(argument: "2026-01-01") == nil)
+        #expect(Moment(argument: "01/02/2026") == nil)
         #expect(Seconds(argument: "0.5")?.duration == .milliseconds(500))
         for bad in ["0", "-1", "nan", "inf", "1e9"] { #expect(Seconds(argument: bad) == nil) }
     }
@@ -55,7 +55,7 @@ struct EnvironmentTests {
                 ["--port <port>  The port; --lease-ttl is another option."]
             }
         }
-        let words = "SCHEDULER0_MOCK_PROT means nothing; did you mean SCHEDULER0_MOCK_PORT?"
+        let words = "unknown environment variable SCHEDULER0_MOCK_PROT; did you mean SCHEDULER0_MOCK_PORT?"
         #expect(throws: CommandFailure.cannotStart(words)) { try check("SCHEDULER0_MOCK_PROT") }
         for name in ["SCHEDULER0_MOCK_LEASE_TTL", "SCHEDULER0_MOCK_BINARY", "SCHEDULER0_MOCK", "PROT"] {
             try check(name)

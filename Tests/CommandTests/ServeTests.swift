@@ -54,7 +54,7 @@ struct ServeTests {
         let file = temporaryPath("seed.json")
         defer { try? FileManager.default.removeItem(atPath: file) }
         for (content, words) in [
-            (#"{"accounts": [{"id": "one"}]}"#, "/accounts/0/id"), (#"{"accounts": ["#, "is not JSON"),
+            (#"{"accounts": [{"id": "one"}]}"#, "/accounts/0/id"), (#"{"accounts": ["#, "not JSON"),
             (#"{"acounts": []}"#, "acounts"),
         ] {
             try content.write(toFile: file, atomically: true, encoding: .utf8)

@@ -1,3 +1,4 @@
+import MockCore
 import MockServer
 import Sockets
 
@@ -7,7 +8,8 @@ extension MockServer {
         do {
             return try await start(options)
         } catch {
-            throw .cannotStart(error.description)
+            guard case .document(_, let path) = options.world.seed else { throw .cannotStart(error.description) }
+            throw .cannotStart(SeedFile(path: path).addingLine(to: error.description))
         }
     }
 }

@@ -4,6 +4,7 @@ public import ContractSuite
 public import Logging
 public import MockCore
 public import MockServer
+import UserInput
 
 // How the values of the options are written on the command line and in the environment.
 
@@ -29,22 +30,28 @@ struct Port: ExpressibleByArgument {
     }
 }
 
-/// An instant as RFC 3339.
+extension BaseURL {
+    init(_ text: String, option: String) throws(CommandFailure) {
+        do { self = try BaseURL(text) } catch { throw .cannotStart("\(option): \(error)") }
+    }
+}
+
+/// A date, in UTC unless it has an offset.
 struct Moment: ExpressibleByArgument {
     let instant: Instant
 
     init?(argument: String) {
-        guard let instant = Instant(rfc3339: argument) else { return nil }
+        guard let instant = Instant(input: argument) else { return nil }
         self.instant = instant
     }
 }
 
-/// A length of time: ISO 8601 (`PT5M`) or as Go writes it (`5m`); more than nothing.
+/// A duration greater than 0.
 struct Period: ExpressibleByArgument {
     let span: Span
 
     init?(argument: String) {
-        guard let span = Span(iso8601: argument) ?? Span(goDuration: argument), span > Span(milliseconds: 0) else {
+        guard let span = Span(input: argument), span > Span(milliseconds: 0) else {
             return nil
         }
         self.span = span
@@ -61,12 +68,13 @@ struct Count: ExpressibleByArgument {
     }
 }
 
-/// A number of seconds greater than 0, with a fraction if wanted; at most a day.
+/// A number of seconds or a duration; greater than 0 and at most a day.
 struct Seconds: ExpressibleByArgument {
     let duration: Duration
 
     init?(argument: String) {
-        guard let number = Double(argument), number > 0, number <= 86_400 else { return nil }
+        let number = Double(argument) ?? Span(input: argument).map { Double($0.milliseconds) / 1000 }
+        guard let number, number > 0, number <= 86_400 else { return nil }
         duration = .seconds(number)
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContractReport
+import UserInput
 
 #if canImport(FoundationEssentials)
     import FoundationEssentials
@@ -11,10 +12,10 @@ import ContractReport
 struct BaselineFlags: ParsableArguments {
     @Option(
         name: .customLong("baseline"),
-        help: ArgumentHelp("Accept the breaches in this file: only new ones are red.", valueName: "file"))
+        help: ArgumentHelp("Accept the violations in this file; only new ones fail the run.", valueName: "file"))
     var path: String?
 
-    @Flag(help: "Write the breaches of this run to the file of --baseline, and end with 0.")
+    @Flag(help: "Write this run's violations to the --baseline file and exit 0.")
     var writeBaseline = false
 
     /// What is accepted; nil without a file, and for a run that writes one anew.
@@ -25,13 +26,13 @@ struct BaselineFlags: ParsableArguments {
             return nil
         }
         guard !isWritten else { return nil }
-        guard let text = FileManager.default.contents(atPath: path) else {
+        guard FileManager.default.fileExists(atPath: path) else {
             throw .cannotStart("--baseline: \(path) cannot be read; --write-baseline makes it")
         }
         do {
-            return try Baseline(parsing: Array(text))
+            return try Baseline(InputFile(path: path, kind: .baseline))
         } catch {
-            throw .cannotStart("--baseline: \(path): \(error)")
+            throw .cannotStart("--baseline: \(error)")
         }
     }
 

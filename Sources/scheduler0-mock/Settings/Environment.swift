@@ -25,7 +25,7 @@ struct Environment: Sendable {
     ) throws(CommandFailure) -> Value? {
         if let given { return given }
         let name = Self.variable(for: flag)
-        guard let text = variables[name], !text.isEmpty else { return nil }
+        guard let text = variables[name], !text.isEmpty, !isServiceLink(name) else { return nil }
         if let value = Value(argument: text) { return value }
         throw .cannotStart("\(name): '\(text)' is not valid\(Self.choices(of: Value.self))")
     }
@@ -45,20 +45,27 @@ struct Environment: Sendable {
     ///
     /// - Parameter help: Texts that name all options.
     func check(against help: () -> [String]) throws(CommandFailure) {
-        let names = variables.keys.filter { $0.hasPrefix(Self.prefix) }.sorted()
+        let names = variables.keys.filter { $0.hasPrefix(Self.prefix) && !isServiceLink($0) }.sorted()
         guard !names.isEmpty else { return }
         let flags = help().flatMap { $0.matches(of: /--([a-z][a-z0-9-]+)/).map { Self.variable(for: String($0.1)) } }
         let known = Set(flags + Self.ofThePythonPackage)
         for name in names where !known.contains(name) {
             let guess = Spelling.nearest(to: name, among: known).map { "; did you mean \($0)?" } ?? ""
-            throw .cannotStart("\(name) means nothing\(guess)")
+            throw .cannotStart("unknown environment variable \(name)\(guess)")
         }
+    }
+
+    /// Whether Kubernetes set this variable, as it does for every Service whose name starts with `scheduler0-mock`.
+    private func isServiceLink(_ name: String) -> Bool {
+        let isAddress = ["tcp://", "udp://", "sctp://"].contains { variables[name]?.hasPrefix($0) == true }
+        return name.hasSuffix("_PORT") && isAddress
+            || name.contains(/_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT_\d+_(TCP|UDP|SCTP)(_PROTO|_PORT|_ADDR)?)$/)
     }
 
     private static let ofThePythonPackage = ["BINARY", "STRICT", "TOKEN"].map { prefix + $0 }
 
     private static func choices<Value: ExpressibleByArgument>(of type: Value.Type) -> String {
         let values = type.allValueStrings
-        return values.isEmpty ? "" : " (choose one of \(values.joined(separator: ", ")))"
+        return values.isEmpty ? ValueExamples.hint(for: type) : " (choose one of \(values.joined(separator: ", ")))"
     }
 }

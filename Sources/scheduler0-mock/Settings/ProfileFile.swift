@@ -1,12 +1,7 @@
 import ArgumentParser
 import MockCore
+import UserInput
 import WireJSON
-
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
-#else
-    import Foundation
-#endif
 
 /// The option that names a profile file.
 struct ProfileFileFlags: ParsableArguments {
@@ -31,11 +26,12 @@ struct ProfileFile {
     var apiLevel: APILevel? { settings["apiLevel"]?.stringValue.flatMap(APILevel.init(rawValue:)) }
 
     init(path: String) throws(CommandFailure) {
-        guard let data = FileManager.default.contents(atPath: path) else {
-            throw .cannotStart("--profile-file: \(path) cannot be read")
+        let body: [UInt8]
+        do { body = try InputFile(path: path, kind: .profile).json().serialized() } catch {
+            throw .cannotStart("--profile-file: \(error)")
         }
         do {
-            settings = try ControlDocument.builtIn.read(Call(method: "PUT", path: "/settings", body: Array(data))).body
+            settings = try ControlDocument.builtIn.read(Call(method: "PUT", path: "/settings", body: body)).body
                 .json
         } catch {
             throw .cannotStart("--profile-file: \(path): \(error.error); \(error.hint)")

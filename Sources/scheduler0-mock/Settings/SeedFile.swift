@@ -1,5 +1,5 @@
 import MockCore
-import WireJSON
+import UserInput
 
 #if canImport(FoundationEssentials)
     import FoundationEssentials
@@ -13,24 +13,20 @@ struct SeedFile {
 
     /// Reads the file; whether its content makes a world is for the core to say.
     func seed() throws(CommandFailure) -> WorldOptions.Seed {
-        let data: Data
-        do {
-            data = try Data(contentsOf: URL(fileURLWithPath: path))
-        } catch {
-            throw .cannotStart("the seed file \(path) cannot be read: \(Self.words(for: error))")
-        }
-        do {
-            return .document(try JSON.parse(Array(data)), name: path)
-        } catch {
-            throw .cannotStart("the seed file \(path) is not JSON: \(error)")
+        do { return .document(try InputFile(path: path, kind: .seed).json(), name: path) } catch {
+            throw .cannotStart("the seed file \(error)")
         }
     }
 
-    private static func words(for error: any Error) -> String {
-        switch (error as? CocoaError)?.code {
-        case .fileReadNoSuchFile?: "there is no such file"
-        case .fileReadNoPermission?: "not permitted"
-        default: "it is not a file that can be read"
-        }
+    /// Appends line and column to a message of the form `FILE: at POINTER: reason`. A pipe cannot be read again.
+    func addingLine(to message: String) -> String {
+        let prefix = "\(path): at /"
+        let target = URL(fileURLWithPath: path).resolvingSymlinksInPath().path
+        guard message.hasPrefix(prefix),
+            (try? FileManager.default.attributesOfItem(atPath: target))?[.type] as? FileAttributeType == .typeRegular,
+            let file = try? InputFile(path: path, kind: .seed),
+            let line = file.place(of: String(message.dropFirst(prefix.count).prefix { $0 != ":" }))
+        else { return message }
+        return "\(message) (\(line))"
     }
 }

@@ -5,35 +5,35 @@ import MockServer
 
 /// The options that say what a world is like; `serve` and `exec` share them.
 struct WorldFlags: ParsableArguments {
-    @Option(help: ArgumentHelp("Make worlds from this JSON file.", valueName: "file"))
+    @Option(help: ArgumentHelp("Load new worlds from this JSON or YAML seed.", valueName: "file"))
     var seedFile: String?
 
     @Flag(help: "Make empty worlds: account 1 and the operator login only.")
     var empty = false
 
-    @Option(help: "The contract of paths that have two: 1.0 or 1.2. (default: 1.0)")
+    @Option(help: "The API version for endpoints that differ between 1.0 and 1.2. (default: 1.0)")
     var apiLevel: APILevel?
 
-    @Option(help: "Whose word counts where they differ: documented or server. (default: documented)")
+    @Option(help: "Follow the API documentation, or reproduce the real server's deviations. (default: documented)")
     var profile: Profile?
 
     @Option(
         help: ArgumentHelp(
-            "Do as the real server does in this point, too; may be repeated. See: scheduler0-mock differences.",
+            "Reproduce one deviation of the real server. Repeatable. See: scheduler0-mock differences.",
             valueName: "name"))
     var quirk: [String] = []
 
     @Option(
-        help: ArgumentHelp("Do as the documents say in this point, also with --profile server.", valueName: "name"))
+        help: ArgumentHelp("Turn one deviation off, even with --profile server. Repeatable.", valueName: "name"))
     var noQuirk: [String] = []
 
     @Option(help: "Run with the wall clock (real), or stand still until advanced (frozen). (default: real)")
     var clock: ClockMode?
 
-    @Option(help: ArgumentHelp("The instant at which a frozen clock starts.", valueName: "rfc3339"))
+    @Option(help: ArgumentHelp("Freeze the clock at this date, by default in UTC.", valueName: "date"))
     var now: Moment?
 
-    @Option(help: "Call webhooks (live), or take each call for a success (simulated). (default: live)")
+    @Option(help: "Call webhooks (live), or count each as successful without sending it (simulated). (default: live)")
     var deliveries: WorldOptions.Deliveries?
 
     @Option(help: "The operator's user name. (default: username)")
@@ -45,7 +45,8 @@ struct WorldFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Where backups are written and restored from. (default: backups)", valueName: "path"))
     var backupDir: String?
 
-    @Option(help: ArgumentHelp("What keys, secrets and request ids follow from. (default: 0)", valueName: "number"))
+    @Option(
+        help: ArgumentHelp("Seed for generated API keys, secrets and request IDs. (default: 0)", valueName: "number"))
     var randomSeed: UInt64?
 
     @Option(
@@ -59,7 +60,7 @@ struct WorldFlags: ParsableArguments {
     )
     var maxEvents: Count?
 
-    @Flag(help: "Answer 500 in place of an answer that breaks the OpenAPI document.")
+    @Flag(help: "Return 500 instead of a response that violates the OpenAPI document.")
     var strictContract = false
 
     /// The options for the core, from the flags, the environment and the defaults.
@@ -89,7 +90,11 @@ struct WorldFlags: ParsableArguments {
             let names = given.isEmpty ? listed.split(separator: ",").map(String.init) : given
             for name in names {
                 guard Quirk(name: name) != nil else {
-                    throw .cannotStart("--\(flag): there is no quirk \(name); scheduler0-mock differences lists them")
+                    let guess = Spelling.nearest(to: name, among: Quirk.allCases.map(\.name)).map {
+                        "did you mean \($0)? "
+                    }
+                    throw .cannotStart(
+                        "--\(flag): there is no quirk \(name); \(guess ?? "")scheduler0-mock differences lists them")
                 }
                 switches[name] = isOn
             }
@@ -122,7 +127,7 @@ struct WorldFlags: ParsableArguments {
         case (.frozen?, let now): return .frozen(now?.instant ?? WallClock().now)
         case (nil, let now?): return .frozen(now.instant)
         case (nil, nil), (.real?, nil): return .real
-        case (.real?, _?): throw .cannotStart("--now needs a clock that stands: use --clock frozen")
+        case (.real?, _?): throw .cannotStart("--now needs a frozen clock: use --clock frozen")
         }
     }
 }

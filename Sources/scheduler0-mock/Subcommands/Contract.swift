@@ -2,12 +2,7 @@ import ArgumentParser
 import ContractReport
 import ContractSuite
 import MockServer
-
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
-#else
-    import Foundation
-#endif
+import UserInput
 
 /// `contract`: tells whether a server, or recorded traffic, keeps the contract.
 struct Contract: ParsableCommand {
@@ -26,8 +21,11 @@ struct Contract: ParsableCommand {
     @OptionGroup(title: "Server")
     var server: ContractTargetFlags
 
-    @Option(help: ArgumentHelp("Check recorded traffic (HAR 1.2) instead of a server.", valueName: "file"))
-    var har: String?
+    @Option(
+        parsing: .upToNextOption,
+        help: ArgumentHelp("Check recorded traffic (one or more HAR 1.2 files) instead of a server.", valueName: "file")
+    )
+    var har: [String] = []
 
     @Flag(help: "With --har: also fail on requests that violate the OpenAPI document.")
     var strictRequests = false
@@ -82,7 +80,7 @@ struct Contract: ParsableCommand {
         if list { return Self.printStories() }
         let environment = Environment.ofProcess
         let destinations = try reports.destinations(environment)
-        if let path = try environment.value(har, "har") {
+        if let path = try environment.value(har.first, "har") {
             return try check(har: path, destinations, environment)
         }
         let target = try server.target(environment)
@@ -148,20 +146,22 @@ struct Contract: ParsableCommand {
     ) throws {
         let (contract, source) = try document.document(environment)
         var options = HARCheck.Options()
-        options.hosts = server.baseURL.map { [RequestURL($0).authority] } ?? []
+        if let text = server.baseURL {
+            let url = try BaseURL(text, option: "--base-url")
+            (options.hosts, options.basePath) = ([RequestURL(url.origin).authority], url.path)
+        }
+        let profile = try environment.value(profile, "profile")
+        options.habits = Habit.ofExchanges { _ in profile == .server }
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
         options.baseline = try baseline.known(environment)
-        let bytes: [UInt8]
+        let check = HARCheck(document: contract, source: source, options: options)
+        var report: Report
         do {
-            bytes = Array(try Data(contentsOf: URL(fileURLWithPath: path)))
-        } catch {
-            throw CommandFailure.cannotStart("--har: \(path) cannot be read")
-        }
-        let report: Report
-        do {
-            report = try HARCheck(document: contract, source: source, options: options)
-                .report(of: bytes, fileName: path)
+            report = try check.report(of: InputFile(path: path, kind: .har), addingTo: nil)
+            for path in har.dropFirst() {
+                report = try check.report(of: InputFile(path: path, kind: .har), addingTo: report)
+            }
         } catch {
             throw CommandFailure.cannotStart("--har: \(error)")
         }

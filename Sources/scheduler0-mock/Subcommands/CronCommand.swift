@@ -2,6 +2,7 @@ import ArgumentParser
 import CivilTime
 import Cron
 import MockServer
+import UserInput
 
 /// `cron next SPEC --timezone Z --from T --count N`: when a cron spec runs.
 ///
@@ -40,7 +41,8 @@ struct CronCommand: ParsableCommand {
         func run() throws {
             if spec == "-" { return answerStandardInput() }
             do {
-                let from = from ?? WallClock().now.rfc3339()
+                let zone = Zone(identifier: timezone) ?? .utc
+                let from = from.map { Instant(input: $0, in: zone)?.rfc3339() ?? $0 } ?? WallClock().now.rfc3339()
                 let query = try CronQuery(spec: spec, zone: timezone, from: from, count: count, dialect: dialect)
                 print(query.lines.joined(separator: "\n"))
             } catch {

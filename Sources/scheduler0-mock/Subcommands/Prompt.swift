@@ -2,6 +2,7 @@ import ArgumentParser
 import CivilTime
 import MockCore
 import MockServer
+import UserInput
 import WireJSON
 
 /// `prompt TEXT`: the schedule generator alone, as JSON.
@@ -21,7 +22,8 @@ struct Prompt: ParsableCommand {
     @Option(help: "The IANA name of the zone the sentence is read in.")
     var timezone = "UTC"
 
-    @Option(help: ArgumentHelp("The instant taken for now. (default: the wall clock)", valueName: "rfc3339"))
+    @Option(
+        help: ArgumentHelp("The current time, by default in --timezone. (default: the wall clock)", valueName: "date"))
     var now: String?
 
     @Flag(help: "Say in metadata which words were read as what.")
@@ -31,7 +33,7 @@ struct Prompt: ParsableCommand {
         guard let zone = Zone(identifier: timezone) else {
             throw CommandFailure.cannotStart("--timezone \(timezone) is not an IANA time zone such as Europe/Berlin")
         }
-        let now = try instant()
+        let now = try instant(in: zone)
         guard text == "-" else {
             let preview = PromptPreview(text: text, zone: zone, now: now, explain: explain)
             Standard.output.write(preview.json.prettyPrinted() + "\n")
@@ -43,10 +45,10 @@ struct Prompt: ParsableCommand {
         }
     }
 
-    private func instant() throws -> Instant {
+    private func instant(in zone: Zone) throws -> Instant {
         guard let now else { return WallClock().now }
-        guard let instant = Instant(rfc3339: now) else {
-            throw CommandFailure.cannotStart("--now \(now) is not an RFC 3339 date such as 2026-01-31T09:00:00Z")
+        guard let instant = Instant(input: now, in: zone) else {
+            throw CommandFailure.cannotStart("--now \(now) is not a date such as \(Instant.inputExamples)")
         }
         return instant
     }

@@ -22,22 +22,22 @@ struct Serve: ParsableCommand {
     var readyFile: String?
 
     @Option(
-        help: ArgumentHelp("Stop when the process that started this one, and has this id, has ended.", valueName: "id"))
+        help: ArgumentHelp("Exit when the parent process with this ID exits.", valueName: "id"))
     var parent: Int32?
 
     @Flag(help: "Switch the control API under /__admin off.")
     var noAdmin = false
 
-    @Option(help: ArgumentHelp("Let only those use the control API who send this as bearer token.", valueName: "token"))
+    @Option(help: ArgumentHelp("Require this bearer token for the control API.", valueName: "token"))
     var adminToken: String?
 
     @Option(
         help: ArgumentHelp(
-            "A name with a dot under which the control API may be called, once for each.", valueName: "name"))
+            "Allow control API requests to this dotted host name. Repeatable.", valueName: "name"))
     var allowedHost: [String] = []
 
     @Option(
-        help: ArgumentHelp("Where the Flask-APScheduler API is. (default: /scheduler)", valueName: "path"))
+        help: ArgumentHelp("The path prefix of the Flask-APScheduler API. (default: /scheduler)", valueName: "path"))
     var flaskPrefix: String?
 
     @OptionGroup var trust: TrustFlags

@@ -1,0 +1,59 @@
+import ArgumentParser
+import WireJSON
+
+/// Finds options on a parsed command line that would have no effect.
+struct GivenOptions {
+    private static let ofHAR: Set = [
+        "har", "base-url", "strict-requests", "fail-on-ignored", "min-coverage", "baseline", "write-baseline",
+        "openapi",
+        "report", "profile", "profile-file",
+    ]
+
+    /// By option name. For a flag, the values are whatever follows it.
+    private var values: [String: Set<String>] = [:]
+
+    init(_ arguments: [String]) {
+        let own = arguments.prefix { $0 != "--" }
+        for (word, next) in zip(own, Array(own.dropFirst()) + [""]) where word.hasPrefix("--") {
+            let parts = word.dropFirst(2).split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            values[String(parts[0]), default: []].insert(parts.count > 1 ? String(parts[1]) : next)
+        }
+    }
+
+    func check(for command: any ParsableCommand, _ environment: Environment) throws {
+        try rejectRepeats(type(of: command))
+        if let name = values["quirk"]?.intersection(values["no-quirk"] ?? []).min() {
+            throw CommandFailure.cannotStart("\(name) is given to both --quirk and --no-quirk")
+        }
+        if values["no-admin"] != nil { warn(["admin-token"], "with --no-admin") }
+        guard command is Contract else { return }
+        if values["list"] != nil { return warn(values.keys.filter { $0 != "list" }, "with --list") }
+        guard try environment.value(values["har"]?.first, "har") != nil else {
+            return warn(["strict-requests"], "without --har")
+        }
+        if let name = Set(values.keys).subtracting(Self.ofHAR).min() {
+            throw CommandFailure.cannotStart("--\(name) has no effect with --har, which sends no requests")
+        }
+    }
+
+    private func warn(_ names: [String], _ condition: String) {
+        for name in names.sorted() where values[name] != nil {
+            Standard.error.write("scheduler0-mock: warning: --\(name) has no effect \(condition)\n")
+        }
+    }
+
+    /// ArgumentParser keeps only the last value of an option that takes one.
+    private func rejectRepeats(_ command: any ParsableCommand.Type) throws {
+        guard values.values.contains(where: { $0.count > 1 }) else { return }
+        for option in try JSON.parse(command._dumpHelp())["command"]?["arguments"]?.arrayValue ?? [] {
+            guard option["kind"] == "option", option["isRepeating"] == false,
+                let name = option["preferredName"]?["name"]?.stringValue, values[name, default: []].count > 1
+            else { continue }
+            // Wrapper scripts override these, and no result depends on them.
+            guard ["host", "port", "listen", "log-level", "log-format"].contains(name) else {
+                throw CommandFailure.cannotStart("--\(name) is given twice, but takes only one value")
+            }
+            Standard.error.write("scheduler0-mock: warning: --\(name) is given twice; using the last value\n")
+        }
+    }
+}

@@ -1,0 +1,24 @@
+import CivilTime
+import UserInput
+
+/// Examples for the error message about an invalid option value.
+enum ValueExamples {
+    private static var all: [(type: Any.Type, valueNames: [String], hint: String)] {
+        [
+            (Moment.self, ["date", "rfc3339"], "a date such as \(Instant.inputExamples)"),
+            (Period.self, ["duration"], "a positive duration such as \(Span.inputExamples)"),
+            (Seconds.self, ["seconds"], "seconds or a duration of up to a day, such as 30, 0.5 or 2m"),
+        ]
+    }
+
+    static func hint(for type: Any.Type) -> String {
+        all.first { $0.type == type }.map { ": expected \($0.hint)" } ?? ""
+    }
+
+    /// Extends ArgumentParser's "The value 'x' is invalid for '--now <date>'", which has no hook for a type's own text.
+    static func adding(to message: String) -> String {
+        let line = message.prefix { $0 != "\n" }
+        let kind = all.first { kind in kind.valueNames.contains { line.hasSuffix("<\($0)>'") } }
+        return kind.map { "\(line)\(hint(for: $0.type))\(message[line.endIndex...])" } ?? message
+    }
+}

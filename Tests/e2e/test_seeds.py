@@ -1,0 +1,148 @@
+"""Seeds as people write them, through `--seed-file` and `PUT state`, and values given to the control API."""
+
+import json
+import pathlib
+import re
+
+import pytest
+import requests
+
+from scheduler0_mock import Server
+
+CLOCK = {"mode": "frozen", "now": "2040-06-01T00:00:00Z"}
+SHOP = {"clock": CLOCK, "accounts": [{"id": 1, "name": "Shop"}], "projects": [{"id": 1, "accountId": 1, "name": "Tea"}]}
+DAILY = {"spec": "0 0 9 * * *"}
+LOGIN = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
+PAGE = (pathlib.Path(__file__).parents[2] / "docs/seeds.md").read_text()
+
+
+@pytest.fixture
+def world(scheduler0_mock):
+    return scheduler0_mock
+
+
+def admin(world, method, path, body=None):
+    data = json.dumps(body) if isinstance(body, dict) else body
+    return requests.request(method, f"{world.url}/__admin/{path}", data=data, timeout=60)
+
+
+def load(world, seed):
+    response = admin(world, "PUT", "state", seed)
+    assert response.status_code == 204, response.text
+    return admin(world, "GET", "state").json()
+
+
+def rows(world, name):
+    return requests.get(f"{world.url}/api/v1/{name}", headers=LOGIN, timeout=60).json()["data"][name]
+
+
+def shop(**job):
+    return json.dumps({**SHOP, "jobs": [{**DAILY, **job}]}, indent=1, ensure_ascii=False)
+
+
+@pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
+@pytest.mark.parametrize("text", [shop(data="Grüße"), "jobs:\r\n- spec: 0 0 9 * * *\r\n  data: Grüße"], ids="jy")
+def test_encodings_and_yaml(world, tmp_path, text, encoding):
+    assert load(world, text.encode(encoding))["jobs"][0]["data"] == "Grüße"
+    (tmp_path / "seed").write_bytes(text.encode(encoding))
+    with Server(seed_file=tmp_path / "seed") as server:
+        assert admin(server, "GET", "state").json()["jobs"][0]["data"] == "Grüße"
+
+
+INVALID = {
+    "line 22, column 15: byte 0xFC is not UTF-8": shop(data="Grüße").encode("cp1252"),
+    '"jobs" is there twice': b'{"jobs": [], "jobs": []}',
+    'line 2, column 1: duplicate key: "id"': b'{"jobs": [{"id": 1,\n"id": 2}]}',
+    "line 2, column 9: not JSON: trailing comma": b'{"jobs": [{\n"id": 1,}]}',
+    "line 2, column 1: not JSON: comments": b'{\n// none\n"jobs": []}',
+    "webhookUrl is required": b'{"executors": [{"type": "webhook_url"}]}',
+    "/jobs/0/executorId: there is no executor 9; a seed replaces the quickstart world": shop(executorId=9).encode(),
+    "did you mean accountId?": shop(account_id=1).encode(),
+    "line 3, column 13": b"jobs:\n- spec: '@daily'\n  retryMax: 99",
+    "2026-01-01T09:00:00Z": shop(startDate="01/02/2026").encode(),
+}
+
+
+@pytest.mark.parametrize("message", INVALID)
+def test_an_invalid_seed_is_explained(world, cli, tmp_path, message):
+    response = admin(world, "PUT", "state", INVALID[message])
+    assert response.status_code == 400
+    assert message in " ".join(response.json().values())
+    (tmp_path / "my-seed").write_bytes(INVALID[message])
+    result = cli("exec", "--seed-file", "my-seed", "--", "true")
+    assert result.returncode == 2
+    assert message in result.stderr
+    assert "my-seed" in result.stderr
+
+
+@pytest.mark.parametrize(("start", "due"), [
+    ("+1h", "01T01"), ("+P1D", "02T00"), ("+1d12h", "02T12"), ("2040-06-03", "02T22"),
+    ("2040-06-03T09:00:00", "03T07"), ("2040-06-03 09:00:00+00:00", "03T09"),
+])
+def test_dates_follow_the_clock_of_the_seed_and_the_zone_of_the_job(world, start, due):
+    state = load(world, shop(spec=None, startDate=start, timezone="Europe/Berlin"))
+    assert state["schedules"][0]["dueAt"] == f"2040-06-{due}:00:00Z"
+    assert state["jobs"][0]["dateCreated"] == CLOCK["now"]
+
+
+def test_null_and_the_zero_date_are_absent(world):
+    assert load(world, shop(data=None, endDate="0001-01-01T00:00:00Z", lastExecutionDate=None)) == load(world, shop())
+
+
+def test_a_short_seed_gets_ids_an_account_and_a_project(world):
+    load(world, {"jobs": [DAILY, {"id": 1, "projectId": 123, "executorId": 456, **DAILY}], "projects": None})
+    assert sorted((job["id"], job["projectId"]) for job in rows(world, "jobs")) == [(1, 123), (2, 123)]
+    state = load(world, {"jobs": [{"accountId": 7, "projectId": 8, **DAILY}]})
+    assert [row["accountId"] for row in state["credentials"] + state["projects"]] == [7, 7]
+    assert load(world, SHOP)["credentials"] == []
+
+
+def test_rows_of_the_api_load_as_they_are(world):
+    jobs = [{"executorId": 456, "startDate": "+1h", "spec": spec} for spec in ("0 0 9 * * *", None)]
+    load(world, {"clock": CLOCK, "jobs": jobs})
+    admin(world, "POST", "clock/advance", {"by": "1d"}).raise_for_status()
+    lists = {name: rows(world, name) for name in ("jobs", "projects", "executors", "credentials")}
+    log = rows(world, "executions")
+    account = requests.get(f"{world.url}/api/v1/accounts/123", headers=LOGIN, timeout=60).json()["data"]
+    state = load(world, {**lists, "executions": log, "accounts": [account]})
+    assert {name: rows(world, name) for name in lists} == lists
+    assert all(row in rows(world, "executions") for row in log)
+    assert [row.get("dueAt") for row in state["schedules"]] == ["2040-06-02T09:00:00Z", None]
+
+
+def test_the_manual_has_working_examples_and_every_field(world):
+    for example in re.findall(r"```yaml\n(.*?)```", PAGE, re.DOTALL):
+        state = load(world, example)
+        assert state["jobs"]
+    for name, value in state.items():
+        assert f"`{name}`" in PAGE
+        if isinstance(value, list) and name != "faults":
+            error = admin(world, "PUT", "state", {name: [{"?" * 20: 1}]}).json()["error"]
+            assert [field for field in error.split("one of ")[1].split(", ") if f"`{field}`" not in PAGE] == []
+
+
+def test_values_in_the_control_api(world):
+    assert admin(world, "PUT", "clock", {"mode": "frozen", "now": "2040-06-01"}).ok
+    assert admin(world, "POST", "clock/advance", {"by": "7d"}).ok
+    assert admin(world, "GET", "clock").json()["now"] == "2040-06-08T00:00:00Z"
+    assert admin(world, "PUT", "faults/slow", {"delay": "2s"}).json()["delay"] == "PT2S"
+    for level in (1.0, 1.2):
+        assert admin(world, "PUT", "settings", {"apiLevel": level}).json()["apiLevel"] == str(level)
+    assert "twice" in admin(world, "POST", "clock/advance", '{"by": "1s", "by": "2s"}').text
+
+
+@pytest.mark.parametrize("path", ["/jobs/", "jobs", "/jobz", "/jobs/:id", "/jobs/1?a=b"])
+def test_a_path_that_matches_nothing_is_rejected(world, path):
+    assert admin(world, "PUT", "faults/status", {"status": 503, "where": {"path": path}}).status_code == 400
+    assert admin(world, "GET", f"requests?path={path}").status_code == 400
+
+
+def test_filters_of_the_request_log(world):
+    assert "did you mean listJobs?" in admin(world, "GET", "requests?operation=list_jobs").json()["hint"]
+    for query in ("method=GETS", "method=POST&operation=listJobs", "status=200&status=404"):
+        assert admin(world, "GET", f"requests?{query}").status_code == 400
+    for path in ("/jobs", "/api/v1*", "/scheduler/jobs"):
+        assert admin(world, "GET", f"requests?path={path}").json()["total"] == 0
+    for sent, path in (("/jobz", "/jobz"), ("/projects/123", "/projects/{id}")):
+        requests.get(f"{world.url}/api/v1{sent}", headers=LOGIN, timeout=60)
+        assert admin(world, "GET", f"requests?path={path}").json()["total"] == 1
