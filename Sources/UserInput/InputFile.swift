@@ -41,7 +41,16 @@ package struct InputFile: Sendable {
 
     /// The whole document.
     package func json() throws(InputError) -> JSON {
-        do { return try withText { try $0.json() } } catch {
+        do {
+            return try withText { text in
+                // YAML in flow style starts like JSON.
+                guard kind.allowsYAML, !text.isYAML, name.hasSuffix(".yaml") || name.hasSuffix(".yml") else {
+                    return try text.json()
+                }
+                if let json = try? text.json() { return json }
+                return try YAMLReader(text.bytes).document()
+            }
+        } catch {
             throw error as? InputError ?? InputError(file: name, "\(error)")
         }
     }

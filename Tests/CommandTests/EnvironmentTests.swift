@@ -19,6 +19,7 @@ struct EnvironmentTests {
 
     @Test func aWrongVariableIsNamed() {
         #expect(throws: CommandFailure.cannotStart("SCHEDULER0_MOCK_PORT: 'x' is not valid")) { try port(nil, "x") }
+        #expect(throws: Never.self, "set by Kubernetes") { try port(nil, "tcp://127.0.0.1:7070") }
         let environment = Environment(variables: ["SCHEDULER0_MOCK_CLOCK": "sundial"])
         let message = "SCHEDULER0_MOCK_CLOCK: 'sundial' is not valid (choose one of real, frozen)"
         #expect(throws: CommandFailure.cannotStart(message)) { try environment.value(nil as ClockMode?, "clock") }

@@ -70,6 +70,11 @@ struct CurlLineTests {
         #expect(try arguments(command).last == body)
     }
 
+    @Test func aSecretNextToACombiningMarkIsMasked() {
+        let exchange = RecordedExchange(method: "GET", url: "http://me:hush\u{600}@h/?token=\u{301}hush", status: 400)
+        #expect(CurlLine(exchange).text == "curl -i 'http://***@h/?token=***'")
+    }
+
     @Test func credentialsComeFromTheEnvironment() throws {
         let headers: [RecordedExchange.Field] = [.init("X-API-Key", "hush"), .init("X-Secret-Key", "hush")]
         #expect(try arguments(line("{}", headers)).contains("X-Secret-Key: s"))

@@ -41,6 +41,10 @@ struct FileTests {
                 == #"{"a":{"x":1,"y":"no"},"200":{"x":"2","y":"no"},"c":[null,1.5,true,"2026-01-01","7","1.0.0"]}"#)
     }
 
+    @Test func flowStyleIsRecognizedByTheFileName() throws {
+        #expect(try InputFile(bytes: Array("{a: [b]}".utf8), name: "f.yml", kind: .seed).json() == ["a": ["b"]])
+    }
+
     @Test func expansionAndNestingAreLimited() {
         let doubling = "a: &0 x\n" + (1...60).map { "a\($0): &\($0) [*\($0 - 1), *\($0 - 1)]\n" }.joined()
         #expect(message(doubling.utf8).contains("limit of 16 MiB"))

@@ -57,6 +57,7 @@ INVALID = {
     "line 2, column 1: not JSON: comments": b'{\n// none\n"jobs": []}',
     "webhookUrl is required": b'{"executors": [{"type": "webhook_url"}]}',
     "/jobs/0/executorId: there is no executor 9; a seed replaces the quickstart world": shop(executorId=9).encode(),
+    "/jobs/0/accountId: 0 is not": b'{"jobs": [{"accountId": 0, "spec": "@daily"}]}',
     "did you mean accountId?": shop(account_id=1).encode(),
     "line 3, column 13": b"jobs:\n- spec: '@daily'\n  retryMax: 99",
     "2026-01-01T09:00:00Z": shop(startDate="01/02/2026").encode(),
@@ -135,6 +136,11 @@ def test_values_in_the_control_api(world):
 def test_a_path_that_matches_nothing_is_rejected(world, path):
     assert admin(world, "PUT", "faults/status", {"status": 503, "where": {"path": path}}).status_code == 400
     assert admin(world, "GET", f"requests?path={path}").status_code == 400
+
+
+def test_the_job_filter_of_the_timeline(world):
+    for jobs, status in (("1,2,flask:a", 200), ("1;2", 400), ("nightly", 400)):
+        assert admin(world, "GET", f"timeline?from=2026-01-01&to=2026-01-02&jobs={jobs}").status_code == status
 
 
 def test_filters_of_the_request_log(world):

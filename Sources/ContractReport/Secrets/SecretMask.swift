@@ -17,22 +17,22 @@ public enum SecretMask {
 
     /// A URL without its login (a user alone may be a token) and the secrets of its query.
     public static func shown(url: String) -> String {
-        var text = url
-        if let scheme = text.range(of: "://") {
-            let rest = text[scheme.upperBound...]
-            let authority = rest.prefix { $0 != "/" && $0 != "?" && $0 != "#" }
-            if let at = authority.lastIndex(of: "@") {
-                text = text[..<scheme.upperBound] + hidden + text[at...]
+        // By bytes: a delimiter next to a combining mark is not a character of its own.
+        func text(_ bytes: ArraySlice<UInt8>) -> String { String(decoding: bytes, as: UTF8.self) }
+        var bytes = Array(url.utf8)
+        if let scheme = bytes.firstRange(of: Array("://".utf8)) {
+            let authority = bytes[scheme.upperBound...].prefix { !"/?#".utf8.contains($0) }
+            if let at = authority.lastIndex(of: UInt8(ascii: "@")) {
+                bytes.replaceSubrange(scheme.upperBound..<at, with: hidden.utf8)
             }
         }
-        guard let mark = text.firstIndex(of: "?") else { return text }
-        let pairs = text[text.index(after: mark)...].split(separator: "&", omittingEmptySubsequences: false)
+        guard let mark = bytes.firstIndex(of: UInt8(ascii: "?")) else { return text(bytes[...]) }
+        let pairs = bytes[(mark + 1)...].split(separator: UInt8(ascii: "&"), omittingEmptySubsequences: false)
         let shown = pairs.map { pair -> String in
-            guard let equals = pair.firstIndex(of: "=") else { return String(pair) }
-            let value = String(pair[pair.index(after: equals)...])
-            return pair[...equals] + self.shown(value, of: String(pair[..<equals]))
+            guard let equals = pair.firstIndex(of: UInt8(ascii: "=")) else { return text(pair) }
+            return text(pair[...equals]) + self.shown(text(pair[(equals + 1)...]), of: text(pair[..<equals]))
         }
-        return text[...mark] + shown.joined(separator: "&")
+        return text(bytes[...mark]) + shown.joined(separator: "&")
     }
 
     /// A text in which the values of secret members are hidden: JSON, also when it is cut or broken, and forms.
@@ -46,16 +46,5 @@ public enum SecretMask {
         let isSecret = pointer.split(separator: "/").contains { SecretName.isSecret($0) || SecretName.isKey($0) }
         guard isSecret, found.hasPrefix("string ") else { return shown(text: found) }
         return "string \(hidden)"
-    }
-}
-
-extension String {
-    fileprivate func range(of text: String) -> Range<String.Index>? {
-        var start = startIndex
-        while start < endIndex {
-            if self[start...].hasPrefix(text) { return start..<index(start, offsetBy: text.count) }
-            formIndex(after: &start)
-        }
-        return nil
     }
 }

@@ -49,7 +49,7 @@ final class SeedRows {
         if table.keys.contains("accountId") {
             if row["accountId"] == nil { row["accountId"] = .int(try defaultAccount(of: row)) }
             // The execution log may outlive its account.
-            if !lists.contains("accounts"), table.name != "executions", let id = row["accountId"]?.intValue {
+            if !lists.contains("accounts"), table.name != "executions", let id = row["accountId"]?.intValue, id > 0 {
                 try provideAccount(id)
             }
         }
@@ -137,7 +137,9 @@ final class SeedRows {
     }
 
     private func provideProject(for job: inout JSONObject) throws {
-        guard job["projectId"] == nil || !lists.contains("projects"), let account = job["accountId"]?.intValue else {
+        guard job["projectId"] == nil || !lists.contains("projects"), let account = job["accountId"]?.intValue,
+            account > 0
+        else {
             return
         }
         try job.fill(
