@@ -5,23 +5,23 @@ import WireJSON
 extension FaultEntry {
     static let ai: [FaultEntry] = [
         FaultEntry(
-            "ai-quota-used", .ai, sees: "429 for the AI calls, with the headers `X-RateLimit-…` and nothing remaining.",
-            there: "when the month's requests are used up"
+            "ai-quota-used", .ai, sees: "429 from the AI endpoints; the `X-RateLimit-…` headers show 0 remaining.",
+            there: "when the monthly quota is exhausted"
         ) { _ in AIFault(place: .quota) },
         FaultEntry(
-            "no-credits", .ai, sees: "402 for prompts, with the same headers.",
+            "no-credits", .ai, sees: "402 for prompts, with `X-RateLimit-…` headers.",
             there: "when the platform's credits are used up"
         ) { _ in AIFault(place: .credits) },
         FaultEntry(
             "classifier-down", .ai,
             sees:
-                "503 for `/ai/prompt/classify` and `/ai/suggestions/analyze`; prompts pass, without `classification`.",
-            there: "when its classifier does not answer"
+                "503 for `/ai/prompt/classify` and `/ai/suggestions/analyze`; prompts succeed without `classification`.",
+            there: "when its classifier is unavailable"
         ) { _ in AIFault(place: .classifier) },
         FaultEntry(
             "models-fail", .ai, ["models": nil],
             sees:
-                "500 `all prompt executors failed: …`; with `models` only so many fail, and the account's next one answers.",
+                "500 `all prompt executors failed: …`; with `models`, only that many fail and the account's next model responds.",
             there: "when a provider is down"
         ) { AIFault(place: .models, models: $0.number("models").map(Int.init)) },
     ]
@@ -29,22 +29,22 @@ extension FaultEntry {
     static let tasks: [FaultEntry] = [
         FaultEntry(
             "task-fails", .task, ["output": nil],
-            sees: "POST /jobs is a 202, its task ends in state 3 with that output, and no job is made.",
+            sees: "POST /jobs returns 202, but its task fails (state 3) with `output` and creates no job.",
             there: "when its database fails"
         ) { TaskFault.fails(output: $0.text("output")) },
         FaultEntry(
-            "task-stuck", .task, sees: "The task stays in state 1; GET waits a second and shows it so.",
+            "task-stuck", .task, sees: "The task stays in state 1; GET returns it after waiting one second.",
             there: "after a crash"
         ) { _ in TaskFault.stuck },
         FaultEntry(
-            "task-repeated", .task, sees: "Each job of the request is there twice; the output is `{\"data\":[ids],…}`.",
+            "task-repeated", .task, sees: "Each job is created twice; the output is `{\"data\":[ids],…}`.",
             there: "when the leader is lost before the task has ended"
         ) { _ in TaskFault.repeated },
     ]
 
     static let runs: [FaultEntry] = [
         FaultEntry(
-            "missed-run", .run, sees: "Nothing runs when its time comes, and no log tells of it; the job goes on.",
+            "missed-run", .run, sees: "A due run is skipped and not logged; later runs continue.",
             there: "while no node is up"
         ) { _ in RunFault.missed },
         FaultEntry(
@@ -53,27 +53,27 @@ extension FaultEntry {
         ) { _ in RunFault.repeated },
         FaultEntry(
             "late-run", .run, ["by": "PT1M"],
-            sees: "The run comes that much later; its log still names the time it was for."
+            sees: "The run is delayed by the duration `by`; its log entry keeps the scheduled time."
         ) { RunFault.late(by: $0.span("by") ?? .zero) },
         FaultEntry(
-            "lost-result", .run, sees: "The executor is called, and no log tells how it went; the job goes on."
+            "lost-result", .run, sees: "The executor is called, but the result is not logged; later runs continue."
         ) { _ in RunFault.unrecorded },
     ]
 
     static let webhooks: [FaultEntry] = [
         FaultEntry(
             "webhook-status", .webhook, ["status": 500],
-            sees: "The run goes as if its receiver had answered that; nobody is called."
+            sees: "The run ends as if the receiver had returned `status`; no webhook is sent."
         ) { WebhookFault(end: .answered(status: Int($0.number("status") ?? 500))) },
         FaultEntry(
-            "webhook-timeout", .webhook, sees: "The run fails after the 30 s that a receiver has; nobody is called."
+            "webhook-timeout", .webhook, sees: "The run fails after the 30 s timeout; no webhook is sent."
         ) { _ in WebhookFault(pause: Delivery.timeLimit, end: .timedOut) },
         FaultEntry(
-            "webhook-refused", .webhook, sees: "The run fails as if nothing listened at the receiver's address."
+            "webhook-refused", .webhook, sees: "The run fails as if the receiver had refused the connection."
         ) { _ in WebhookFault(end: .refused) },
         FaultEntry(
             "webhook-slow", .webhook, ["delay": "PT5S"],
-            sees: "The receiver is called that much later; from 30 s on it is too late."
+            sees: "The webhook is sent after `delay`; with 30 s or more it times out."
         ) { values in
             let delay = values.span("delay") ?? .zero
             return delay < Delivery.timeLimit

@@ -59,11 +59,11 @@ extension FaultEntry {
     private static let answers: [FaultEntry] = [
         FaultEntry(
             "status", .answer, ["status": 503, "body": nil, "retryAfter": nil],
-            sees: "That status, with that body; the request is not carried out.",
-            there: "503 and 500 when the cluster is in trouble: below", instead),
+            sees: "The given status and body. The request is not processed.",
+            there: "503 and 500 during cluster failures", instead),
         FaultEntry(
             "slow", .answer, ["delay": "PT1S", "jitter": nil],
-            sees: "The right answer, that much later in real time; up to `jitter` more by chance."
+            sees: "The normal response after `delay` in real time, plus a random part of `jitter`."
         ) { values in
             FaultOnTheWay { reply, chance in
                 let jitter = Double(values.span("jitter")?.milliseconds ?? 0) * chance
@@ -72,8 +72,8 @@ extension FaultEntry {
         },
         FaultEntry(
             "gateway-page", .answer,
-            sees: "502 and a page of HTML, as a proxy in front of the API answers; not carried out.",
-            there: "a proxy in front of it may"
+            sees: "502 with a gateway's HTML error page. The request is not processed.",
+            there: "possible behind a gateway"
         ) { _ in
             FaultInstead { _ in
                 Reply(
@@ -84,8 +84,8 @@ extension FaultEntry {
         },
         FaultEntry(
             "key-revoked", .answer,
-            sees: "401 `credential expired`, from one request to the next, with a key that was good.",
-            there: "when a credential runs out"
+            sees: "401 `credential expired` for a key that was valid until now.",
+            there: "when a credential expires"
         ) { _ in GateFault.keyRevoked },
     ]
 
@@ -104,27 +104,27 @@ extension FaultEntry {
 
     private static let wire: [FaultEntry] = [
         FaultEntry(
-            "reset", .wire, sees: "The connection is reset (RST) in place of the answer; the request was carried out.",
+            "reset", .wire, sees: "A connection reset (RST) instead of the response. The request is processed.",
             there: "after `/cluster/restore` and `/cluster/reset-raft`"
         ) { _ in FaultOnTheWay(.reset) },
         FaultEntry(
             "cut", .wire, ["bytes": 10],
-            sees: "The connection ends after so many bytes of the body; the request was carried out."
+            sees: "The connection closes after `bytes` bytes of the body. The request is processed."
         ) { FaultOnTheWay(.cut(bytes: Int($0.number("bytes") ?? 0))) },
         FaultEntry(
-            "garbage", .wire, sees: "Bytes that are no HTTP come in place of the answer; the request was carried out."
+            "garbage", .wire, sees: "Invalid HTTP instead of the response. The request is processed."
         ) { _ in FaultOnTheWay(.garbage) },
         FaultEntry(
             "drip", .wire, ["bytes": 16, "delay": "PT0.1S"],
-            sees: "The right answer, its body in pieces of so many bytes, with a pause before each."
+            sees: "The normal response, with its body sent `bytes` bytes at a time, each after `delay`."
         ) { FaultOnTheWay(.drip(bytes: Int($0.number("bytes") ?? 1), pause: $0.span("delay") ?? .zero)) },
         FaultEntry(
-            "stall", .wire, sees: "No answer, and the connection stays open; the request was carried out.",
+            "stall", .wire, sees: "No response, and the connection stays open. The request is processed.",
             there: "for a task that is stuck"
         ) { _ in FaultOnTheWay(.stall) },
         FaultEntry(
             "closed-keep-alive", .wire,
-            sees: "The right answer; the connection is closed without one when the client uses it again."
+            sees: "The normal response. When the client reuses the connection, it closes without a response."
         ) { _ in FaultOnTheWay(.closedWhenReused) },
     ]
 
@@ -145,19 +145,19 @@ extension FaultEntry {
         FaultEntry(
             "follower", .cluster, ["leader": "http://127.0.0.1:7080"],
             sees:
-                "302 (peers 301) to the leader for writes; under `--profile server` with a second document behind the first.",
-            there: "on every node that does not lead"
+                "302 (peers 301) to the leader for writes; under `--profile server` the body has two JSON documents.",
+            there: "on every follower node"
         ) {
             let leader = $0.text("leader") ?? ""
             return GateFault.follower(leader: leader.hasSuffix("/") ? String(leader.dropLast()) : leader)
         },
         FaultEntry(
             "write-failure", .cluster, sees: "500 `server not raft leader` for writes; reads work.",
-            there: "when leadership is lost while it writes"
+            there: "when leadership is lost during a write"
         ) { _ in GateFault.writeFailure },
         FaultEntry(
             "leader-change", .cluster, lasts: .seconds(15),
-            sees: "The first write fails with 500, those after it with 503; reads work, and after 15 s all is well.",
+            sees: "The first write fails with 500, those after it with 503; reads work, and it ends after 15 s.",
             there: "at each change of leader"
         ) { _ in GateFault.leaderChange },
     ]
