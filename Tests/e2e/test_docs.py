@@ -55,3 +55,14 @@ def test_the_shell_sample_starts_and_stops_a_server(tmp_path):
         assert shell.wait(60) == 7
         # The server shares the pipe, which closes only when it has stopped too.
         assert "listening on" in shell.communicate(timeout=60)[0]
+
+
+def test_the_curl_sample_of_the_readme_causes_no_warning():
+    (sample,) = [block for block in blocks("README.md", "sh") if "curl" in block]
+    with Server() as server:
+        script = "export no_proxy=127.0.0.1\n" + sample.replace("http://127.0.0.1:7070", server.url)
+        done = subprocess.run(["sh", "-ec", script], capture_output=True, text=True, timeout=60)
+        assert sample.rpartition("# ")[2].strip() in done.stdout
+        world = server.world("demo")
+        assert not world.differences()
+        assert [request.violations for request in world.requests()] == [[]]
