@@ -80,10 +80,11 @@ let package = Package(
         module("Suggestions", ["CivilTime", "WireJSON"]),
         module("Scheduler0API", ["CivilTime", "WireJSON"]),
         module("Scheduler0Client", ["Scheduler0API", "Sockets", "WireJSON"]),
+        module("MockEngine", ["CScheduler0SQLite", "CivilTime", "WireJSON"]),
         module(
             "MockCore",
             [
-                "APSchedulerTriggers", "CScheduler0Document", "CScheduler0SQLite", "CivilTime", "Cron",
+                "APSchedulerTriggers", "CScheduler0Document", "CivilTime", "Cron", "MockEngine",
                 "OpenAPIContract",
                 "ScheduleLanguage",
                 "Scheduler0API", "Suggestions", "UserInput", "WireJSON", crypto,
@@ -130,7 +131,9 @@ let package = Package(
         tests("APSchedulerTriggersTests", ["APSchedulerTriggers", "CivilTime"]),
         tests("CronTests", ["CivilTime", "Cron"]),
         tests("SocketsTests", ["Sockets", nioCore, nioPosix, nioSSL]),
-        tests("MockCoreTests", ["CivilTime", "MockCore", "OpenAPIContract", "WireJSON", "CScheduler0SQLite"]),
+        tests(
+            "MockCoreTests",
+            ["CivilTime", "MockCore", "MockEngine", "OpenAPIContract", "WireJSON", "CScheduler0SQLite"]),
         tests(
             "MockServerTests",
             ["CivilTime", "MockCore", "MockServer", "Sockets", "WireJSON", logging, nioCore, nioPosix]),

@@ -2,6 +2,7 @@ import Testing
 import WireJSON
 
 @testable import MockCore
+@testable import MockEngine
 
 /// Stores in memory share connections and pages; nobody can tell from what they hold.
 @Suite struct SharedConnectionTests {

@@ -6,6 +6,7 @@ import Testing
 import WireJSON
 
 @testable import MockCore
+@testable import MockEngine
 
 /// The store fails, once, at its n-th commit or after its n-th batch of work, for every n that a day of ordinary life has.
 /// After each the world is what it would have been without: nothing acknowledged is lost, nothing is sent twice.

@@ -1,4 +1,5 @@
 import Logging
+import MockCore
 import Testing
 import WireJSON
 
@@ -100,7 +101,7 @@ struct EventTests {
 
     @Test func whoLeavesLeavesNothingBehind() async throws {
         let feed = EventFeed(firstID: 1)
-        guard case .produced(_, let produce) = EventStream(feed: feed, since: nil).response.body else {
+        guard case .produced(_, let produce) = EventStream(feed: feed, since: nil).response.encoded else {
             Issue.record("not a stream")
             return
         }

@@ -10,8 +10,8 @@ import WireJSON
     private func withHangingJobs(
         _ count: Int, _ fields: String, isFrozen: Bool, _ body: (RunningServer) async throws -> Void
     ) async throws {
-        let hang: @Sendable (WireRequest) async -> WireResponse = { _ in
-            var response = WireResponse(status: 200)
+        let hang: @Sendable (Call) async -> Reply = { _ in
+            var response = Reply(status: 200)
             response.manner = .stall
             return response
         }

@@ -23,7 +23,7 @@ struct RequestTargetTests {
         ("/a/./b", "/a/b"), ("/a/../b", "/b"), ("/../..", "/"), ("/a/.", "/a"), ("/a/..", "/"), ("/a/b/../", "/a/"),
     ])
     func anUncleanPathHasACleanOne(_ path: String, _ clean: String?) {
-        #expect(RequestTarget(path).cleanPath == clean)
+        #expect(RequestTarget.cleaned(path) == clean)
     }
 
     @Test func theQueryIsDecoded() {

@@ -46,8 +46,8 @@ struct WorldsTests {
 
     /// Whoever waits in a world that is dropped hears that, and the server goes on.
     @Test func anAdvanceInADroppedWorldEnds() async throws {
-        let hang: @Sendable (WireRequest) async -> WireResponse = { _ in
-            var response = WireResponse(status: 200)
+        let hang: @Sendable (Call) async -> Reply = { _ in
+            var response = Reply(status: 200)
             response.manner = .stall
             return response
         }

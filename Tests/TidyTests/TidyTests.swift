@@ -72,9 +72,9 @@ import Testing
         }
     }
 
-    /// The folders of MockCore, each of which may use those before it and none after: an engine, and the APIs in front.
+    /// The folders of MockCore, each of which may use those before it and none after.
     @Test func theFoldersOfTheCoreLeanOneWay() throws {
-        let order = ["Engine", "Surface", "FlaskAPScheduler", "Scheduler0", "World", "Control"]
+        let order = ["Surface", "FlaskAPScheduler", "Scheduler0", "World", "Control"]
         let sources = try order.map { try Self.sources(under: "Sources/MockCore/\($0)") }
         #expect(sources.allSatisfy { !$0.isEmpty })
         let declared = sources.map { Set($0.flatMap(\.lines).compactMap(Self.declaredType)) }
@@ -87,6 +87,21 @@ import Testing
                     let wrong = Self.words(Substring(code)).filter(above.contains)
                     #expect(wrong.isEmpty, "\(source.path):\(number + 1): \(folder) may not know \(wrong)")
                 }
+            }
+        }
+    }
+
+    /// The compiler cannot see into SQL, so this test keeps each table with its owner.
+    @Test(arguments: [
+        (folder: "MockCore", tables: ["schedules", "timers", "world"]),
+        (folder: "MockEngine", tables: ["jobs", "accounts", "executors", "flask_"]),
+    ])
+    func tablesAreQueriedOnlyByTheirOwner(_ rule: (folder: String, tables: [String])) throws {
+        let uses = ["FROM", "JOIN", "INTO", "UPDATE"].flatMap { verb in rule.tables.map { "\(verb) \($0)" } }
+        // Migrations rewrite the tables of every owner.
+        for source in try Self.sources(under: "Sources/\(rule.folder)") where !source.path.contains("Upgrade") {
+            for line in source.lines where uses.contains(where: line.contains) {
+                Issue.record("\(source.path) queries a table it does not own: \(line)")
             }
         }
     }
@@ -108,7 +123,7 @@ import Testing
     /// The pure modules stay pure.
     @Test func theCoreKnowsNoSocketsAndNoConcurrency() throws {
         let folders = [
-            "MockCore", "APSchedulerTriggers", "Cron", "CivilTime", "ScheduleLanguage", "Suggestions",
+            "MockCore", "MockEngine", "APSchedulerTriggers", "Cron", "CivilTime", "ScheduleLanguage", "Suggestions",
             "OpenAPIContract",
             "WireJSON",
         ]
@@ -116,7 +131,9 @@ import Testing
             for (index, line) in source.lines.enumerated() {
                 let bad = ["import NIO", " async ", "await "]
                 let isComment = line.drop { $0 == " " }.hasPrefix("//")
-                #expect(isComment || !bad.contains(where: line.contains), "\(source.path):\(index + 1): \(line)")
+                let isType = line.contains(" typealias ")
+                #expect(
+                    isComment || isType || !bad.contains(where: line.contains), "\(source.path):\(index + 1): \(line)")
             }
         }
     }

@@ -23,7 +23,7 @@ enum ClockControl {
     /// What has run stays run: its next run lies after its last, whatever the clock shows. In a world where nothing has
     /// happened yet the seed is planted anew, so that its dates are of that time and not from the future.
     private static func set(_ request: ControlRequest) throws -> Reply {
-        let engine = request.engine, scheduler0 = request.scheduler0
+        let engine = request.engine
         guard !request.world.isAdvancing, !request.world.standsForDeliveries else {
             throw ControlError(status: 409, error: "an advance is under way", hint: "wait for its answer")
         }
@@ -33,14 +33,9 @@ enum ClockControl {
             try request.world.resow(clock: mode)
             return ControlReply.json(try overview(engine))
         }
-        try request.access { db in
-            try engine.transaction(db) {
-                try db.run("DELETE FROM world WHERE name = 'clock_rate'")
-                engine.clock.set(mode)
-                try engine.saveClock(db)
-                try Housekeeping.clockWasSet(api: scheduler0, db: db)
-                if engine.clock.latest < before { try Planner(api: scheduler0, db: db).planAgain() }
-            }
+        try request.transaction { db in
+            try engine.setClock(mode, db)
+            for api in request.world.apis { try api.clockChanged(from: before, db) }
         }
         engine.agenda.forgetAll()
         engine.catchUp()

@@ -11,19 +11,12 @@ enum FunctionControl {
         "setFunction": { request in
             let behaviour = FunctionBehaviour(request.body)
             return try request.access { db in
-                try db.run(
-                    "INSERT OR REPLACE INTO flask_functions (name, behaviour) VALUES (?, ?)",
-                    [request.name, behaviour.json.text])
-                request.world.flask.behaviours[request.name] = behaviour
+                try request.world.flask.setFunction(request.name, behaviour, db)
                 return try overview(request, db)
             }
         },
         "forgetFunction": { request in
-            try request.access { db in
-                try db.run("DELETE FROM flask_functions WHERE name = ?", [request.name])
-                try db.run("DELETE FROM flask_calls WHERE func = ?", [request.name])
-            }
-            request.world.flask.behaviours[request.name] = nil
+            try request.access { db in try request.world.flask.forgetFunction(request.name, db) }
             return ControlReply.done
         },
     ]
@@ -34,21 +27,7 @@ enum FunctionControl {
         return ControlReply.json(.object(object))
     }
 
-    /// The newest, in the order in which they were made.
     private static func calls(of name: String?, _ request: ControlRequest, _ db: Database) throws -> JSON {
-        let rows = try db.all(
-            """
-            SELECT id, at, func, job_id, args, kwargs FROM flask_calls WHERE ?1 IS NULL OR func = ?1
-            ORDER BY id DESC LIMIT ?2
-            """, [name, request.parameters.number("limit") ?? 100]
-        ) { row -> JSON in
-            [
-                "id": .int(row[0]), "at": .string((row[1] as Instant).rfc3339()), "func": .string(row[2]),
-                "jobId": .string(FlaskRuns.prefix + (row[3] as String)),
-                "args": PythonJSON.read(row[4] as String) ?? .null,
-                "kwargs": PythonJSON.read(row[5] as String) ?? .null,
-            ]
-        }
-        return .array(rows.reversed())
+        try request.world.flask.calls(of: name, limit: request.parameters.number("limit") ?? 100, db)
     }
 }

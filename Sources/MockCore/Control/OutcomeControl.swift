@@ -12,7 +12,7 @@ enum OutcomeControl {
         },
         "forgetOutcomes": { request in
             _ = try scripted(request) { db in
-                try db.run("DELETE FROM outcome_scripts WHERE executor_id = ?", [request.id])
+                try OutcomeScript.remove(executor: request.id, db)
             }
             return ControlReply.done
         },
@@ -21,15 +21,11 @@ enum OutcomeControl {
     /// Answers the script after `change`, and how many of its outcomes were used.
     private static func scripted(_ request: ControlRequest, _ change: (Database) throws -> Void) throws -> Reply {
         try request.access { db in
-            let executors = "SELECT COUNT(*) FROM executors WHERE id = ? AND date_deleted IS NULL"
-            guard try db.count(executors, [request.id]) == 1 else {
+            guard try OutcomeScript.canScript(executor: request.id, db) else {
                 throw ControlError.missing("executor \(request.id)", hint: "GET /api/v1/executors lists them")
             }
             try change(db)
-            let stored = try db.first(
-                "SELECT script, position FROM outcome_scripts WHERE executor_id = ?", [request.id]
-            ) { (try JSON.parse($0[0] as String), $0[1] as Int64) }
-            guard let (script, position) = stored else {
+            guard let (script, position) = try OutcomeScript.find(executor: request.id, db) else {
                 return ControlReply.json(["outcomes": [], "then": "live", "used": 0])
             }
             return ControlReply.json([

@@ -8,7 +8,7 @@ enum TaskControl {
         "setTaskPace": { request in
             let pace = TaskPace(request.body)
             return try request.access { db in
-                try set(pace, request.scheduler0, db)
+                try TaskQueue(api: request.scheduler0, db: db).setPace(pace)
                 return try overview(request.scheduler0, db)
             }
         },
@@ -16,21 +16,10 @@ enum TaskControl {
     ]
 
     private static func overview(_ api: Scheduler0, _ db: Database) throws -> Reply {
-        let tasks = try db.all("SELECT request_id, service, state FROM tasks ORDER BY id DESC LIMIT 100") {
-            row -> JSON in
-            ["requestId": .string(row[0]), "service": .string(row[1]), "state": .int(row[2])]
-        }
+        let tasks = try TaskQueue(api: api, db: db).newest()
         var overview = api.taskPace.json.objectValue ?? JSONObject()
         overview["tasks"] = .array(tasks.reversed())
         return ControlReply.json(.object(overview))
-    }
-
-    /// The new pace counts for tasks already waiting, from now.
-    private static func set(_ pace: TaskPace, _ api: Scheduler0, _ db: Database) throws {
-        try api.setTaskPace(pace, db)
-        let unfinished = try db.all("SELECT id FROM tasks WHERE state < 2 ORDER BY id") { $0[0] as Int64 }
-        let queue = TaskQueue(api: api, db: db)
-        for task in unfinished { try queue.setDue(task, pace.due(from: api.engine.clock.now)) }
     }
 
     /// `{"state": 1}`, `{"state": 2}`, or `{"state": 3, "output": "…"}`.

@@ -29,27 +29,15 @@ enum TimelineControl {
         }
         let step = Span(milliseconds: parameters.number("step") ?? 60_000)
         let wanted = parameters.text("jobs").map { Set($0.split(separator: ",").map(String.init)) }
-        let (jobs, zones, functions) = try request.access { db in
-            try request.world.pastRuns.readNews(db)
-            return (
-                try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL ORDER BY id") { $0[0] as Int64 },
-                try db.all("SELECT DISTINCT timezone FROM jobs WHERE date_deleted IS NULL") { $0[0] as String },
-                try calls(from: from, to: to, db)
-            )
-        }
+        let apis = request.world.apis
+        let history = try request.access { db in try apis.flatMap { try $0.history(from: from, to: to, db) } }
+        let zones = try request.access { db in Set(try apis.flatMap { try $0.timeZones(db) }) }
         var coming: [JSON: [Mark]] = [:]
         for (job, stretches) in try request.engine.stretches(until: to, gap: step) {
             coming[job] = stretches.filter { $0.until >= from }
                 .map { Mark(state: "planned", from: $0.from, until: $0.until, runs: $0.runs) }
         }
-        var lanes = jobs.map { job in
-            let past = marks(request.world.pastRuns.runs(of: job, from: from, to: to), step)
-            return (job: JSON.int(job), marks: past + (coming.removeValue(forKey: .int(job)) ?? []))
-        }
-        lanes += functions.map { id, calls in
-            let job = JSON.string(FlaskRuns.prefix + id)
-            return (job: job, marks: marks(calls[...], step) + (coming.removeValue(forKey: job) ?? []))
-        }
+        let lanes = history.map { (job: $0.job, marks: marks($0.runs, step) + (coming[$0.job] ?? [])) }
         let shown = lanes.filter { wanted?.contains($0.job.stringValue ?? $0.job.text) ?? true }
         return ControlReply.json([
             "from": .string(from.rfc3339()), "to": .string(to.rfc3339()),
@@ -59,18 +47,9 @@ enum TimelineControl {
         ])
     }
 
-    /// The jobs of Flask-APScheduler, each with the calls of its function.
-    private static func calls(from: Instant, to: Instant, _ db: Database) throws -> [(id: String, [PastRuns.Entry])] {
-        var calls: [String: [PastRuns.Entry]] = [:]
-        _ = try db.all("SELECT job_id, at, failed FROM flask_calls WHERE at BETWEEN ? AND ? ORDER BY at", [from, to]) {
-            calls[$0[0], default: []].append(PastRuns.Entry(at: $0[1], succeeded: !($0[2] as Bool), attempts: 1))
-        }
-        return try db.all("SELECT DISTINCT id FROM flask_jobs ORDER BY id") { (id: $0[0], calls[$0[0]] ?? []) }
-    }
-
     private static let outcomes = ["failed", "success", "retried"]
 
-    private static func marks(_ runs: ArraySlice<PastRuns.Entry>, _ step: Span) -> [Mark] {
+    private static func marks(_ runs: ArraySlice<PastRun>, _ step: Span) -> [Mark] {
         var marks: [Mark] = []
         // Where the last mark of each outcome is.
         var last = [-1, -1, -1]

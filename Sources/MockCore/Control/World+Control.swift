@@ -33,6 +33,24 @@ struct ControlRequest {
 
     /// Works with the store, outside a transaction.
     func access<T>(_ body: (Database) throws -> T) throws -> T { try engine.store.access(body) }
+
+    func transaction<T>(_ body: (Database) throws -> T) throws -> T {
+        try access { db in try engine.transaction(db) { try body(db) } }
+    }
+
+    /// The job that the path names, and the API it belongs to.
+    func job() throws -> (api: any MockedAPI, number: Int64) {
+        for api in world.apis {
+            if let number = try access({ db in try api.jobNumber(parameters.json["id"] ?? .null, db) }) {
+                return (api, number)
+            }
+        }
+        throw missingJob
+    }
+
+    var missingJob: ControlError {
+        .missing("job \(parameters.text("id") ?? String(id))", hint: "GET /__admin/jobs lists them")
+    }
 }
 
 extension World {

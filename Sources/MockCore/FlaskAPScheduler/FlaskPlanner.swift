@@ -44,6 +44,23 @@ struct FlaskPlanner {
         try schedules.change(job: job.number, next: next, version: 1)
     }
 
+    /// After the clock was set back, each job runs at its first time from now that is later than its last run.
+    func planAgain(setBackFrom before: Instant) throws {
+        for var job in try jobs() where job.state == .taken {
+            guard let planned = job.nextRun.flatMap(FlaskJob.moment), let trigger = api.trigger(job.trigger),
+                // A run that the client postponed with `next_run_time` stays where it is.
+                let latest = trigger.first(from: before.milliseconds * 1000 + 1, chance: 1), planned.due <= latest.due
+            else { continue }
+            let lastRun = try schedules.find(job: job.number)?.lastRun
+            let from = max(now, lastRun.map { $0.milliseconds * 1000 + 1 } ?? now)
+            guard let next = trigger.first(from: from, chance: api.chance(of: job.id, at: from)), next.due < planned.due
+            else { continue }
+            job.nextRun = "\(next)"
+            try job.save(db)
+            try plan(job)
+        }
+    }
+
     /// After the scheduler went from one state to another.
     func planAll() throws { for job in try jobs() { try plan(job) } }
 

@@ -37,11 +37,10 @@ final class FlaskRuns: JobSource {
 
     // MARK: Reading
 
-    private static let selection = """
-        SELECT \(Run<Job>.columns), id, func, args, kwargs, trigger, next_run, misfire_grace_time, max_instances, coalesce,
-            executor
-        FROM schedules JOIN flask_jobs ON flask_jobs.number = job_id WHERE schedules.source = \(number)
-        """
+    private static let selection = RunQuery(
+        source: number,
+        columns: "id, func, args, kwargs, trigger, next_run, misfire_grace_time, max_instances, coalesce, executor",
+        joins: "JOIN flask_jobs ON flask_jobs.number = job_id")
 
     private func run(_ row: Row) -> Run<Job> {
         let first = Run<Job>.columnCount
@@ -57,15 +56,13 @@ final class FlaskRuns: JobSource {
     }
 
     func due(at instant: Instant, before sequence: Int64, limit: Int) throws -> [Run<Job>] {
-        try db.all(
-            "\(Self.selection) AND due_at = ? AND sequence < ? AND in_flight = 0 ORDER BY due_at, sequence LIMIT ?",
-            [instant, sequence, limit], run)
+        try Self.selection.due(at: instant, before: sequence, limit: limit, db, run)
     }
 
-    func find(_ job: Int64) throws -> Run<Job>? { try db.first("\(Self.selection) AND job_id = ?", [job], run) }
+    func find(_ job: Int64) throws -> Run<Job>? { try Self.selection.find(job, db, run) }
 
     func planned(until limit: Instant) throws -> [Run<Job>] {
-        try db.all("\(Self.selection) AND due_at <= ? ORDER BY due_at, sequence", [limit], run)
+        try Self.selection.planned(until: limit, db, run)
     }
 
     // MARK: For people
@@ -73,10 +70,11 @@ final class FlaskRuns: JobSource {
     /// What stands before the ids of these jobs wherever those of all APIs are.
     static let prefix = "flask:"
 
-    func name(of job: Int64) throws -> JSON {
-        let id = try db.first("SELECT id FROM flask_jobs WHERE number = ?", [job]) { $0[0] as String }
-        return id.map { .string(Self.prefix + $0) } ?? .null
+    func id(of job: Int64) throws -> String? {
+        try db.first("SELECT id FROM flask_jobs WHERE number = ?", [job]) { $0[0] as String }
     }
+
+    func name(of job: Int64) throws -> JSON { try id(of: job).map { .string(Self.prefix + $0) } ?? .null }
 
     func plan(of job: Job) -> JobPlan { JobPlan(spec: job.function, executorID: nil) }
 
@@ -102,7 +100,7 @@ final class FlaskRuns: JobSource {
 
     // MARK: Deciding
 
-    func purse(of job: Job) -> Purse? { nil }
+    func purse(of job: Job) -> (any RunBudget)? { nil }
 
     /// A run that is too late, or one too many at a time, is passed over; the job goes on.
     func begins(_ run: Run<Job>) throws -> Bool {

@@ -41,7 +41,7 @@ struct ListIndex {
     /// connection of its own (see `Connections`).
     func make(_ db: Database) throws {
         let mostRows = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
-        guard try db.memory == nil || db.count(mostRows) >= Self.fewRows else { return }
+        guard try !db.isInMemory || db.count(mostRows) >= Self.fewRows else { return }
         try db.run(sql)
     }
 

@@ -23,6 +23,9 @@ final class Scheduler0 {
     var prompts = PromptScript.none
     /// Whether any executor has a script; asking the store at every run would cost too much.
     var hasScripts = false
+    var pastRuns = PastRuns()
+    /// Reloads the engine and every API after a backup has replaced the database. Set by the world.
+    var reloadWorld: (Database) throws -> Void = { _ in }
 
     init(engine: Engine, options: WorldOptions, document: APIDocument) throws {
         self.engine = engine
@@ -53,6 +56,7 @@ final class Scheduler0 {
     func reload(_ db: Database) throws {
         credentials.forget()
         quotaCounts = AIQuotaCounts()
+        pastRuns = PastRuns()
         fewerExecutions = FewerExecutions()
         unseenTasks = []
         taskPace = try engine.value("task_pace", db).map { TaskPace(ControlValues(try JSON.parse($0))) } ?? .immediate
@@ -70,10 +74,10 @@ final class Scheduler0 {
     // MARK: The stub of a one-node cluster: every write is an entry of its log
 
     func raftIndex(_ db: Database) throws -> Int64 {
-        try db.count("SELECT value FROM world WHERE name = 'raft_index'")
+        try engine.number("raft_index", db)
     }
 
     func countWrite(_ db: Database) throws {
-        try db.run("UPDATE world SET value = value + 1 WHERE name = 'raft_index'")
+        try engine.increment("raft_index", db)
     }
 }

@@ -11,12 +11,17 @@ public struct Call: Sendable {
     public var body: [UInt8]
     /// The body when it is too long for memory; `body` is empty then.
     public var file: BodyFile?
+    /// The request target as sent, with the world's prefix and the query.
+    package var target = ""
+    /// The method as sent. `method` is GET where this is HEAD.
+    package let sentMethod: String
 
     public init(
         method: String, path: String, query: [(name: String, value: String)] = [],
         headers: [(name: String, value: String)] = [], body: [UInt8] = []
     ) {
         self.method = method
+        sentMethod = method
         self.path = path
         self.query = query
         self.headers = headers

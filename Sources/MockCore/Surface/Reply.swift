@@ -13,9 +13,23 @@ public struct Reply: Sendable {
         case pieces(@Sendable () throws -> [UInt8]?)
     }
 
+    /// Writes a body piece by piece; `write` returns when the client has room for more. The server runs it, and cancels it
+    /// when the client leaves. Throwing aborts the connection, so that no client takes the response for complete.
+    package typealias Producer = @Sendable (_ write: @escaping Writer) async throws -> Void
+    package typealias Writer = @Sendable ([UInt8]) async throws -> Void
+
+    /// A body that is ready for the socket.
+    package enum Encoded: Sendable {
+        case bytes([UInt8])
+        /// Without a length it is sent with chunked transfer encoding.
+        case produced(length: Int?, by: Producer)
+    }
+
     public var status: Int
     public var headers: [(name: String, value: String)]
-    public var body: Body
+    public var body: Body { didSet { encoded = nil } }
+    /// If set, the server sends this and does not encode `body`.
+    package var encoded: Encoded?
     /// In real time, before anything of it goes out.
     public var delay = Span.zero
     public var manner = Manner.whole

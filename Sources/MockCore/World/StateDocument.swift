@@ -80,17 +80,13 @@ struct StateDocument {
             reader.now = engine.clock.now
             try engine.keep("created_at", reader.now.milliseconds, db)
         }
-        if let pace = try setting("tasks", as: "TaskPace") { try scheduler0.setTaskPace(TaskPace(pace), db) }
-        if let script = try setting("prompts", as: "PromptScript") {
-            try scheduler0.setPrompts(PromptScript(script), db)
-        }
         try readFaults(object["faults"] ?? [], reader)
-        if let scheduler = try setting("flaskScheduler", as: "FlaskScheduler") {
-            try world.flask.restore(scheduler, db)
+        let fields = StateFields(setting: setting) { key in
+            try object[key].flatMap { try reader.value($0, StateTable.count(key), pointer: "") }
         }
-        try keep("raftIndex", as: "raft_index", StateTable.count("raftIndex"))
+        for api in world.apis { try api.loadState(fields, db) }
         try keep("createdAt", as: "created_at", StateTable.column("createdAt", .instant))
-        engine.createdAt = Instant(milliseconds: try db.count("SELECT value FROM world WHERE name = 'created_at'"))
+        engine.createdAt = Instant(milliseconds: try engine.number("created_at", db))
     }
 
     private func readFaults(_ list: JSON, _ reader: StateReader) throws {
@@ -130,11 +126,10 @@ struct StateDocument {
     /// What the document does not say of the future: next runs, monthly resets, the nightly sweep.
     private func plan(_ reader: StateReader) throws {
         try engine.agenda.reload(db)
-        try scheduler0.reload(db)
-        try Planner(api: scheduler0, db: db).planMissing()
-        try world.flask.reload(db)
-        try FlaskPlanner(api: world.flask, db: db).planMissing()
-        try Housekeeping.setMissing(api: scheduler0, db: db)
+        for api in world.apis {
+            try api.reload(db)
+            try api.planLoadedJobs(db)
+        }
     }
 
     // MARK: Writing
@@ -145,11 +140,10 @@ struct StateDocument {
         object.append("createdAt", .string(engine.createdAt.rfc3339()))
         object.append("settings", try WorldSettings.stored(db, engine))
         object.append("clock", ClockState.json(engine.clock))
-        object.append("tasks", scheduler0.taskPace.json)
-        object.append("prompts", scheduler0.prompts.json)
         object.append("faults", engine.faults.json(at: engine.clock.latest))
-        object.append("raftIndex", .int(try scheduler0.raftIndex(db)))
-        object.append("flaskScheduler", world.flask.overview)
+        for api in world.apis {
+            for (key, value) in try api.exportState(db) { object.append(key, value) }
+        }
         return object
     }
 }

@@ -5,7 +5,7 @@ extension World {
     /// Makes the world what its store says, or what its seed says when the store is new.
     func open(wall: Instant) throws {
         let isNew = try engine.store.access { db in
-            let isNew = try db.count("SELECT COUNT(*) FROM world WHERE name = 'created_at'") == 0
+            let isNew = try engine.value("created_at", db) == nil
             if isNew {
                 try plant(db, clock: nil)
             } else {
@@ -87,11 +87,9 @@ extension World {
     /// Takes over what the store says.
     func reload(_ db: Database) throws {
         sinkExtent = nil
-        pastRuns = PastRuns()
         try useSettings(db)
         try engine.reload(db)
-        try scheduler0.reload(db)
-        try flask.reload(db)
+        for api in apis { try api.reload(db) }
         engine.faults.load(try storedFaults(db))
     }
 

@@ -11,9 +11,9 @@ public final class World {
     let engine: Engine
     let scheduler0: Scheduler0
     let flask: FlaskAPScheduler
+    let apis: [any MockedAPI]
     var snapshots: [String: Store] = [:]
     var sinkExtent: Sinks.Extent?
-    var pastRuns = PastRuns()
     /// How much the store had been written to when the seed was planted.
     private var changesWhenSown: Int64?
 
@@ -54,45 +54,8 @@ public final class World {
         flask = FlaskAPScheduler(
             engine: engine, quirks: scheduler0.quirks, identifiers: scheduler0.identifiers,
             differences: scheduler0.differences)
-    }
-
-    /// Answers one request of the API.
-    public func answer(_ call: Call, wall: Instant) -> Answer {
-        engine.clock.observe(wall)
-        engine.catchUp()
-        let answer = answer(call) { scheduler0.answer(call) }
-        engine.catchUp()
-        return answer
-    }
-
-    /// A request of the API has waited long enough: this is what there is to say now.
-    public func answer(_ call: Call, after wait: Wait, wall: Instant) -> Reply {
-        engine.clock.observe(wall)
-        var meanwhile = wait.meanwhile
-        meanwhile.operation = document.contract.operation(of: call)
-        guard case .reply(let reply) = answer(call, { .reply(meanwhile) }) else { return meanwhile }
-        return reply
-    }
-
-    private func answer(_ call: Call, _ ask: () -> Answer) -> Answer {
-        let refuse: FaultInstead.Refusal = { .failure(.string($0), status: $1) }
-        let answer = engine.answer(call, of: document.contract, refuse: refuse, ask)
-        guard case .reply(var reply) = answer else { return answer }
-        reply.notes.at = engine.clock.latest
-        return .reply(reply)
-    }
-
-    /// Answers one request of the second API; its path begins with `/scheduler`.
-    public func answerFlask(_ call: Call, wall: Instant) -> Reply {
-        engine.clock.observe(wall)
-        engine.catchUp()
-        defer { engine.catchUp() }
-        guard let document = try? FlaskAPScheduler.document.get() else { return flask.answer(call) }
-        let refuse: FaultInstead.Refusal = { .flask(["error_message": .string($0)], status: $1) }
-        let answer = engine.answer(call, of: document, refuse: refuse, { .reply(flask.answer(call)) })
-        guard case .reply(var reply) = answer else { return .pageNotFound }
-        reply.notes.at = engine.clock.latest
-        return ContractCheck(document, isStrict: options.strictContract)(reply, to: call)
+        apis = [scheduler0, flask]
+        scheduler0.reloadWorld = { [unowned self] db in try reload(db) }
     }
 
     /// Whether nothing has happened since the seed was planted.

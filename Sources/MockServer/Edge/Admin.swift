@@ -10,35 +10,30 @@ struct Admin: Sendable {
     let worlds: Worlds
     let clock: WallClock
 
-    enum Answer {
-        case reply(Reply)
-        case stream(EventStream)
-    }
-
     /// Answers a call whose path is what follows `/__admin`; nil when there is no control API. A call that is wrong makes
     /// no world.
-    func answer(_ call: Call, world name: WorldName) async -> Answer? {
+    func answer(_ call: Call, world name: WorldName) async -> Reply? {
         if case .nobody = access { return nil }
         if let problem = pages.problem(host: call.header("Host"), origin: call.header("Origin")) {
-            return .reply(problem.reply)
+            return problem.reply
         }
-        if let problem = access.problem(authorization: call.header("Authorization")) { return .reply(problem.reply) }
+        if let problem = access.problem(authorization: call.header("Authorization")) { return problem.reply }
         do throws(ControlError) {
             let document = try ControlDocument.builtIn
             let read = try document.read(call)
             if read.operation.id == "listenToEvents" { return await listen(read, call, world: name) }
             let reply = try await answer(read, world: name)
-            return .reply(ContractCheck(document.contract, isStrict: false)(reply, to: call, for: read.operation))
+            return ContractCheck(document.contract, isStrict: false)(reply, to: call, for: read.operation)
         } catch {
-            return .reply(error.reply)
+            return error.reply
         }
     }
 
     /// Browsers and their like say in a header where they go on.
-    private func listen(_ read: ControlCall, _ call: Call, world name: WorldName) async -> Answer {
+    private func listen(_ read: ControlCall, _ call: Call, world name: WorldName) async -> Reply {
         let since = read.parameters.number("since") ?? call.header("Last-Event-ID").flatMap { Int64($0) }
-        do { return .stream(try await worlds.open(name).listen(since: since)) } catch {
-            return .reply(error.adminReply)
+        do { return try await worlds.open(name).listen(since: since).response } catch {
+            return error.adminReply
         }
     }
 

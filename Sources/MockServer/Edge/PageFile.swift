@@ -1,4 +1,5 @@
 import CScheduler0Document
+import MockCore
 
 /// What a browser is given to show a world: three files of the folder `Page`, compiled in. They speak the control API and
 /// nothing else, so they are there when that is.
@@ -7,14 +8,14 @@ enum PageFile: String, CaseIterable {
     case script = "page.js"
     case style = "style.css"
 
-    var response: WireResponse {
-        WireResponse(
+    var response: Reply {
+        Reply(
             status: 200,
             headers: [
-                .init(name: "Content-Type", value: type), .init(name: "Content-Security-Policy", value: Self.policy),
-                .init(name: "X-Content-Type-Options", value: "nosniff"),
-                .init(name: "Referrer-Policy", value: "no-referrer"), .init(name: "Cache-Control", value: "no-cache"),
-            ], body: bytes)
+                ("Content-Type", type), ("Content-Security-Policy", Self.policy),
+                ("X-Content-Type-Options", "nosniff"),
+                ("Referrer-Policy", "no-referrer"), ("Cache-Control", "no-cache"),
+            ], encoded: .bytes(bytes))
     }
 
     /// Scripts and styles of these files alone, calls to this server alone, inside of no other page.

@@ -1,16 +1,12 @@
+import MockCore
 import OpenAPIContract
 
 /// A request target taken apart: the path as sent, the query decoded.
-struct RequestTarget: Equatable {
+struct RequestTarget {
     var path: Substring
     /// As sent, with its question mark.
     var queryText: Substring = ""
-    var query: [QueryItem] = []
-
-    struct QueryItem: Equatable {
-        var name: String
-        var value: String
-    }
+    var query: [(name: String, value: String)] = []
 
     /// Reads the origin form `/path?query` and the absolute form `http://host/path?query`.
     init(_ target: String) {
@@ -29,7 +25,7 @@ struct RequestTarget: Equatable {
     }
 
     /// The path without empty, `.` and `..` segments; nil when it has none.
-    var cleanPath: String? {
+    static func cleaned(_ path: String) -> String? {
         let bytes = path.utf8
         let mayBeUnclean = zip(bytes, bytes.dropFirst()).contains { first, second in
             first == UInt8(ascii: "/") && (second == UInt8(ascii: "/") || second == UInt8(ascii: "."))
@@ -44,12 +40,13 @@ struct RequestTarget: Equatable {
     }
 
     /// The pairs of `a=1&b=2`, decoded as HTML forms are.
-    private static func items(_ text: Substring) -> [QueryItem] {
+    private static func items(_ text: Substring) -> [(name: String, value: String)] {
         text.utf8.split(separator: UInt8(ascii: "&")).map { pair in
             let parts = pair.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
-            return QueryItem(
+            return (
                 name: PercentEncoding.decoded(Substring(parts[0]), isForm: true),
-                value: parts.count == 2 ? PercentEncoding.decoded(Substring(parts[1]), isForm: true) : "")
+                value: parts.count == 2 ? PercentEncoding.decoded(Substring(parts[1]), isForm: true) : ""
+            )
         }
     }
 }
@@ -62,5 +59,24 @@ extension Substring {
             start = index(after: start)
         }
         return nil
+    }
+}
+
+extension Call {
+    init(method: String, target: String, headers: [Header] = [], body: [UInt8]) {
+        let parts = RequestTarget(target)
+        self.init(method: method, path: String(parts.path), query: parts.query, headers: headers, body: body)
+        self.target = target
+    }
+
+    /// The query as sent, with its question mark.
+    var queryText: Substring { RequestTarget(target).queryText }
+
+    /// The request as its handler sees it. HEAD is handled as GET; the connection omits the body.
+    func routed(to path: some StringProtocol) -> Call {
+        var call = self
+        call.path = String(path)
+        if method == "HEAD" { call.method = "GET" }
+        return call
     }
 }

@@ -11,15 +11,15 @@ struct EventStream: Sendable {
     /// A client that hears nothing for longer may take the connection for dead; so may a network in between.
     private static let longestSilence = Duration.seconds(10)
 
-    var response: WireResponse {
-        WireResponse(
+    var response: Reply {
+        Reply(
             status: 200,
             headers: [
-                .init(name: "Content-Type", value: "text/event-stream"),
-                .init(name: "Cache-Control", value: "no-store"),
+                ("Content-Type", "text/event-stream"),
+                ("Cache-Control", "no-store"),
                 // nginx would keep events until it has a buffer full of them.
-                .init(name: "X-Accel-Buffering", value: "no"),
-            ], body: .produced(length: nil, by: produce))
+                ("X-Accel-Buffering", "no"),
+            ], encoded: .produced(length: nil, by: produce))
     }
 
     /// Ends when the client has gone, the world is dropped or the server stops.

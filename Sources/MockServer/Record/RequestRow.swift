@@ -7,12 +7,11 @@ import WireJSON
 /// A request to the API and its answer.
 struct RequestRow: RecordRow {
     var id: Int64 = 0
-    let request: WireRequest
     /// Without the world, as the API sees it.
     let call: Call
     /// 0 when a fault has let no answer out.
     let status: Int
-    let answerHeaders: [WireResponse.Header]
+    let answerHeaders: [Header]
     let answerBody: [UInt8]
     let operation: String?
     let notes: Notes
@@ -21,14 +20,12 @@ struct RequestRow: RecordRow {
     let violations: [Violation]
     let took: Duration
 
-    init(
-        _ request: WireRequest, _ call: Call, _ response: WireResponse, _ reply: Reply, took: Duration
-    ) {
-        self.request = request
+    /// `reply` has been encoded.
+    init(_ call: Call, _ reply: Reply, took: Duration) {
         self.call = call
-        status = response.manner.hasStatus ? response.status : 0
-        answerHeaders = response.headers
-        if case .bytes(let bytes) = response.body { answerBody = bytes } else { answerBody = [] }
+        status = reply.manner.hasStatus ? reply.status : 0
+        answerHeaders = reply.headers
+        if case .bytes(let bytes) = reply.encoded { answerBody = bytes } else { answerBody = [] }
         operation = reply.operationID
         notes = reply.notes
         differences = reply.differences
@@ -37,7 +34,7 @@ struct RequestRow: RecordRow {
     }
 
     /// A header takes about 100 bytes, all else that is always there about 500.
-    var bytes: Int { 500 + 100 * (request.headers.count + answerHeaders.count) + request.body.count + answerBody.count }
+    var bytes: Int { 500 + 100 * (call.headers.count + answerHeaders.count) + call.body.count + answerBody.count }
 
     private var milliseconds: JSON { .double((took / .microseconds(10)).rounded() / 100) }
 
@@ -51,9 +48,9 @@ struct RequestRow: RecordRow {
     // MARK: As the control API shows it
 
     func summary(_ document: OpenAPIDocument) -> JSONObject {
-        let query = request.target.split(separator: "?", maxSplits: 1).dropFirst().first ?? ""
+        let query = call.target.split(separator: "?", maxSplits: 1).dropFirst().first ?? ""
         return [
-            "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(request.method),
+            "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(call.sentMethod),
             "path": .string(call.path), "query": .string(String(SecretMask.shown(url: "?\(query)").dropFirst())),
             "operation": operation.map(JSON.string) ?? .null, "status": status == 0 ? .null : .int(Int64(status)),
             "milliseconds": milliseconds, "fault": notes.fault.map(JSON.string) ?? .null,
@@ -67,8 +64,8 @@ struct RequestRow: RecordRow {
         var object = summary(document)
         let nearest = operation == nil ? document.lookalikes(method: call.method, path: call.path) : []
         object.append("nearest", .array(nearest.map(JSON.string)))
-        object.append("request", .message(request.headers, request.body))
-        object.append("answer", .message(answerHeaders.map { ($0.name, $0.value) }, answerBody))
+        object.append("request", .message(call.headers, call.body))
+        object.append("answer", .message(answerHeaders, answerBody))
         object.append("curl", .string(CurlLine(recorded).text))
         return .object(object)
     }
@@ -79,22 +76,22 @@ struct RequestRow: RecordRow {
         guard call.path.hasPrefix("/api/v1/"), let operation = operation.flatMap(document.operation(id:)) else {
             return []
         }
-        var headers = request.headers.filter { $0.name.lowercased() != "content-type" }.map { ($0.name, $0.value) }
+        var headers = call.headers.filter { $0.name.lowercased() != "content-type" }.map { ($0.name, $0.value) }
         headers.append(("Content-Type", "application/json"))
         let exchange = Exchange(
             method: call.method, path: call.path, query: call.query.map { ($0.name, $0.value) },
             requestHeaders: headers,
-            requestBody: .bytes(request.body), status: status)
+            requestBody: .bytes(call.body), status: status)
         return document.requestViolations(of: exchange, for: operation)
     }
 
     var recorded: RecordedExchange {
-        let host = request.headers.first { $0.name.lowercased() == "host" }?.value ?? "localhost"
-        let isWhole = request.target.hasPrefix("http")
+        let host = call.headers.first { $0.name.lowercased() == "host" }?.value ?? "localhost"
+        let isWhole = call.target.hasPrefix("http")
         return RecordedExchange(
-            method: request.method, url: isWhole ? request.target : "http://\(host)\(request.target)",
-            requestHeaders: request.headers.map { RecordedExchange.Field($0.name, $0.value) },
-            requestBody: .whole(request.body), status: status,
+            method: call.sentMethod, url: isWhole ? call.target : "http://\(host)\(call.target)",
+            requestHeaders: call.headers.map { RecordedExchange.Field($0.name, $0.value) },
+            requestBody: .whole(call.body), status: status,
             responseHeaders: answerHeaders.map { RecordedExchange.Field($0.name, $0.value) },
             responseBody: .whole(answerBody), durationMilliseconds: took / .milliseconds(1), startedAt: notes.at)
     }

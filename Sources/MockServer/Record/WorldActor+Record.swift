@@ -35,7 +35,7 @@ extension WorldActor {
     }
 
     private static func passes(_ row: RequestRow, _ filters: ControlValues) -> Bool {
-        if let method = filters.text("method"), row.request.method != method.uppercased() { return false }
+        if let method = filters.text("method"), row.call.sentMethod != method.uppercased() { return false }
         if let path = filters.text("path"), !row.isAt(path) { return false }
         if let operation = filters.text("operation"), row.operation != operation { return false }
         if let status = filters.number("status"), row.status != Int(status) { return false }

@@ -42,7 +42,7 @@ struct Opened {
             admin: Admin(
                 access: options.admin, pages: PageGuard(allowedHosts: options.allowedHosts), worlds: worlds,
                 clock: clock),
-            contractCheck: ContractCheck(document.contract, isStrict: options.world.strictContract),
+            isStrict: options.world.strictContract,
             document: document, flaskPrefix: options.flaskPrefix, statistics: statistics, clock: clock,
             logger: options.logger)
     }

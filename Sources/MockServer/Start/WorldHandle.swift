@@ -57,10 +57,7 @@ public struct WorldHandle: Sendable {
     /// Any other call of the control API; `path` is what follows `/__admin/`, with its query, as it stands in a URL.
     @discardableResult
     public func call(_ method: String, _ path: String, _ body: JSON? = nil) async throws(ControlError) -> JSON {
-        let target = RequestTarget("/\(path)")
-        let call = Call(
-            method: method, path: String(target.path), query: target.query.map { ($0.name, $0.value) },
-            body: body?.serialized() ?? [])
+        let call = Call(method: method, target: "/\(path)", body: body?.serialized() ?? [])
         let reply = await actor.control(try ControlDocument.builtIn.read(call))
         let json: JSON
         switch reply.body {

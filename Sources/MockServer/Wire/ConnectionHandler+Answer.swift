@@ -10,7 +10,7 @@ import NIOHTTP1
 
 /// The way out: an answer, in the manner it is to leave.
 extension ConnectionHandler {
-    func finish(_ response: WireResponse) {
+    func finish(_ response: Reply) {
         guard case .answering = phase else { return }
         task = nil
         var response = response
@@ -20,11 +20,11 @@ extension ConnectionHandler {
             closesWhenReused = true
             write(response)
         case .drip(let bytes, let pause):
-            response.body = response.body.dripped(bytes: bytes, pause: pause.duration)
+            response.encoded = response.encode().dripped(bytes: bytes, pause: pause.duration)
             write(response)
         case .cut(let bytes):
-            guard let body = response.body.cut(after: bytes) else { return breakOff() }
-            response.body = body
+            guard let body = response.encode().cut(after: bytes) else { return breakOff() }
+            response.encoded = body
             write(response)
         case .garbage: writeGarbage()
         case .reset: reset()
@@ -33,15 +33,16 @@ extension ConnectionHandler {
         beginLimit()
     }
 
-    func write(_ response: WireResponse) {
+    func write(_ response: Reply) {
         guard let context else { return }
         phase = .writing
-        if response.closesConnection { keepsConnection = false }
+        var response = response
+        let body = response.encode()
         // HTTP/1.0 knows no chunks: there a body of unknown length ends with the connection.
-        if response.body.length == nil, version == .http1_0 { keepsConnection = false }
+        if body.length == nil, version == .http1_0 { keepsConnection = false }
         let isLast = isLastAnswer
         context.write(wrapOutboundOut(.head(head(of: response, isLast: isLast))), promise: nil)
-        switch response.body {
+        switch body {
         case .bytes(let bytes):
             if method != .HEAD, !bytes.isEmpty {
                 context.write(wrapOutboundOut(.body(.byteBuffer(ByteBuffer(bytes: bytes)))), promise: nil)
@@ -55,12 +56,12 @@ extension ConnectionHandler {
         beginLimit()
     }
 
-    private func head(of response: WireResponse, isLast: Bool) -> HTTPResponseHead {
+    private func head(of response: Reply, isLast: Bool) -> HTTPResponseHead {
         var headers = HTTPHeaders()
         headers.reserveCapacity(response.headers.count + 2)
         for header in response.headers { headers.add(name: header.name, value: header.value) }
         let status = HTTPResponseStatus(statusCode: response.status)
-        if let length = response.body.length {
+        if let length = response.encoded?.length {
             if status.mayHaveResponseBody { headers.add(name: "Content-Length", value: String(length)) }
         } else if method != .HEAD, version != .http1_0 {
             headers.add(name: "Transfer-Encoding", value: "chunked")
@@ -89,7 +90,7 @@ extension ConnectionHandler {
     // MARK: - A body in pieces
 
     /// Runs the producer on other threads than those that serve connections.
-    private func start(_ produce: @escaping WireResponse.Producer, isLast: Bool) {
+    private func start(_ produce: @escaping Reply.Producer, isLast: Bool) {
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
         task = Task { [eventLoop] in
             do {

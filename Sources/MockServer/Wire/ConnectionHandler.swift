@@ -1,3 +1,4 @@
+import MockCore
 import NIOCore
 import NIOHTTP1
 import Sockets
@@ -13,7 +14,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     typealias OutboundOut = HTTPServerResponsePart
 
     /// Answers one request; cancelled when the client has gone.
-    typealias Respond = @Sendable (WireRequest) async -> WireResponse
+    typealias Respond = @Sendable (Call) async -> Reply
 
     enum Phase {
         /// Between two requests: no byte of the next one is here.
@@ -200,20 +201,20 @@ final class ConnectionHandler: ChannelDuplexHandler {
             phase = .body
             let head = HTTPResponseHead(version: .http1_1, status: .continue)
             context?.writeAndFlush(wrapOutboundOut(.head(head)), promise: nil)
-        case .complete(let request): start(request)
+        case .complete(let request, let keepAlive): start(request, keepAlive: keepAlive)
         case .refuse(let refusal): refuse(refusal)
         }
     }
 
-    private func start(_ request: WireRequest) {
+    private func start(_ request: Call, keepAlive: Bool) {
         phase = .answering
-        keepsConnection = request.keepsConnection
+        keepsConnection = keepAlive
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
         // Each hop to another thread and back costs as much as a small request.
         task = Task(executorPreference: executor) { [respond, eventLoop] in
             let response = await respond(request)
             // A client that has gone need not be waited for.
-            if response.delay > .zero { try? await Task.sleep(for: response.delay) }
+            if response.delay.duration > .zero { try? await Task.sleep(for: response.delay.duration) }
             eventLoop.execute { handler.value.finish(response) }
         }
     }
@@ -222,6 +223,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         keepsConnection = false
         waitingParts.removeAll()
         waitingRefusal = nil
+        keepsConnection = false
         write(refusal.response)
     }
 

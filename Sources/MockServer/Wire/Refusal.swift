@@ -1,3 +1,4 @@
+import MockCore
 import NIOHTTP1
 import WireJSON
 
@@ -43,13 +44,9 @@ enum Refusal: Error, Equatable {
 
     /// The refusal in the API's envelope. What follows the refused part of the connection cannot be told apart from the
     /// next request, so the connection ends.
-    var response: WireResponse {
+    var response: Reply {
         let body: JSON = ["data": .string(message), "success": false]
-        return WireResponse(
-            status: status,
-            headers: [.init(name: "Content-Type", value: "application/json")],
-            body: body.serialized(),
-            closesConnection: true)
+        return Reply(status: status, headers: [("Content-Type", "application/json")], body: .json(body))
     }
 }
 

@@ -9,7 +9,7 @@ struct RequestAssembler {
         case incomplete
         /// More parts are needed, and the client waits for a word before it sends them.
         case awaitsContinue
-        case complete(WireRequest)
+        case complete(Call, keepAlive: Bool)
         case refuse(Refusal)
     }
 
@@ -39,9 +39,11 @@ struct RequestAssembler {
                 self.head = nil
                 forgetBody()
             }
-            var request = Self.request(head, body: body)
+            var request = Call(method: head.method.rawValue, target: head.uri, headers: Array(head.headers), body: body)
             request.file = file
-            return .complete(request)
+            // The parser stops at the end of a request that asks for another protocol, so nothing can follow it.
+            let asksForOtherProtocol = head.method == .CONNECT || head.headers.contains(name: "Upgrade")
+            return .complete(request, keepAlive: head.isKeepAlive && !asksForOtherProtocol)
         }
     }
 
@@ -97,14 +99,4 @@ struct RequestAssembler {
             ? .awaitsContinue : .refuse(.unsupportedExpectation(expectation))
     }
 
-    private static func request(_ head: HTTPRequestHead, body: [UInt8]) -> WireRequest {
-        // The parser stops at the end of a request that asks for another protocol, so nothing can follow it.
-        let asksForOtherProtocol = head.method == .CONNECT || head.headers.contains(name: "Upgrade")
-        return WireRequest(
-            method: head.method.rawValue,
-            target: head.uri,
-            headers: head.headers.map { (name: $0.name, value: $0.value) },
-            body: body,
-            keepsConnection: head.isKeepAlive && !asksForOtherProtocol)
-    }
 }

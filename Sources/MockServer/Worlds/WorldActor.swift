@@ -65,14 +65,6 @@ actor WorldActor {
         return reply
     }
 
-    /// Answers a call of the second API.
-    func answerFlask(_ call: Call) -> Reply {
-        let reply = world.answerFlask(call, wall: clock.now)
-        if call.method == "GET" { worldRead() } else { worldChanged() }
-        tell(of: call, reply)
-        return reply
-    }
-
     /// Carries out a control call.
     func control(_ call: ControlCall) async -> Reply {
         switch call.operation.id {

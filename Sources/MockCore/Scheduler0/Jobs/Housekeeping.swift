@@ -30,13 +30,13 @@ enum Housekeeping: String, CaseIterable {
 
     /// Sets what a state document does not say: the reset of each account, the nightly sweep.
     static func setMissing(api: Scheduler0, db: Database) throws {
-        let accounts = try db.all(
-            """
-            SELECT id, next_reset_date FROM accounts
-            WHERE id NOT IN (SELECT subject FROM timers WHERE name = ?) ORDER BY id
-            """, [monthlyReset.rawValue]
-        ) { ($0[0] as Int64, $0[1] as Instant) }
-        for (account, reset) in accounts { try setReset(ofAccount: account, at: reset, api: api, db: db) }
+        let set = try Timers(engine: api.engine, db: db).subjects(of: monthlyReset.rawValue)
+        let accounts = try db.all("SELECT id, next_reset_date FROM accounts ORDER BY id") {
+            ($0[0] as Int64, $0[1] as Instant)
+        }
+        for (account, reset) in accounts where !set.contains(account) {
+            try setReset(ofAccount: account, at: reset, api: api, db: db)
+        }
         if try !Timers(engine: api.engine, db: db).isSet(daily.rawValue) {
             try setDaily(after: api.engine.clock.latest, api: api, db: db)
         }
@@ -48,8 +48,7 @@ enum Housekeeping: String, CaseIterable {
         try setDaily(after: now, api: api, db: db)
         let next = now.addingMonth()
         try db.run("UPDATE accounts SET next_reset_date = ? WHERE next_reset_date > ?", [next, next])
-        try db.run(
-            "UPDATE timers SET due_at = ? WHERE name = ? AND due_at > ?", [next, monthlyReset.rawValue, next])
+        try Timers(engine: api.engine, db: db).bringForward(monthlyReset.rawValue, to: next)
     }
 
     /// Observed: server-behaviour 6.6 (nextResetDate, limits of 7.4).

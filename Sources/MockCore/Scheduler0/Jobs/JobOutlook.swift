@@ -29,12 +29,10 @@ struct JobOutlook {
 
     func instants(count: Int) throws -> [Instant] {
         let timetable = Planner(api: api, db: db).timetable(of: job)
-        let planned = try db.first(
-            "SELECT run_at, due_at FROM schedules WHERE source = ? AND job_id = ?", [JobRuns.number, job.id]
-        ) { (run: $0[0] as Instant?, due: $0[1] as Instant?) }
-        guard let run = planned?.run else { return [] }
+        let planned = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job.id)
+        guard let run = planned?.runAt else { return [] }
         // A retry, or a run that is late, is due after its instant.
-        var instants = [planned?.due ?? run]
+        var instants = [planned?.dueAt ?? run]
         while instants.count < count, let next = timetable.following(run, now: instants[instants.count - 1]) {
             instants.append(next)
         }

@@ -37,18 +37,18 @@ final class JobRuns: JobSource {
     private static let selection = selection("AND executors.date_deleted IS NULL")
     private static let selectionWithDeleted = selection("")
 
-    private static func selection(_ executors: String) -> String {
-        """
-        SELECT \(Run<Job>.columns), jobs.account_id, project_id, spec, timezone, start_date, end_date, retry_max,
-            jobs.status = 'active' AND jobs.date_deleted IS NULL, executor_id, executors.type,
-            COALESCE(payload_aggregation, 0)
-        FROM schedules JOIN jobs ON jobs.id = job_id
-            LEFT JOIN executors ON executors.id = executor_id \(executors)
-        WHERE schedules.source = \(number)
-        """
+    private static func selection(_ executors: String) -> RunQuery {
+        RunQuery(
+            source: number,
+            columns: """
+                jobs.account_id, project_id, spec, timezone, start_date, end_date, retry_max,
+                jobs.status = 'active' AND jobs.date_deleted IS NULL, executor_id, executors.type,
+                COALESCE(payload_aggregation, 0)
+                """,
+            joins: "JOIN jobs ON jobs.id = job_id LEFT JOIN executors ON executors.id = executor_id \(executors)")
     }
 
-    private var selection: String {
+    private var selection: RunQuery {
         api.quirks.contains(.deletedExecutorsWork) ? Self.selectionWithDeleted : Self.selection
     }
 
@@ -63,15 +63,13 @@ final class JobRuns: JobSource {
     }
 
     func due(at instant: Instant, before sequence: Int64, limit: Int) throws -> [Run<Job>] {
-        try db.all(
-            "\(selection) AND due_at = ? AND sequence < ? AND in_flight = 0 ORDER BY due_at, sequence LIMIT ?",
-            [instant, sequence, limit], Self.run)
+        try selection.due(at: instant, before: sequence, limit: limit, db, Self.run)
     }
 
-    func find(_ job: Int64) throws -> Run<Job>? { try db.first("\(selection) AND job_id = ?", [job], Self.run) }
+    func find(_ job: Int64) throws -> Run<Job>? { try selection.find(job, db, Self.run) }
 
     func planned(until limit: Instant) throws -> [Run<Job>] {
-        try db.all("\(selection) AND due_at <= ? ORDER BY due_at, sequence", [limit], Self.run)
+        try selection.planned(until: limit, db, Self.run)
     }
 
     // MARK: Deciding
@@ -154,7 +152,7 @@ final class JobRuns: JobSource {
     }
 
     /// Runs of local executors are paid for when they are reported.
-    func purse(of job: Job) throws -> Purse? {
+    func purse(of job: Job) throws -> (any RunBudget)? {
         guard job.accountID != Accounts.systemID, job.executorType != .local else { return nil }
         return try Quota(api: api, db: db).purse(account: job.accountID)
     }

@@ -19,12 +19,25 @@ enum OutcomeScript {
             [executor, script.text])
     }
 
+    static func remove(executor: Int64, _ db: Database) throws {
+        try db.run("DELETE FROM outcome_scripts WHERE executor_id = ?", [executor])
+    }
+
+    static func canScript(executor: Int64, _ db: Database) throws -> Bool {
+        try db.count("SELECT COUNT(*) FROM executors WHERE id = ? AND date_deleted IS NULL", [executor]) == 1
+    }
+
+    /// The executor's script and how many of its outcomes have been used.
+    static func find(executor: Int64, _ db: Database) throws -> (JSON, Int64)? {
+        try db.first("SELECT script, position FROM outcome_scripts WHERE executor_id = ?", [executor]) {
+            (try JSON.parse($0[0] as String), $0[1] as Int64)
+        }
+    }
+
     /// The next step of the executor's script; nil when it has none.
     static func take(_ executor: Int64, _ db: Database) throws -> Step? {
-        let stored = try db.first(
-            "SELECT script, position FROM outcome_scripts WHERE executor_id = ?", [executor]
-        ) { (ControlValues(try JSON.parse($0[0] as String)), $0[1] as Int64) }
-        guard let (script, position) = stored else { return nil }
+        guard let (json, position) = try find(executor: executor, db) else { return nil }
+        let script = ControlValues(json)
         var count: Int64 = 0
         for entry in script.list("outcomes") {
             count += entry.number("times") ?? 1

@@ -113,24 +113,16 @@ struct Planner {
 
     /// Jobs of a state document that says nothing of their schedule.
     func planMissing() throws {
-        let jobs = try db.all(
-            """
-            SELECT id FROM jobs
-            WHERE date_deleted IS NULL AND id NOT IN (SELECT job_id FROM schedules WHERE source = ?) ORDER BY id
-            """, [JobRuns.number]
-        ) { $0[0] as Int64 }
-        for job in jobs { try plan(job: job) }
+        let jobs = try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL ORDER BY id") { $0[0] as Int64 }
+        for job in jobs where try schedules.find(job: job) == nil { try plan(job: job) }
     }
 
     /// After a stop of the server: a recurring job whose run was missed goes on with the next.
     func skipMissedTicks() throws {
-        let missed = try db.all(
-            """
-            SELECT job_id FROM schedules JOIN jobs ON id = job_id
-            WHERE source = ? AND due_at < ? AND \(Schedules.notBegun) AND spec <> ''
-            """, [JobRuns.number, api.engine.clock.latest]
-        ) { $0[0] as Int64 }
-        for job in missed { try plan(job: job) }
+        for job in try schedules.waiting(before: api.engine.clock.latest)
+        where try db.count("SELECT spec <> '' FROM jobs WHERE id = ?", [job]) == 1 {
+            try plan(job: job)
+        }
     }
 
     private func isLocal(executor: Int64?) throws -> Bool {
@@ -153,27 +145,17 @@ struct Planner {
 
     /// The account has no executions left. Observed: server-behaviour 6.6 (changed by `system`).
     func deactivateAll(ofAccount account: Int64) throws {
-        schedules.moved()
-        if api.engine.advance != nil {
-            let stopped = try db.all(
-                """
-                SELECT job_id FROM schedules WHERE source = ? AND \(Schedules.notBegun) AND due_at IS NOT NULL
-                    AND job_id IN (SELECT id FROM jobs WHERE account_id = ?) ORDER BY job_id
-                """, [JobRuns.number, account]
-            ) { $0[0] as Int64 }
-            let source = JobRuns(api: api, db: db)
-            for job in stopped { try api.engine.noteStopped(job, of: source) }
+        let owned = Set(try db.all("SELECT id FROM jobs WHERE account_id = ?", [account]) { $0[0] as Int64 })
+        let source = JobRuns(api: api, db: db)
+        for job in try schedules.waiting() where owned.contains(job) {
+            try api.engine.noteStopped(job, of: source)
+            try unplan(job: job)
         }
         try db.run(
             """
             UPDATE jobs SET status = 'inactive', modified_by = 'system', date_modified = ?
             WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'
             """, [now, account])
-        try db.run(
-            """
-            UPDATE schedules SET due_at = NULL WHERE source = ? AND \(Schedules.notBegun) AND due_at IS NOT NULL
-                AND job_id IN (SELECT id FROM jobs WHERE account_id = ?)
-            """, [JobRuns.number, account])
     }
 
     // MARK: Local executors
@@ -182,11 +164,7 @@ struct Planner {
     /// Documented: product decisions, Leases.
     func noteLocalRun(job id: Int64, account: Int64, at instant: Instant, state: Int64) throws {
         guard let job = try StoredJob.find(id, account: account, in: db) else { return }
-        try db.run(
-            """
-            UPDATE schedules SET last_run = MAX(COALESCE(last_run, 0), ?), last_state = ?
-            WHERE source = ? AND job_id = ?
-            """, [instant, state, JobRuns.number, id])
+        try schedules.recordRun(job: id, at: instant, state: state)
         guard job.spec.isEmpty else { return }
         try setInactive(job: id)
         try unplan(job: id)

@@ -92,3 +92,21 @@ struct FewerExecutions {
         _ = api.follows(fewer.because, words)
     }
 }
+
+/// The runs that jobs have left together.
+struct Purse: RunBudget {
+    let id: Int64
+    var left: Int64
+    /// When there will be as many again, each month from then on; nil: never.
+    var renewal: (at: Instant, left: Int64)?
+
+    /// Pays for a run at that instant; false when nothing is left. What has run out once stays so: its jobs are inactive.
+    mutating func pay(at instant: Instant) -> Bool {
+        while left > 0, let next = renewal, next.at <= instant {
+            (left, renewal) = (next.left, (next.at.addingMonth(), next.left))
+        }
+        guard left > 0 else { return false }
+        left -= 1
+        return true
+    }
+}

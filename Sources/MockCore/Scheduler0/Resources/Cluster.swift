@@ -78,14 +78,8 @@ enum Cluster {
 
     /// What is due next, in the order in which it will run.
     private static func scheduleQueue(_ request: Request) throws -> Reply {
-        .success(
-            .array(
-                try request.db.all(
-                    """
-                    SELECT job_id, due_at FROM schedules
-                    WHERE source = ? AND due_at IS NOT NULL AND in_flight = 0 ORDER BY due_at, sequence LIMIT 1000
-                    """, [JobRuns.number]
-                ) { ["jobId": .int($0[0]), "executionTime": .string(($0[1] as Instant).rfc3339())] }))
+        let queue = try Schedules(engine: request.api.engine, db: request.db, source: JobRuns.number).queue(limit: 1000)
+        return .success(.array(queue.map { ["jobId": .int($0.job), "executionTime": .string($0.dueAt.rfc3339())] }))
     }
 
     /// One node has all jobs, in one queue.

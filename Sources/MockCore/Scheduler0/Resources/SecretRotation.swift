@@ -36,7 +36,7 @@ enum SecretRotation {
     }
 
     private static func keyNumber(_ request: Request) throws -> Int64 {
-        try request.db.count("SELECT value FROM world WHERE name = 'secret_key_number'")
+        try request.api.engine.number("secret_key_number", request.db)
     }
 
     // MARK: Rows that have a secret

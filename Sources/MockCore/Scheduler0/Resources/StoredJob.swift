@@ -26,7 +26,7 @@ struct StoredJob {
         jobs.id, account_id, project_id, executor_id, spec, data, start_date, end_date, timezone, timezone_offset,
         retry_max, status, created_by, modified_by, deleted_by, date_created, date_modified, date_deleted, last_run
         """
-    static let tables = "jobs LEFT JOIN schedules ON source = \(JobRuns.number) AND job_id = jobs.id"
+    static let tables = "jobs " + Schedules.lastRunJoin(source: JobRuns.number, on: "jobs.id")
 
     init(_ row: Row) {
         id = row[0]

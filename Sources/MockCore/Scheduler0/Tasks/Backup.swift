@@ -45,8 +45,7 @@ struct Backup {
             let copy = try Database(path: path, .readOnly)
             guard try isWorld(copy) else { throw RestoreFailure.noBackup }
             try copy.copy(to: db)
-            try api.engine.reload(db)
-            try api.reload(db)
+            try api.reloadWorld(db)
             try adopt(task)
         } catch {
             try queue.fail(task, "\(path) is not a backup of this server: \(Store.reason(error))")
@@ -59,8 +58,9 @@ struct Backup {
         guard try Self.objects(copy) == Self.objects(db), try api.engine.store.schema.isCurrent(copy),
             try copy.first("PRAGMA quick_check(1)", [], { $0[0] as String }) == "ok"
         else { return false }
-        let names = "SELECT COUNT(*) FROM world WHERE name IN ('created_at', 'secret_key_number', 'raft_index')"
-        return try copy.count(names) == 3 && copy.count("SELECT COUNT(*) FROM accounts") > 0
+        let names = ["created_at", "secret_key_number", "raft_index"]
+        return try names.allSatisfy { try api.engine.value($0, copy) != nil }
+            && copy.count("SELECT COUNT(*) FROM accounts") > 0
     }
 
     private static func objects(_ db: Database) throws -> Set<String> {

@@ -24,6 +24,29 @@ struct TaskQueue {
         }
     }
 
+    /// The last 100 tasks, newest first.
+    func newest() throws -> [JSON] {
+        try db.all("SELECT request_id, service, state FROM tasks ORDER BY id DESC LIMIT 100") {
+            row -> JSON in
+            ["requestId": .string(row[0]), "service": .string(row[1]), "state": .int(row[2])]
+        }
+    }
+
+    /// The new pace also applies to waiting tasks, counted from now.
+    func setPace(_ pace: TaskPace) throws {
+        let before = api.taskPace
+        do {
+            try api.engine.transaction(db) {
+                try api.setTaskPace(pace, db)
+                let unfinished = try db.all("SELECT id FROM tasks WHERE state < 2 ORDER BY id") { $0[0] as Int64 }
+                for task in unfinished { try setDue(task, pace.due(from: now)) }
+            }
+        } catch {
+            api.taskPace = before
+            throw error
+        }
+    }
+
     func start(_ task: StoredTask, due: Instant?) throws {
         try db.run("UPDATE tasks SET state = 1, date_modified = ? WHERE id = ?", [now, task.id])
         try setDue(task.id, due)

@@ -1,0 +1,95 @@
+import CivilTime
+import OpenAPIContract
+import WireJSON
+
+extension FlaskAPScheduler: MockedAPI {
+    static let pathPrefix = "/scheduler"
+
+    var pathPrefix: String { Self.pathPrefix }
+    var contract: OpenAPIDocument { get throws { try Self.document.get() } }
+
+    func respond(to call: Call) -> Answer { .reply(answer(call)) }
+
+    func errorResponse(_ message: String, status: Int) -> Reply {
+        .flask(["error_message": .string(message)], status: status)
+    }
+
+    func clockChanged(from before: Instant, _ db: Database) throws {
+        if engine.clock.latest < before { try FlaskPlanner(api: self, db: db).planAgain(setBackFrom: before) }
+    }
+
+    func exportState(_ db: Database) -> JSONObject { ["flaskScheduler": overview] }
+
+    func loadState(_ fields: StateFields, _ db: Database) throws {
+        if let scheduler = try fields.setting("flaskScheduler", "FlaskScheduler") { try restore(scheduler, db) }
+    }
+
+    func planLoadedJobs(_ db: Database) throws { try FlaskPlanner(api: self, db: db).planMissing() }
+
+    // MARK: Jobs
+
+    var jobSource: Int64 { FlaskRuns.number }
+
+    func jobNumber(_ id: JSON, _ db: Database) throws -> Int64? {
+        guard let name = id.stringValue, name.hasPrefix(FlaskRuns.prefix) else { return nil }
+        return try FlaskJob.find(String(name.dropFirst(FlaskRuns.prefix.count)), db)?.number
+    }
+
+    func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary]) {
+        let jobs = try FlaskPlanner(api: self, db: db).jobs()
+        return (Int64(jobs.count), try jobs.prefix(Int(limit)).map { try summary($0, db) })
+    }
+
+    private func summary(_ job: FlaskJob, _ db: Database) throws -> JobSummary {
+        let trigger = (try? JSON.parse(job.trigger)) ?? .null
+        let reason = try FlaskRuns(api: self, db: db).reason(job.number)
+        let schedule = try Schedules(engine: engine, db: db, source: jobSource).find(job: job.number)
+        return JobSummary(
+            id: .string(FlaskRuns.prefix + job.id), data: job.name, spec: job.function,
+            words: SpecWords.words(trigger: trigger), timezone: trigger["timezone"]?.stringValue ?? "UTC",
+            isActive: reason != "inactive", next: schedule?.dueAt, reason: reason, last: schedule?.last)
+    }
+
+    /// Pauses or resumes the job. Resuming a job that has no further run removes it.
+    func changeJob(_ job: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary? {
+        guard let id = try FlaskRuns(api: self, db: db).id(of: job) else { return nil }
+        guard let status = change.text("status"), change.json.objectValue?.count == 1 else {
+            throw ControlError.body(
+                "of \(FlaskRuns.prefix)\(id) only the status can be changed here", hint: "PATCH /scheduler/jobs/{id}")
+        }
+        let request = FlaskRequest(api: self, db: db, id: id, body: [])
+        _ = try status == "active" ? FlaskJobs.resume(request) : FlaskJobs.pause(request)
+        return try FlaskJob.find(id, db).map { try summary($0, db) }
+    }
+
+    func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant]) {
+        let source = FlaskRuns(api: self, db: db)
+        let reason = try source.reason(job)
+        return (reason, reason == nil ? try source.instants(of: job, count: count) : [])
+    }
+
+    /// Any job may be run.
+    func checkManualRun(of job: Int64, _ db: Database) {}
+
+    func failureReason(of job: Int64, _ db: Database) throws -> String {
+        let function = try db.first("SELECT func FROM flask_jobs WHERE number = ?", [job]) { $0[0] as String }
+        guard case .raises(let message)? = function.flatMap({ behaviours[$0]?.result }) else {
+            return "its function could not be found"
+        }
+        return "its function raised an exception: \(message)"
+    }
+
+    func history(from: Instant, to: Instant, _ db: Database) throws -> [(job: JSON, runs: ArraySlice<PastRun>)] {
+        var calls: [String: ArraySlice<PastRun>] = [:]
+        _ = try db.all("SELECT job_id, at, failed FROM flask_calls WHERE at BETWEEN ? AND ? ORDER BY at", [from, to]) {
+            calls[$0[0], default: []].append(PastRun(at: $0[1], succeeded: !($0[2] as Bool), attempts: 1))
+        }
+        let ids = try db.all("SELECT DISTINCT id FROM flask_jobs ORDER BY id") { $0[0] as String }
+        return ids.map { (job: .string(FlaskRuns.prefix + $0), runs: calls[$0] ?? []) }
+    }
+
+    func timeZones(_ db: Database) throws -> [String] {
+        let triggers = try db.all("SELECT DISTINCT trigger FROM flask_jobs") { try JSON.parse($0[0] as String) }
+        return triggers.compactMap { $0["timezone"]?.stringValue }
+    }
+}

@@ -1,0 +1,69 @@
+import CivilTime
+
+/// The runs that are over, job by job, for whoever wants to see them.
+///
+/// They are read from the execution log when somebody first asks, and from then on only what is new: a million of them
+/// are looked through in milliseconds, whatever the scale. Who never asks pays nothing.
+struct PastRuns {
+
+    /// Of each job in the order of their instants.
+    private(set) var jobs: [Int64: [PastRun]] = [:]
+    private var count = 0
+    private var lastID: Int64 = 0
+    /// 16 bytes each.
+    private static let most = 2_000_000
+
+    mutating func readNews(_ db: Database) throws {
+        if try db.count("SELECT MAX(id) FROM executions") < lastID { self = PastRuns() }
+        _ = try db.all(
+            "SELECT id, job_id, state, last_execution FROM executions WHERE id > ? AND state > 0 ORDER BY id", [lastID]
+        ) { row in
+            lastID = row[0]
+            if let at = row[3] as Instant? { add(row[1], at, succeeded: row[2] as Int64 == Outcome.success.rawValue) }
+        }
+        if count > Self.most { forgetOldest() }
+    }
+
+    private mutating func add(_ job: Int64, _ at: Instant, succeeded: Bool) {
+        if Self.add(PastRun(at: at, succeeded: succeeded, attempts: 1), to: &jobs[job, default: []]) { count += 1 }
+    }
+
+    /// False when it is another attempt of the run before: those share its instant, and only a failed one is followed by
+    /// another.
+    private static func add(_ entry: PastRun, to runs: inout [PastRun]) -> Bool {
+        let last = runs.count - 1
+        guard last >= 0, runs[last].at >= entry.at else {
+            runs.append(entry)
+            return true
+        }
+        if runs[last].at == entry.at, !runs[last].succeeded {
+            runs[last].succeeded = entry.succeeded
+            runs[last].attempts = min(runs[last].attempts, 254) + 1
+            return false
+        }
+        // The clock was set back.
+        runs.insert(entry, at: firstIndex(in: runs, from: entry.at))
+        return true
+    }
+
+    private mutating func forgetOldest() {
+        for (job, runs) in jobs { jobs[job] = Array(runs.suffix((runs.count + 1) / 2)) }
+        count = jobs.values.reduce(0) { $0 + $1.count }
+    }
+
+    /// The runs of a job from one instant to another, both included.
+    func runs(of job: Int64, from: Instant, to: Instant) -> ArraySlice<PastRun> {
+        guard let runs = jobs[job] else { return [] }
+        let start = Self.firstIndex(in: runs, from: from)
+        return runs[start...].prefix(Self.firstIndex(in: runs, from: to + Span(milliseconds: 1)) - start)
+    }
+
+    private static func firstIndex(in runs: [PastRun], from instant: Instant) -> Int {
+        var (low, high) = (0, runs.count)
+        while low < high {
+            let middle = (low + high) / 2
+            if runs[middle].at < instant { low = middle + 1 } else { high = middle }
+        }
+        return low
+    }
+}

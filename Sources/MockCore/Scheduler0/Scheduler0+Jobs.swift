@@ -1,0 +1,120 @@
+import CivilTime
+import OpenAPIContract
+import Scheduler0API
+import WireJSON
+
+/// Scheduler0's jobs as the control API reads and changes them.
+extension Scheduler0 {
+    var jobSource: Int64 { JobRuns.number }
+
+    func jobNumber(_ id: JSON, _ db: Database) throws -> Int64? {
+        try id.intValue.flatMap { try StoredJob.find($0, in: db)?.id }
+    }
+
+    func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary]) {
+        try pastRuns.readNews(db)
+        let jobs = try db.all(
+            "SELECT \(StoredJob.columns) FROM \(StoredJob.tables) WHERE date_deleted IS NULL ORDER BY jobs.id LIMIT ?",
+            [limit], StoredJob.init)
+        let total = try db.count("SELECT COUNT(*) FROM jobs WHERE date_deleted IS NULL")
+        return (total, try jobs.map { try summary($0, db) })
+    }
+
+    private func summary(_ job: StoredJob, _ db: Database) throws -> JobSummary {
+        let schedule = try Schedules(engine: engine, db: db, source: jobSource).find(job: job.id)
+        let executor = try db.first("SELECT name, type FROM executors WHERE id = ?", [job.executorID]) {
+            (name: $0[0] as String, type: $0[1] as String)
+        }
+        let isPlanned = schedule?.dueAt != nil && executor?.type != ExecutorType.local.rawValue
+        return JobSummary(
+            id: .int(job.id), data: job.data, spec: job.spec,
+            words: SpecWords.words(job.spec, secondsFirst: quirks.contains(.cronSecondsFirst)),
+            timezone: job.timezone, isActive: job.status == .active, next: schedule?.dueAt,
+            reason: isPlanned ? nil : try JobOutlook(job: job, api: self, db: db).reason(),
+            last: pastRuns.jobs[job.id]?.last ?? schedule?.last, startDate: job.startDate, endDate: job.endDate,
+            retryMax: job.retryMax, projectID: job.projectID, executorID: job.executorID, executor: executor?.name)
+    }
+
+    /// Creates a job, by default in the world's first project and with its first executor.
+    func createJob(_ body: ControlValues, _ db: Database) throws -> JobSummary {
+        let project = try db.first(
+            "SELECT id, account_id FROM projects WHERE date_deleted IS NULL AND id = COALESCE(?, id) ORDER BY id LIMIT 1",
+            [body.number("projectId")]
+        ) { (id: $0[0] as Int64, account: $0[1] as Int64) }
+        guard let project else { throw Self.missing("project", body.number("projectId")) }
+        let executor = try db.first(
+            """
+            SELECT id FROM executors WHERE date_deleted IS NULL AND account_id = ? AND id = COALESCE(?, id)
+            ORDER BY id LIMIT 1
+            """, [project.account, body.number("executorId")]
+        ) { $0[0] as Int64 }
+        if executor == nil, let wanted = body.number("executorId") { throw Self.missing("executor", wanted) }
+        var job = try JobBody(body.json, goType: "models.Job")
+        job.projectID = project.id
+        job.executorID = executor
+        job.createdBy = job.createdBy ?? "page"
+        let values = try JobRules(api: self, account: project.account, db).check(new: job)
+        let made = try Jobs.insert(values, account: project.account, api: self, db: db)
+        try countWrite(db)
+        return try summary(made, db)
+    }
+
+    private static func missing(_ kind: String, _ id: Int64?) -> ControlError {
+        let hint = "GET /api/v1/\(kind)s lists them; without \(kind)Id it is the world's first"
+        guard let id else {
+            return ControlError(
+                status: 409, error: "this world has no \(kind)", hint: "make one: POST /api/v1/\(kind)s")
+        }
+        return .missing("\(kind) \(id)", hint: hint)
+    }
+
+    /// Runs `PUT /jobs/{id}` as the operator.
+    func changeJob(_ id: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary? {
+        guard let job = try StoredJob.find(id, in: db), let route = document.routes.byID["updateJob"] else {
+            return nil
+        }
+        var body = change.json.objectValue ?? [:]
+        body["modifiedBy"] = body["modifiedBy"] ?? "page"
+        // The API requires it; here an omitted field keeps its value.
+        body["projectId"] = body["projectId"] ?? .int(job.projectID)
+        let call = Call(method: "PUT", path: "/api/v1/jobs/\(id)", body: JSON.object(body).serialized())
+        _ = try route.handler(
+            Request(
+                call: call, operation: route.operation, parameters: ["id": "\(id)"], caller: .operator,
+                account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
+                db: db, api: self))
+        try countWrite(db)
+        try pastRuns.readNews(db)
+        return try StoredJob.find(id, in: db).map { try summary($0, db) }
+    }
+
+    func nextRuns(of id: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant]) {
+        guard let job = try StoredJob.find(id, in: db) else { return (nil, []) }
+        let outlook = JobOutlook(job: job, api: self, db: db)
+        let reason = try outlook.reason()
+        return (reason, reason == nil ? try outlook.instants(count: count) : [])
+    }
+
+    func checkManualRun(of id: Int64, _ db: Database) throws {
+        guard let job = try JobRuns(api: self, db: db).find(id)?.job, job.executorType == .local else { return }
+        throw ControlError(
+            status: 409, error: "job \(id) belongs to a local executor, which fetches it by itself",
+            hint: "GET /api/v1/local-executors/\(job.executorID ?? 0)/jobs is how it does")
+    }
+
+    func failureReason(of job: Int64, _ db: Database) throws -> String {
+        let hasExecutor = try JobRuns(api: self, db: db).find(job)?.job.executorType != nil
+        return hasExecutor ? "it is scripted to fail" : "its executor was deleted"
+    }
+
+    func history(from: Instant, to: Instant, _ db: Database) throws -> [(job: JSON, runs: ArraySlice<PastRun>)] {
+        try pastRuns.readNews(db)
+        return try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL ORDER BY id") {
+            (job: .int($0[0]), runs: pastRuns.runs(of: $0[0], from: from, to: to))
+        }
+    }
+
+    func timeZones(_ db: Database) throws -> [String] {
+        try db.all("SELECT DISTINCT timezone FROM jobs WHERE date_deleted IS NULL") { $0[0] as String }
+    }
+}

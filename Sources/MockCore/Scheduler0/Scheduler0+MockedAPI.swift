@@ -1,0 +1,32 @@
+import CivilTime
+import OpenAPIContract
+import WireJSON
+
+extension Scheduler0: MockedAPI {
+    var pathPrefix: String { document.routes.prefix }
+    var contract: OpenAPIDocument { document.contract }
+
+    func respond(to call: Call) -> Answer { answer(call) }
+
+    func errorResponse(_ message: String, status: Int) -> Reply { .failure(.string(message), status: status) }
+
+    func clockChanged(from before: Instant, _ db: Database) throws {
+        try Housekeeping.clockWasSet(api: self, db: db)
+        if engine.clock.latest < before { try Planner(api: self, db: db).planAgain() }
+    }
+
+    func exportState(_ db: Database) throws -> JSONObject {
+        ["tasks": taskPace.json, "prompts": prompts.json, "raftIndex": .int(try raftIndex(db))]
+    }
+
+    func loadState(_ fields: StateFields, _ db: Database) throws {
+        if let pace = try fields.setting("tasks", "TaskPace") { try setTaskPace(TaskPace(pace), db) }
+        if let script = try fields.setting("prompts", "PromptScript") { try setPrompts(PromptScript(script), db) }
+        if let index = try fields.count("raftIndex") { try engine.keep("raft_index", index, db) }
+    }
+
+    func planLoadedJobs(_ db: Database) throws {
+        try Planner(api: self, db: db).planMissing()
+        try Housekeeping.setMissing(api: self, db: db)
+    }
+}

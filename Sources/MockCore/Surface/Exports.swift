@@ -1,0 +1,2 @@
+// `Delivery`, `WebhookFault` and `FaultCondition` are part of this module's public interface.
+@_exported public import MockEngine

@@ -1,0 +1,49 @@
+/// Keys, secrets and request ids: they look random and follow from the seed of the world and a number, so that the same
+/// requests give the same bytes.
+struct Identifiers {
+    let seed: UInt64
+
+    /// Hex digits of a new API key. Observed: server-behaviour 3.1 (about 184).
+    func apiKey(_ number: Int64) -> String { hex("api-key", number, digits: 184) }
+
+    /// The plain secret of a credential: 64 hex digits. Observed: server-behaviour 3.1.
+    func secret(_ number: Int64) -> String { hex("secret", number, digits: 64) }
+
+    /// The secret key of the server: 64 hex digits, 32 bytes.
+    func secretKey(_ number: Int64) -> String { hex("secret-key", number, digits: 64) }
+
+    /// A request id in the form of a ksuid: 27 characters of base 62, and as with those a later one sorts after an earlier
+    /// one. (Where they are at random, SQLite goes through its whole cache at many a commit.) Observed: server-behaviour 2.1.
+    func requestID(_ number: Int64) -> String {
+        var start = SeededNumbers(seed: seed, purpose: "request")
+        var chance = SeededNumbers(seed: seed, purpose: "request", number)
+        var place = start.next() >> 6 + UInt64(number) << 24 + chance.next() >> 40
+        var head: [UInt8] = []
+        while head.count < 10 {
+            head.append(Self.letters[Int(place % 62)])
+            place /= 62
+        }
+        return String(decoding: head.reversed(), as: UTF8.self) + text(Self.letters, length: 17, chance)
+    }
+
+    /// The id of a job whose client gave none: 32 hex digits.
+    func jobID(_ number: Int64) -> String { hex("job", number, digits: 32) }
+
+    /// A number from 0 up to 1 for `purpose`, the same whenever it is asked for.
+    func chance(_ purpose: String, _ number: Int64) -> Double {
+        SeededNumbers.chance(seed: seed, purpose: purpose, number)
+    }
+
+    private static let digits = Array("0123456789abcdef".utf8)
+    private static let letters = Array("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz".utf8)
+
+    private func hex(_ purpose: String, _ number: Int64, digits: Int) -> String {
+        text(Self.digits, length: digits, SeededNumbers(seed: seed, purpose: purpose, number))
+    }
+
+    private func text(_ letters: [UInt8], length: Int, _ numbers: SeededNumbers) -> String {
+        var numbers = numbers
+        return String(
+            decoding: (0..<length).map { _ in letters[Int(numbers.next() % UInt64(letters.count))] }, as: UTF8.self)
+    }
+}

@@ -1,0 +1,56 @@
+import CivilTime
+import OpenAPIContract
+import WireJSON
+
+/// An API that a world serves. The world and the control API treat all of them alike through this protocol.
+protocol MockedAPI: AnyObject {
+    // MARK: Requests
+
+    /// The path that all of its routes start with.
+    var pathPrefix: String { get }
+    var contract: OpenAPIDocument { get throws }
+    func respond(to call: Call) -> Answer
+    /// An error response in this API's format, for injected faults.
+    func errorResponse(_ message: String, status: Int) -> Reply
+
+    // MARK: Changes to the world
+
+    /// Discards everything held in memory and reads it from the store again.
+    func reload(_ db: Database) throws
+    /// Replans jobs after the clock was set. An advance does not call this.
+    func clockChanged(from before: Instant, _ db: Database) throws
+
+    // MARK: State document
+
+    /// Its fields of the state document, other than tables.
+    func exportState(_ db: Database) throws -> JSONObject
+    func loadState(_ fields: StateFields, _ db: Database) throws
+    /// Plans whatever a loaded state or seed left unplanned.
+    func planLoadedJobs(_ db: Database) throws
+
+    // MARK: Jobs
+
+    /// The number of its `JobSource`.
+    var jobSource: Int64 { get }
+    /// The engine's number for a job ID of the control API, or nil if this API has no such job.
+    func jobNumber(_ id: JSON, _ db: Database) throws -> Int64?
+    func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary])
+    /// Returns nil if the change removed the job.
+    func changeJob(_ job: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary?
+    /// The next runs of a job, or the reason why it has none.
+    func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant])
+    /// Throws if the control API may not run the job.
+    func checkManualRun(of job: Int64, _ db: Database) throws
+    /// Why the run that just ended failed without a webhook.
+    func failureReason(of job: Int64, _ db: Database) throws -> String
+    /// The finished runs of every job between two instants, inclusive.
+    func history(from: Instant, to: Instant, _ db: Database) throws -> [(job: JSON, runs: ArraySlice<PastRun>)]
+    func timeZones(_ db: Database) throws -> [String]
+}
+
+/// Validating access to the top-level fields of a state document. Both functions return nil for an absent field.
+struct StateFields {
+    /// Reads a field with a schema of the control API.
+    let setting: (_ key: String, _ schema: String) throws -> ControlValues?
+    let count: (_ key: String) throws -> (any StoredValue)?
+}

@@ -1,0 +1,42 @@
+public import CivilTime
+package import OpenAPIContract
+
+extension World {
+    /// Handles one request to any of the mocked APIs, chosen by its path.
+    public func answer(_ call: Call, wall: Instant) -> Answer {
+        tick(wall: wall)
+        defer { engine.catchUp() }
+        return withFaults(call) { $0.respond(to: call) }
+    }
+
+    /// The response to a request whose wait has timed out.
+    public func answer(_ call: Call, after wait: Wait, wall: Instant) -> Reply {
+        engine.clock.observe(wall)
+        var meanwhile = wait.meanwhile
+        meanwhile.operation = document.contract(serving: call.path).operation(of: call)
+        guard case .reply(let reply) = withFaults(call, { _ in .reply(meanwhile) }) else { return meanwhile }
+        return reply
+    }
+
+    /// ``answer(_:wall:)`` followed by the contract check, for a path that begins with `/scheduler`.
+    public func answerFlask(_ call: Call, wall: Instant) -> Reply {
+        guard case .reply(let reply) = answer(call, wall: wall) else { return .pageNotFound }
+        return ContractCheck(document.contract(serving: call.path), isStrict: options.strictContract)(reply, to: call)
+    }
+
+    private func withFaults(_ call: Call, _ respond: (any MockedAPI) -> Answer) -> Answer {
+        let api = apis.first { call.path.hasPrefix($0.pathPrefix) } ?? scheduler0
+        guard let contract = try? api.contract else { return respond(api) }
+        let answer = engine.answer(call, of: contract, refuse: api.errorResponse) { respond(api) }
+        guard case .reply(var reply) = answer else { return answer }
+        reply.notes.at = engine.clock.latest
+        return .reply(reply)
+    }
+}
+
+extension APIDocument {
+    /// The OpenAPI document of the API that serves `path`.
+    package func contract(serving path: String) -> OpenAPIDocument {
+        path.hasPrefix(FlaskAPScheduler.pathPrefix) ? (try? FlaskAPScheduler.document.get()) ?? contract : contract
+    }
+}

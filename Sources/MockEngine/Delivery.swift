@@ -1,0 +1,135 @@
+public import CivilTime
+public import WireJSON
+
+/// An HTTP header of a request, a response or a webhook. Public declarations spell the tuple out.
+package typealias Header = (name: String, value: String)
+
+/// A webhook to send: a value, carried out at the edge, whose outcome comes back to the world.
+public struct Delivery: Sendable, Identifiable {
+    /// Counts up in the order of launch.
+    public let id: Int64
+    public let method: String
+    public let url: String
+    public let headers: [(name: String, value: String)]
+    public let body: [UInt8]
+    public package(set) var cause = Cause()
+    /// What a test has put in its way.
+    public package(set) var fault: WebhookFault?
+    /// Each delivery gets this long. Observed: server-behaviour 6.5.
+    public static let timeLimit = Span.seconds(30)
+
+    /// What a delivery is sent for. Nothing of it goes over the wire.
+    public struct Cause: Sendable {
+        /// When it was decided, by the world's clock.
+        public package(set) var at = Instant.epoch
+        /// The ids of the jobs, as the API they belong to has them; none when a webhook is only tried out.
+        public package(set) var jobs: [JSON] = []
+        public package(set) var executorID: Int64?
+        /// Counted from 1.
+        public package(set) var attempt: Int64 = 1
+        /// The instant the run is for, which its retries share.
+        public package(set) var runAt = Instant.epoch
+        /// The names of the faults that have touched the run or the webhook.
+        public package(set) var faults: [String] = []
+
+        package init(at: Instant = .epoch, executorID: Int64? = nil) {
+            self.at = at
+            self.executorID = executorID
+        }
+    }
+
+    package init(id: Int64, method: String, url: String, headers: [Header], body: [UInt8], cause: Cause = Cause()) {
+        self.id = id
+        self.method = method
+        self.url = url
+        self.headers = headers
+        self.body = body
+        self.cause = cause
+    }
+}
+
+/// A delivery under way and the jobs that wait for it.
+struct Flight {
+    let delivery: Delivery
+    /// Whose jobs they are: `JobSource.number`.
+    let source: Int64
+    let jobs: [Int64]
+    /// Known once it ended; kept until it is written down.
+    var outcome: Outcome?
+}
+
+/// The deliveries of a world, from the decision to the written outcome.
+package struct Flights {
+    /// Decided by the transaction under way: they leave once it is committed.
+    var decided: [Flight] = []
+    private var underWay: [Delivery.ID: Flight] = [:]
+    /// Those whose outcome is not known.
+    private var unsettled = 0
+    private var outbox: [Delivery] = []
+    private var lastID: Delivery.ID = 0
+
+    package mutating func nextID() -> Delivery.ID {
+        lastID += 1
+        return lastID
+    }
+
+    /// What was decided since `mark` was taken has been undone.
+    mutating func goBack(to mark: Mark) {
+        decided.removeLast(decided.count - mark.decided)
+        lastID = mark.lastID
+    }
+
+    struct Mark {
+        fileprivate let decided: Int
+        fileprivate let lastID: Delivery.ID
+    }
+
+    var mark: Mark { Mark(decided: decided.count, lastID: lastID) }
+
+    package var isEmpty: Bool { underWay.isEmpty && decided.isEmpty }
+
+    /// False also when outcomes are known and could not be written yet.
+    package var awaitsOutcomes: Bool { unsettled > 0 }
+
+    package func awaits(_ id: Delivery.ID) -> Bool { underWay[id] != nil }
+
+    /// What was decided leaves.
+    mutating func release() {
+        guard !decided.isEmpty else { return }
+        for flight in decided {
+            underWay[flight.delivery.id] = flight
+            outbox.append(flight.delivery)
+        }
+        unsettled += decided.count
+        decided = []
+    }
+
+    package mutating func takeOutbox() -> [Delivery] {
+        defer { outbox = [] }
+        return outbox
+    }
+
+    /// False when nobody waits for it any more.
+    mutating func land(_ id: Delivery.ID, _ outcome: Outcome) -> Bool {
+        guard let flight = underWay[id], flight.outcome == nil else { return false }
+        underWay[id]?.outcome = outcome
+        unsettled -= 1
+        return true
+    }
+
+    /// Those that have ended, in the order of their launch; none while `all` have to end first and some have not.
+    func landed(all: Bool) -> [Flight] {
+        guard !underWay.isEmpty, !all || unsettled == 0 else { return [] }
+        return underWay.values.filter { $0.outcome != nil }.sorted { $0.delivery.id < $1.delivery.id }
+    }
+
+    mutating func forget(_ flights: [Flight]) {
+        for flight in flights { underWay[flight.delivery.id] = nil }
+    }
+
+    package mutating func forgetAll() { self = Flights(lastID: lastID) }
+
+    package init() {}
+
+    private init(lastID: Delivery.ID) { self.lastID = lastID }
+}

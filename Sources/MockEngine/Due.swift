@@ -1,0 +1,38 @@
+package import CivilTime
+
+/// Something that falls due: its instant, its place among equals, and what it is.
+package struct Due: Hashable, Comparable {
+    enum Kind: Hashable {
+        case runs(source: Int64)
+        case timer
+    }
+
+    enum Subject: Hashable {
+        /// Jobs of one API to run or to settle; all of this instant up to what is of another kind are taken together.
+        case runs(source: Int64)
+        case timer(name: String, subject: Int64)
+    }
+
+    package let at: Instant
+    package let sequence: Int64
+    let subject: Subject
+
+    /// Documented: product decisions, Time (order by instant, then sequence).
+    package static func < (left: Due, right: Due) -> Bool { (left.at, left.sequence) < (right.at, right.sequence) }
+
+    static func first(_ kind: Kind, _ db: Database) throws -> Due? {
+        switch kind {
+        case .runs(let source):
+            try db.first(
+                """
+                SELECT due_at, sequence FROM schedules WHERE source = ? AND due_at IS NOT NULL AND in_flight = 0
+                ORDER BY due_at, sequence LIMIT 1
+                """, [source]
+            ) { Due(at: $0[0], sequence: $0[1], subject: .runs(source: source)) }
+        case .timer:
+            try db.first(
+                "SELECT due_at, sequence, name, subject FROM timers ORDER BY due_at, sequence LIMIT 1"
+            ) { Due(at: $0[0], sequence: $0[1], subject: .timer(name: $0[2], subject: $0[3])) }
+        }
+    }
+}

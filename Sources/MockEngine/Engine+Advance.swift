@@ -1,0 +1,93 @@
+package import CivilTime
+package import WireJSON
+
+/// A frozen clock on its way.
+package struct Advance {
+    package let from: Instant
+    package let target: Instant
+    /// Steps in a row that the store has refused.
+    package var failures = 0
+
+    package init(from: Instant, target: Instant) { (self.from, self.target) = (from, target) }
+}
+
+/// A job that has no next run any more.
+struct StoppedJob: Hashable {
+    let source: Int64
+    let id: Int64
+    /// By which people know it; it may be gone by now.
+    let name: JSON
+}
+
+extension Engine {
+    package enum Step {
+        /// More is due; step again.
+        case more
+        /// Deliveries are on their way: carry them out, settle them, step again.
+        case deliveries
+        case finished
+    }
+
+    /// Runs up to `atMost` events of the advance under way; `progress` counts them. When the store fails, the clock stands
+    /// at the last instant that was completed.
+    package func step(_ advance: Advance, atMost: Int) throws -> Step {
+        try recordLanded()
+        let ran = try runDue(upTo: advance.target, atMost: atMost)
+        if !flights.isEmpty { return .deliveries }
+        if ran >= atMost { return .more }
+        try store.access { db in
+            try transaction(db) {
+                clock.set(.frozen(advance.target))
+                try saveClock(db)
+            }
+        }
+        return .finished
+    }
+
+    /// The jobs that have no next run since the advance began, with the reasons; the first thousand of them.
+    package func stoppedJobs() throws -> [(job: JSON, reason: String)] {
+        try store.access { db in
+            var seen: Set<StoppedJob> = []
+            return try stopped.filter { seen.insert($0).inserted }.compactMap { job in
+                try sources[job.source]?(db).reason(job.id).map { (job.name, $0) }
+            }
+        }
+    }
+
+    /// How many runs the jobs now planned have up to `target`, counted no further than just beyond `enough`.
+    package func countRuns(until target: Instant, enough: Int) throws -> Int {
+        try store.access { db in
+            var count = 0
+            for number in sources.keys.sorted() where count <= enough {
+                guard let open = sources[number] else { continue }
+                count += try runs(of: open(db), until: target, enough: enough - count, db)
+            }
+            return count
+        }
+    }
+
+    private func runs<Source: JobSource>(
+        of source: Source, until target: Instant, enough: Int, _ db: Database
+    ) throws -> Int {
+        let seconds = max(0, (target - clock.latest).milliseconds / 1000)
+        let jobs = try db.count(
+            "SELECT COUNT(*) FROM schedules WHERE source = ? AND due_at <= ?", [Source.number, target])
+        // Most advances need no counting: their jobs cannot run that often.
+        let (bound, overflows) = jobs.multipliedReportingOverflow(by: (seconds + 1) * Source.mostRunsASecond)
+        if !overflows, bound <= Int64(enough) { return Int(bound) }
+        var count = 0
+        var alike = Alike<Int>()
+        for run in try source.planned(until: target) where count <= enough {
+            count += alike.value(of: run, source) {
+                var runs = 0
+                var next: Instant? = run.dueAt
+                while let instant = next, instant <= target, runs <= enough {
+                    runs += 1
+                    next = source.following(instant, of: run.job, now: instant)
+                }
+                return runs
+            }
+        }
+        return count
+    }
+}

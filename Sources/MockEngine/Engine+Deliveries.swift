@@ -1,0 +1,36 @@
+import CivilTime
+
+extension Engine {
+    /// A delivery has ended.
+    ///
+    /// With a real clock it is written down at once. With a frozen one all deliveries of the instant are awaited and
+    /// written down in the order of their launch, so that the log does not depend on which was faster.
+    package func settle(_ id: Delivery.ID, _ outcome: Outcome) {
+        if flights.land(id, outcome) { catchUp() }
+    }
+
+    /// Writes down the deliveries that have ended. When that fails they are kept, and written with the next.
+    func recordLanded() throws {
+        let landed = flights.landed(all: clock.isFrozen)
+        guard !landed.isEmpty else { return }
+        try store.access { db in
+            try transaction(db) {
+                for number in Set(landed.map(\.source)).sorted() {
+                    guard let open = sources[number] else { continue }
+                    try end(landed.filter { $0.source == number }, open(db), db)
+                }
+                try saveClock(db)
+            }
+        }
+        flights.forget(landed)
+    }
+
+    private func end(_ landed: [Flight], _ source: some JobSource, _ db: Database) throws {
+        let firing = Firing(engine: self, db: db, source: source)
+        for flight in landed {
+            // The job may have been changed or deleted meanwhile: what follows goes by the job as it is now.
+            try firing.end(try flight.jobs.compactMap(source.find), flight.outcome ?? .failure)
+        }
+        try source.close()
+    }
+}

@@ -1,0 +1,61 @@
+package import CivilTime
+package import WireJSON
+
+/// The runs of one job that are to come.
+package struct Upcoming {
+    /// The id by which people know the job.
+    package let job: JSON
+    package let plan: JobPlan
+    package var instants: [Instant]
+}
+
+extension Engine {
+    /// What will run up to `limit` as the jobs stand now, of each job at most `most` runs. That an account has no runs left
+    /// is seen; what runs may bring about, a retry or another job, is not.
+    package func upcoming(until limit: Instant, each most: Int = .max) throws -> [Upcoming] {
+        try store.access { db in
+            try sources.keys.sorted().flatMap { number in
+                guard let open = sources[number] else { return [Upcoming]() }
+                return try upcoming(of: open(db), until: limit, each: most)
+            }
+        }
+    }
+
+    private func upcoming<Source: JobSource>(
+        of source: Source, until limit: Instant, each most: Int
+    ) throws -> [Upcoming] {
+        var jobs: [Upcoming] = []
+        var alike = Alike<[Instant]>()
+        var purses: [Int64: (purse: any RunBudget, jobs: [Int])] = [:]
+        for run in try source.planned(until: limit) {
+            let instants = alike.value(of: run, source) {
+                var instants: [Instant] = []
+                var next: Instant? = run.dueAt
+                while let instant = next, instant <= limit, instants.count < most {
+                    instants.append(instant)
+                    next = source.following(instant, of: run.job, now: instant)
+                }
+                return instants
+            }
+            if let purse = try source.purse(of: run.job) {
+                purses[purse.id, default: (purse, [])].jobs.append(jobs.count)
+            }
+            jobs.append(
+                Upcoming(job: try source.name(of: run.jobID), plan: source.plan(of: run.job), instants: instants))
+        }
+        for (purse, paid) in purses.values { Self.spend(purse, on: paid, &jobs) }
+        return jobs.filter { !$0.instants.isEmpty }
+    }
+
+    /// Leaves only the runs that jobs with one purse can pay for.
+    private static func spend(_ purse: any RunBudget, on indices: [Int], _ jobs: inout [Upcoming]) {
+        var purse = purse
+        guard indices.reduce(0, { $0 + Int64(jobs[$1].instants.count) }) > purse.left else { return }
+        let runs = indices.flatMap { index in jobs[index].instants.map { (at: $0, index: index) } }
+        for index in indices { jobs[index].instants = [] }
+        for run in runs.sorted(by: { ($0.at, $0.index) < ($1.at, $1.index) }) {
+            guard purse.pay(at: run.at) else { return }
+            jobs[run.index].instants.append(run.at)
+        }
+    }
+}

@@ -1,0 +1,67 @@
+import CivilTime
+
+/// A run beside the plan of its job: one attempt, no retry, paid for as any run; the plan stays.
+extension Engine {
+    package enum SingleRun {
+        /// Without a call.
+        case ended(Outcome)
+        /// The call to make; how it went is for `endSingle`.
+        case calls(Delivery)
+        case unpaid
+        /// Who carries the job out asks for it by himself.
+        case handedOver
+    }
+
+    /// nil when there is no such job.
+    package func runSingle(_ job: Int64, of number: Int64) throws -> SingleRun? {
+        try store.access { db in
+            try transaction(db) { try sources[number].flatMap { try runSingle(job, of: $0(db), db) } }
+        }
+    }
+
+    private func runSingle<Source: JobSource>(_ job: Int64, of source: Source, _ db: Database) throws -> SingleRun? {
+        guard let run = try single(job, of: source) else { return nil }
+        guard try source.begins(run) else { return .unpaid }
+        let result: SingleRun
+        switch try source.attempt(run) {
+        case .handedOver: return .handedOver
+        case .ends(let outcome, _):
+            try source.ended(run, outcome, next: planned(job, Source.number, db))
+            result = .ended(outcome)
+        case .calls:
+            var delivery = try source.delivery(flights.nextID(), of: [run])
+            delivery.cause.jobs = [try source.name(of: job)]
+            delivery.cause.runAt = run.runAt
+            result = .calls(spoilt(delivery))
+        }
+        try source.close()
+        return result
+    }
+
+    /// Writes down how the call went. The job may have gone meanwhile.
+    package func endSingle(_ job: Int64, of number: Int64, _ outcome: Outcome) throws {
+        try store.access { db in
+            try transaction(db) {
+                guard let open = sources[number] else { return }
+                try endSingle(job, of: open(db), outcome, db)
+            }
+        }
+    }
+
+    private func endSingle<Source: JobSource>(
+        _ job: Int64, of source: Source, _ outcome: Outcome, _ db: Database
+    ) throws {
+        guard let run = try single(job, of: source) else { return }
+        try source.ended(run, outcome, next: planned(job, Source.number, db))
+    }
+
+    private func single<Source: JobSource>(_ job: Int64, of source: Source) throws -> Run<Source.Job>? {
+        guard var run = try source.find(job) else { return nil }
+        (run.runAt, run.attemptAt, run.attempt) = (clock.now, clock.now, 0)
+        return run
+    }
+
+    private func planned(_ job: Int64, _ source: Int64, _ db: Database) throws -> Instant? {
+        try Schedules(engine: self, db: db, source: source).find(job: job)?.dueAt
+    }
+}

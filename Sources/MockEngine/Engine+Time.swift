@@ -1,0 +1,131 @@
+package import CivilTime
+
+/// What ran since the counters were last set to zero. Runs, not attempts: a run that succeeds at its third attempt has
+/// fired once and succeeded once.
+package struct Progress: Hashable {
+    package var fired = 0
+    package var succeeded = 0
+    package var failed = 0
+
+    package mutating func count(_ outcome: Outcome) {
+        switch outcome {
+        case .success: succeeded += 1
+        case .failure: failed += 1
+        }
+    }
+}
+
+extension Engine {
+    /// Wall instant of the next thing due, or of the next attempt when the store has failed; nil when nothing is due, or the
+    /// clock is frozen.
+    package var nextWakeUp: Instant? {
+        if trouble == nil, !clock.isFrozen {
+            do {
+                // Most often it is known without the store.
+                let first = try agenda.firstKnown ?? store.access { db in try agenda.first(db) }
+                return first.flatMap { clock.wall(at: $0.at) }
+            } catch {
+                failed(error)
+            }
+        }
+        return trouble?.retryAt
+    }
+
+    /// Runs everything due up to now, in the order (instant, sequence). What a failing store keeps from being done is done
+    /// when it works again.
+    package func catchUp() {
+        if let trouble, !clock.isFrozen, clock.wall < trouble.retryAt { return }
+        do {
+            try recordLanded()
+            _ = try runDue(upTo: clock.latest, atMost: .max)
+            if faults.hasNews { try store.access(keepFaults) }
+            if let trouble { failures.append("the store works again after \(clock.wall - trouble.since)") }
+            trouble = nil
+        } catch { failed(error) }
+    }
+
+    /// One line in the log, however often it fails.
+    private func failed(_ error: any Error) {
+        if trouble == nil {
+            failures.append("the store fails, and what is due waits for it: \(error)")
+            trouble = Trouble(at: clock.wall)
+        } else {
+            trouble?.again(at: clock.wall)
+        }
+    }
+
+    /// Runs at most `atMost` events due up to `limit` (more only where one instant has more); answers how many ran.
+    func runDue(upTo limit: Instant, atMost: Int) throws -> Int {
+        defer { clock.stand(at: nil) }
+        return try store.access { db in
+            var ran = 0
+            while ran < atMost, let due = try next(upTo: limit, db) {
+                ran += try run(due, upTo: limit, atMost: atMost - ran, db)
+            }
+            return ran
+        }
+    }
+
+    /// What is due next, if it may begin: with a frozen clock no instant begins before all deliveries of the one before
+    /// have ended.
+    private func next(upTo limit: Instant, _ db: Database) throws -> Due? {
+        guard let due = try agenda.first(db), due.at <= limit else { return nil }
+        return clock.isFrozen && due.at > clock.latest && !flights.isEmpty ? nil : due
+    }
+
+    /// The clock comes to the instant of what is carried out next.
+    private func reach(_ due: Due) {
+        if clock.isFrozen, due.at > clock.latest { clock.set(.frozen(due.at)) }
+        clock.stand(at: due.at)
+    }
+
+    private func run(_ due: Due, upTo limit: Instant, atMost: Int, _ db: Database) throws -> Int {
+        switch due.subject {
+        case .runs: return try fire(from: due, upTo: limit, atMost: atMost, db)
+        case .timer(let name, let subject):
+            let before = clock
+            reach(due)
+            defer { clock.stand(at: nil) }
+            do {
+                if let handler = timers[name] {
+                    try handler(subject, db)
+                } else {
+                    try Timers(engine: self, db: db).clear(name, subject: subject)
+                }
+            } catch {
+                clock = before
+                throw error
+            }
+            return 1
+        }
+    }
+
+    /// Runs one instant after the other in one transaction, up to the first timer. Many instants touch the same pages of
+    /// the store, which are then written once.
+    private func fire(from first: Due, upTo limit: Instant, atMost: Int, _ db: Database) throws -> Int {
+        try transaction(db) {
+            var count = 0
+            var next: Due? = first
+            while let due = next, case .runs(let number) = due.subject, let open = sources[number] {
+                reach(due)
+                count += try fire(due, open(db), db)
+                next = count < atMost ? try self.next(upTo: limit, db) : nil
+            }
+            try saveClock(db)
+            return count
+        }
+    }
+
+    /// The runs of one instant that come before anything else of that instant.
+    private func fire<Source: JobSource>(_ due: Due, _ source: Source, _ db: Database) throws -> Int {
+        let kind = Due.Kind.runs(source: Source.number)
+        let boundary = agenda.boundary(of: due, kind)
+        let count = try Firing(engine: self, db: db, source: source).fire(at: due.at, before: boundary)
+        agenda.forget(kind)
+        // A due row without a run would be found again and again.
+        if count == 0 {
+            try db.run("UPDATE schedules SET due_at = NULL WHERE source = ? AND due_at = ?", [Source.number, due.at])
+        }
+        return max(1, count)
+    }
+}

@@ -1,0 +1,164 @@
+package import CivilTime
+
+/// The rows of `schedules` of one API's jobs: what each of them runs next.
+package struct Schedules {
+    let engine: Engine
+    let db: Database
+    package let source: Int64
+
+    package init(engine: Engine, db: Database, source: Int64) {
+        (self.engine, self.db, self.source) = (engine, db, source)
+    }
+
+    package struct Entry {
+        package let dueAt: Instant?
+        package let runAt: Instant?
+        package let version: Int64
+        /// Whether an attempt was made or is under way.
+        package let hasBegun: Bool
+        package let lastRun: Instant?
+        package let lastOutcome: Outcome?
+    }
+
+    /// A run that has not begun.
+    static let notBegun = "attempt = 0 AND attempt_at IS NULL"
+
+    package func find(job: Int64) throws -> Entry? {
+        try db.first(
+            """
+            SELECT due_at, run_at, version, attempt > 0 OR attempt_at IS NOT NULL, last_run, last_state FROM schedules
+            WHERE source = ? AND job_id = ?
+            """, [source, job]
+        ) { row in
+            Entry(
+                dueAt: row[0], runAt: row[1], version: row[2], hasBegun: row[3], lastRun: row[4],
+                lastOutcome: (row[5] as Int64?).flatMap(Outcome.init(rawValue:)))
+        }
+    }
+
+    // MARK: Planning
+
+    /// The first run of a new job, or none.
+    package func add(job: Int64, next: Instant?) throws {
+        let sequence = try write(job: job, next: next, version: 1)
+        if let next {
+            engine.agenda.add(Due(at: next, sequence: sequence, subject: .runs(source: source)), .runs(source: source))
+        }
+    }
+
+    /// Puts `next` in place of what was planned.
+    package func change(job: Int64, next: Instant?, version: Int64) throws {
+        _ = try write(job: job, next: next, version: version)
+        moved()
+    }
+
+    /// Answers the run's place among those of its instant.
+    private func write(job: Int64, next: Instant?, version: Int64) throws -> Int64 {
+        let sequence = engine.agenda.next()
+        try db.run(
+            """
+            INSERT INTO schedules (source, job_id, due_at, sequence, run_at, attempt, version, in_flight)
+            VALUES (?, ?, ?, ?, ?, 0, ?, 0)
+            ON CONFLICT DO UPDATE SET due_at = excluded.due_at, sequence = excluded.sequence,
+                run_at = excluded.run_at, attempt = 0, attempt_at = NULL, pending_state = NULL
+            """, [source, job, next, sequence, next, version])
+        return sequence
+    }
+
+    /// Takes back what is planned; a run that has begun goes on to its end.
+    package func unplan(job: Int64) throws {
+        try db.run(
+            "UPDATE schedules SET due_at = NULL WHERE source = ? AND job_id = ? AND \(Self.notBegun)", [source, job])
+        moved()
+    }
+
+    /// Jobs whose next run is planned and has not begun, optionally only those due before `limit`.
+    package func waiting(before limit: Instant? = nil) throws -> [Int64] {
+        try db.all(
+            "SELECT job_id FROM schedules WHERE source = ? AND due_at < ? AND \(Self.notBegun) ORDER BY job_id",
+            [source, limit?.milliseconds ?? Int64.max]
+        ) { $0[0] as Int64 }
+    }
+
+    /// The runs that are due next, in firing order.
+    package func queue(limit: Int) throws -> [(job: Int64, dueAt: Instant)] {
+        try db.all(
+            """
+            SELECT job_id, due_at FROM schedules
+            WHERE source = ? AND due_at IS NOT NULL AND in_flight = 0 ORDER BY due_at, sequence LIMIT ?
+            """, [source, limit]
+        ) { (job: $0[0], dueAt: $0[1]) }
+    }
+
+    /// Records a run that took place outside the engine.
+    package func recordRun(job: Int64, at instant: Instant, state: Int64) throws {
+        try db.run(
+            """
+            UPDATE schedules SET last_run = MAX(COALESCE(last_run, 0), ?), last_state = ?
+            WHERE source = ? AND job_id = ?
+            """, [instant, state, source, job])
+    }
+
+    /// An SQL join that adds the column `last_run` to a query of jobs whose number is in `column`.
+    package static func lastRunJoin(source: Int64, on column: String) -> String {
+        "LEFT JOIN schedules ON source = \(source) AND job_id = \(column)"
+    }
+
+    /// Forgets a job that is gone.
+    package func remove(job: Int64) throws {
+        try db.run("DELETE FROM schedules WHERE source = ? AND job_id = ?", [source, job])
+        moved()
+    }
+
+    package func moved() { engine.agenda.forget(.runs(source: source)) }
+
+    // MARK: A run on its way
+
+    /// The outcome is known and comes later.
+    package func wait(job: Int64, attemptAt: Instant, outcome: Outcome, until due: Instant) throws {
+        try db.run(
+            """
+            UPDATE schedules SET due_at = ?, sequence = ?, attempt_at = ?, pending_state = ?
+            WHERE source = ? AND job_id = ?
+            """, [due, engine.agenda.next(), attemptAt, outcome.rawValue, source, job])
+        moved()
+    }
+
+    /// The run comes later than its time.
+    func postpone(job: Int64, until due: Instant) throws {
+        try db.run(
+            "UPDATE schedules SET due_at = ?, sequence = ? WHERE source = ? AND job_id = ?",
+            [due, engine.agenda.next(), source, job])
+        moved()
+    }
+
+    func fly(job: Int64, attemptAt: Instant) throws {
+        try db.run(
+            "UPDATE schedules SET in_flight = 1, attempt_at = ? WHERE source = ? AND job_id = ?",
+            [attemptAt, source, job])
+        moved()
+    }
+
+    package func retry(job: Int64, at due: Instant) throws {
+        try db.run(
+            """
+            UPDATE schedules SET due_at = ?, sequence = ?, attempt = attempt + 1, in_flight = 0, pending_state = NULL
+            WHERE source = ? AND job_id = ?
+            """, [due, engine.agenda.next(), source, job])
+        moved()
+    }
+
+    /// The run is over, and the version counts up.
+    package func end<Job>(_ run: Run<Job>, next: Instant?, lastRun: Instant?, lastOutcome: Outcome?) throws {
+        try db.run(
+            """
+            UPDATE schedules SET due_at = ?, sequence = ?, run_at = ?, attempt = 0, attempt_at = NULL,
+                pending_state = NULL, in_flight = 0, version = ?, last_run = ?, last_state = ?
+            WHERE source = ? AND job_id = ?
+            """,
+            [
+                next, engine.agenda.next(), next, run.version + 1, lastRun, lastOutcome?.rawValue, source, run.jobID,
+            ])
+        moved()
+    }
+}

@@ -1,0 +1,126 @@
+import CScheduler0SQLite
+
+/// One connection to SQLite. `Database+Statements.swift` is how everything in this module speaks to it.
+///
+/// Not `Sendable`: a connection serves one world at a time.
+package final class Database {
+    package enum Access { case readOnly, readWrite }
+
+    private static let library = sqlite3_do_not_count_memory()
+
+    let connection: OpaquePointer
+    /// Nil for a file on a disk.
+    let memory: MemoryFile?
+    private var statements: [String: OpaquePointer] = [:]
+
+    /// Opens the file at `path`, which is made when it is not there.
+    package convenience init(path: String, _ access: Access = .readWrite) throws {
+        try self.init(path, access, pages: nil)
+    }
+
+    /// Opens a database in memory that begins as a copy of `pages`.
+    convenience init(_ pages: Pages) throws {
+        try self.init("memory", .readWrite, pages: pages)
+        try script("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF")
+    }
+
+    private init(_ path: String, _ access: Access, pages: Pages?) throws {
+        _ = Self.library
+        let mode = access == .readOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE
+        let fileSystem = pages == nil ? nil : MemoryFile.system
+        var handle: OpaquePointer?
+        let code = sqlite3_open_v2(path, &handle, mode | SQLITE_OPEN_NOMUTEX, fileSystem)
+        guard code == SQLITE_OK, let handle else {
+            let message = String(cString: handle == nil ? sqlite3_errstr(code) : sqlite3_errmsg(handle))
+            sqlite3_close_v2(handle)
+            throw DatabaseError(code: code, message: message)
+        }
+        connection = handle
+        memory = pages == nil ? nil : .of(connection: handle)
+        if let pages { memory?.pages = pages }
+        sqlite3_extended_result_codes(connection, 1)
+        sqlite3_busy_timeout(connection, 5_000)
+        // Pages are of one size everywhere, so that any database can be copied over any other.
+        try script("PRAGMA foreign_keys = ON; PRAGMA page_size = \(Pages.size); PRAGMA temp_store = MEMORY")
+    }
+
+    deinit {
+        for statement in statements.values { sqlite3_finalize(statement) }
+        sqlite3_close_v2(connection)
+    }
+
+    /// The prepared statement of that text; it is kept, since texts are few and preparing costs more than running.
+    func statement(_ sql: String) throws -> OpaquePointer {
+        if let kept = statements[sql] {
+            guard sqlite3_stmt_busy(kept) == 0 else {
+                throw DatabaseError(code: SQLITE_MISUSE, message: "a statement is run while it runs", sql: sql)
+            }
+            return kept
+        }
+        var statement: OpaquePointer?
+        let code = sqlite3_prepare_v3(connection, sql, -1, UInt32(SQLITE_PREPARE_PERSISTENT), &statement, nil)
+        guard code == SQLITE_OK, let statement else { throw failure(code, sql) }
+        statements[sql] = statement
+        return statement
+    }
+
+    /// Runs statements whose answers do not matter, one after the other.
+    package func script(_ sql: String) throws {
+        let code = sqlite3_exec(connection, sql, nil, nil, nil)
+        guard code == SQLITE_OK else { throw failure(code, sql) }
+    }
+
+    /// Makes `target` a copy of this database, whatever was in it.
+    package func copy(to target: Database) throws {
+        guard let backup = sqlite3_backup_init(target.connection, "main", connection, "main") else {
+            throw target.failure(sqlite3_extended_errcode(target.connection), nil)
+        }
+        sqlite3_backup_step(backup, -1)
+        let code = sqlite3_backup_finish(backup)
+        if code == SQLITE_FULL { target.emptyLog() }
+        guard code == SQLITE_OK else { throw DatabaseError(code: code, message: String(cString: sqlite3_errstr(code))) }
+        target.memory?.pages.forgetLog()
+    }
+
+    /// How long a statement waits for another process that holds the file.
+    package func wait(milliseconds: CInt) { sqlite3_busy_timeout(connection, milliseconds) }
+
+    /// How many rows were written since the connection was opened.
+    package var totalChanges: Int64 { sqlite3_total_changes64(connection) }
+
+    package var isInMemory: Bool { memory != nil }
+
+    var isInsideTransaction: Bool { sqlite3_get_autocommit(connection) == 0 }
+
+    /// The last call's failure, in SQLite's words.
+    package func failure(_ code: CInt, _ sql: String?) -> DatabaseError {
+        DatabaseError(code: code, message: String(cString: sqlite3_errmsg(connection)), sql: sql)
+    }
+}
+
+/// What SQLite refused and why.
+package struct DatabaseError: Error, CustomStringConvertible {
+    /// SQLite's extended result code.
+    package let code: CInt
+    package let message: String
+    package var sql: String?
+
+    /// Another process holds the file.
+    package var isBusy: Bool { code & 0xff == SQLITE_BUSY }
+
+    package enum Cause { case missingReference, notUnique, other }
+
+    /// What was wrong with the data, where it was the data.
+    package var cause: Cause {
+        switch (code & 0xff, code >> 8) {
+        case (SQLITE_CONSTRAINT, 3): .missingReference
+        // By a primary key, by an index, by the number of the row.
+        case (SQLITE_CONSTRAINT, 6), (SQLITE_CONSTRAINT, 8), (SQLITE_CONSTRAINT, 10): .notUnique
+        default: .other
+        }
+    }
+
+    package var description: String {
+        "SQLite error \(code): \(message)" + (sql.map { " - while executing `\($0)`" } ?? "")
+    }
+}

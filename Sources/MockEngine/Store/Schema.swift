@@ -1,0 +1,49 @@
+/// The tables of a world, the engine's and those of the APIs in front of it, and the mark by which a file is known to
+/// have them.
+package final class Schema: Sendable {
+    /// The history of the tables. What has been released is never edited; a change is a new migration.
+    private let migrations: [Migration]
+
+    package struct Migration {
+        package let mark: String
+        package let sql: [String]
+
+        package init(mark: String, sql: [String]) { (self.mark, self.sql) = (mark, sql) }
+    }
+
+    package init(_ migrations: [Migration]) { self.migrations = migrations }
+
+    /// Does what the database has not seen yet.
+    package func migrate(_ db: Database) throws {
+        try db.script("CREATE TABLE IF NOT EXISTS \(Self.marks) (identifier TEXT NOT NULL PRIMARY KEY)")
+        let seen = try Self.seen(by: db)
+        for migration in migrations where !seen.contains(migration.mark) {
+            try db.transaction {
+                for sql in migration.sql { try db.script(sql) }
+                try db.run("INSERT INTO \(Self.marks) (identifier) VALUES (?)", [migration.mark])
+            }
+        }
+    }
+
+    /// Whether the database has seen all migrations, and none that this version does not know.
+    package func isCurrent(_ db: Database) throws -> Bool { try Self.seen(by: db) == Set(migrations.map(\.mark)) }
+
+    /// Whether the database has seen migrations that this version does not know.
+    package func isSuperseded(_ db: Database) throws -> Bool {
+        try !Self.seen(by: db).isSubset(of: migrations.map(\.mark))
+    }
+
+    /// The table in which a file says which migrations it has seen; the name is that of the first files.
+    package static let marks = "grdb_migrations"
+
+    package static func seen(by db: Database) throws -> Set<String> {
+        guard try db.count("SELECT COUNT(*) FROM sqlite_master WHERE name = ?", [marks]) > 0 else { return [] }
+        return Set(try db.all("SELECT identifier FROM \(marks)") { $0[0] as String })
+    }
+
+    /// What the names of indexes begin with that a world may have or not, and those of no others.
+    package static let optionalIndexes = "list_"
+
+    /// What files of the first versions are marked with: their secrets were encrypted, their tasks had times of their own.
+    package static let olderVersions: Set<String> = ["1 tables", "2 indexes of lists on demand"]
+}

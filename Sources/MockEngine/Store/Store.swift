@@ -1,0 +1,99 @@
+/// The one store of a world: SQLite, in a file or in memory.
+///
+/// A file has one connection; a store in memory is its ``Pages`` and borrows one of the ``Connections`` for each access.
+/// Every statement goes through `Database+Statements.swift`.
+package final class Store {
+    private let path: String?
+    package var isInMemory: Bool { path == nil }
+    private let blank: Blank
+    /// That of the file, or the borrowed one during an access.
+    private var connection: Database?
+    /// What a store in memory holds; during an access its connection has them.
+    private var pages: Pages
+    /// When the contents were opened or taken over.
+    private var pageCount: Int64 = 0
+    /// What the connection's count of writes lacks to be that of this store.
+    private var otherChanges: Int64 = 0
+
+    /// Opens the file at `path`, or a database in memory, and brings its tables up to date.
+    package init(path: String?, _ blank: Blank) throws {
+        self.blank = blank
+        self.path = path
+        pages = blank.pages
+        guard let path else { return }
+        try DataFile.check(path: path)
+        DataFile.createIfMissing(path: path)
+        let db = try Database(path: path)
+        connection = db
+        try DataFile.check(db, blank.schema)
+        try db.useLog()
+        // A busy world touches some thousand pages an instant: keep them.
+        try db.script("PRAGMA cache_size = -32000")
+        try blank.schema.migrate(db)
+        try countPages()
+        // Who opens a file waits for it; later a thread that serves others does not stand still for it: the call is made
+        // again.
+        db.wait(milliseconds: 20)
+    }
+
+    /// Why a database could not be opened, without the SQL.
+    package static func reason(_ error: any Error) -> String { (error as? DatabaseError)?.message ?? "\(error)" }
+
+    package var schema: Schema { blank.schema }
+
+    /// How many rows were written to what it holds, since that was empty.
+    package var totalChanges: Int64 { otherChanges + (connection?.totalChanges ?? 0) }
+
+    /// Whether a statement may take long: after so many writes, or when there were so many pages from the start.
+    package var isLarge: Bool { totalChanges > 100_000 || pageCount > 20_000 }
+
+    private func countPages() throws { pageCount = try access { db in try db.count("PRAGMA page_count") } }
+
+    /// Runs `body` with the connection, outside a transaction. It must not keep the connection.
+    package func access<T>(_ body: (Database) throws -> T) throws -> T {
+        if let connection { return try body(connection) }
+        let db = try blank.connections.lend(&pages)
+        connection = db
+        otherChanges -= db.totalChanges
+        defer {
+            otherChanges += db.totalChanges
+            connection = nil
+            blank.connections.takeBack(db, &pages)
+        }
+        return try body(db)
+    }
+
+    // MARK: The whole of it
+
+    /// Back to empty tables.
+    package func clear() throws {
+        if let connection { try blank.clear(connection) } else { pages = blank.pages }
+        otherChanges -= totalChanges
+        pageCount = 0
+    }
+
+    /// A store in memory with the same contents.
+    package func copied() throws -> Store {
+        let copy = try Store(path: nil, blank)
+        try copy.take(from: self)
+        return copy
+    }
+
+    /// Holds from now on what another store holds now. When that fails, everything is as before.
+    package func take(from other: Store) throws {
+        if connection == nil, other.connection == nil {
+            (pages, otherChanges) = (other.pages, other.otherChanges)
+        } else {
+            try access { db in try other.access { source in try source.copy(to: db) } }
+        }
+        try countPages()
+    }
+
+    /// The contents as they are now, for who reads them slowly: no later write changes them.
+    package func view() throws -> Database {
+        guard let path else { return try Database(copied().pages) }
+        let view = try Database(path: path, .readOnly)
+        try view.script("BEGIN; SELECT COUNT(*) FROM world")
+        return view
+    }
+}

@@ -1,0 +1,79 @@
+import CScheduler0SQLite
+package import CivilTime
+
+/// What a column can hold and a `?` in a statement can stand for.
+package protocol StoredValue {
+    /// Answers SQLite's result code.
+    func bind(to statement: OpaquePointer, at position: CInt) -> CInt
+    /// The value of a column that is not null.
+    init(_ statement: OpaquePointer, column: CInt)
+    /// Nil when the column is null and the type has no value for that.
+    static func read(_ statement: OpaquePointer, column: CInt) -> Self?
+}
+
+extension StoredValue {
+    package static func read(_ statement: OpaquePointer, column: CInt) -> Self? {
+        sqlite3_column_type(statement, column) == SQLITE_NULL ? nil : Self(statement, column: column)
+    }
+}
+
+extension Int64: StoredValue {
+    package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
+        sqlite3_bind_int64(statement, position, self)
+    }
+    package init(_ statement: OpaquePointer, column: CInt) { self = sqlite3_column_int64(statement, column) }
+}
+
+extension Int: StoredValue {
+    package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
+        Int64(self).bind(to: statement, at: position)
+    }
+    package init(_ statement: OpaquePointer, column: CInt) { self.init(Int64(statement, column: column)) }
+}
+
+extension Bool: StoredValue {
+    package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
+        Int64(self ? 1 : 0).bind(to: statement, at: position)
+    }
+    package init(_ statement: OpaquePointer, column: CInt) { self = Int64(statement, column: column) != 0 }
+}
+
+/// Instants are stored as whole milliseconds since 1970; `datetime(x / 1000, 'unixepoch')` reads them in sqlite3.
+extension Instant: StoredValue {
+    package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
+        milliseconds.bind(to: statement, at: position)
+    }
+    package init(_ statement: OpaquePointer, column: CInt) { self.init(milliseconds: Int64(statement, column: column)) }
+}
+
+/// Tells SQLite to copy what it is given.
+private let transient = unsafeBitCast(-1, to: sqlite3_destructor_type.self)
+
+extension String: StoredValue {
+    package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
+        var text = self
+        return text.withUTF8 { bytes in
+            // An empty string may have no address, which SQLite would take for null.
+            guard let start = bytes.baseAddress else { return sqlite3_bind_text(statement, position, "", 0, transient) }
+            return start.withMemoryRebound(to: CChar.self, capacity: bytes.count) {
+                sqlite3_bind_text(statement, position, $0, CInt(bytes.count), transient)
+            }
+        }
+    }
+
+    package init(_ statement: OpaquePointer, column: CInt) {
+        let start = sqlite3_column_text(statement, column)
+        let count = Int(sqlite3_column_bytes(statement, column))
+        self.init(decoding: UnsafeBufferPointer(start: start, count: count), as: UTF8.self)
+    }
+}
+
+extension Optional: StoredValue where Wrapped: StoredValue {
+    package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
+        self?.bind(to: statement, at: position) ?? sqlite3_bind_null(statement, position)
+    }
+    package init(_ statement: OpaquePointer, column: CInt) { self = Wrapped(statement, column: column) }
+    package static func read(_ statement: OpaquePointer, column: CInt) -> Wrapped?? {
+        .some(Wrapped.read(statement, column: column))
+    }
+}

@@ -1,0 +1,39 @@
+package import CivilTime
+
+/// What is to happen later on the world's clock and is no run of a job: the world's timers, one for each name and subject.
+package struct Timers {
+    let engine: Engine
+    let db: Database
+
+    package init(engine: Engine, db: Database) { (self.engine, self.db) = (engine, db) }
+
+    /// Brings timers that are due after `latest` forward to it.
+    package func bringForward(_ name: String, to latest: Instant) throws {
+        try db.run("UPDATE timers SET due_at = ?1 WHERE name = ?2 AND due_at > ?1", [latest, name])
+        engine.agenda.forget(.timer)
+    }
+
+    package func subjects(of name: String) throws -> Set<Int64> {
+        Set(try db.all("SELECT subject FROM timers WHERE name = ?", [name]) { $0[0] as Int64 })
+    }
+
+    /// Sets the timer, or clears it where `due` is nil.
+    package func set(_ name: String, subject: Int64, at due: Instant?) throws {
+        guard let due else { return try clear(name, subject: subject) }
+        try db.run(
+            "INSERT OR REPLACE INTO timers (name, subject, due_at, sequence) VALUES (?, ?, ?, ?)",
+            [name, subject, due, engine.agenda.next()])
+        engine.agenda.forget(.timer)
+    }
+
+    package func clear(_ name: String, subject: Int64) throws {
+        try db.run("DELETE FROM timers WHERE name = ? AND subject = ?", [name, subject])
+        engine.agenda.forget(.timer)
+    }
+
+    /// Without a subject: for any.
+    package func isSet(_ name: String, subject: Int64? = nil) throws -> Bool {
+        try db.count("SELECT COUNT(*) FROM timers WHERE name = ?1 AND (?2 IS NULL OR subject = ?2)", [name, subject])
+            > 0
+    }
+}
