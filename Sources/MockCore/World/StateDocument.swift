@@ -52,13 +52,15 @@ struct StateDocument {
 
     /// The members that are no tables.
     private func readWorld(_ object: JSONObject, _ reader: inout StateReader) throws {
+        // The closures of `StateFields` cannot capture an inout parameter.
+        let fieldReader = reader
         /// What a control call sets, as its document has it.
         func setting(_ key: String, as schema: String) throws -> ControlValues? {
             do throws(ControlError) {
                 guard let value = object[key] else { return nil }
                 return try ControlDocument.builtIn.read(value, as: schema)
             } catch {
-                throw reader.fail("/\(key)", "\(error.error) (\(error.hint))")
+                throw fieldReader.fail("/\(key)", "\(error.error) (\(error.hint))")
             }
         }
         func keep(_ key: String, as name: String, _ column: @autoclosure () -> StateTable.Column) throws {
@@ -82,7 +84,7 @@ struct StateDocument {
         }
         try readFaults(object["faults"] ?? [], reader)
         let fields = StateFields(setting: setting) { key in
-            try object[key].flatMap { try reader.value($0, StateTable.count(key), pointer: "") }
+            try object[key].flatMap { try fieldReader.value($0, StateTable.count(key), pointer: "") }
         }
         for api in world.apis { try api.loadState(fields, db) }
         try keep("createdAt", as: "created_at", StateTable.column("createdAt", .instant))
