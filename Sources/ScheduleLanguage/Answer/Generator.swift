@@ -33,7 +33,8 @@ struct Generator {
         let fragments = try understood(reader)
         let utterance = Utterance(reader: reader, fragments: fragments)
         let schedules = try self.schedules(reader, fragments, utterance)
-        let wordedJob = Wording(request: request, reader: reader, fragments: fragments, utterance: utterance).job
+        let wordedJob = Wording(request: request, reader: prompt.written, fragments: fragments, utterance: utterance)
+            .job
         var jobs: [JobConfiguration] = []
         for schedule in schedules {
             guard jobs.count <= Self.maximumJobs else {

@@ -48,7 +48,7 @@ extension Wording {
         for word in ["and ", "then ", "please "] where result.lowercased().hasPrefix(word) {
             result = result.dropFirst(word.count)
         }
-        if ["and", "then", "please", "at", "on", "the", "a", "to", "in", "of"].contains(result.lowercased()) {
+        if ["and", "then", "please", "at", "on", "the", "a", "to", "in", "of", "( )"].contains(result.lowercased()) {
             return ""
         }
         return String(result)

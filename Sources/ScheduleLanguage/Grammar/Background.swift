@@ -14,7 +14,7 @@ struct Background {
     /// The fragments; those of the background say nothing where the request does.
     var settled: [Fragment] {
         // "Tell them the water is off on 17 March. Send it on 16 March": an order may have its order besides.
-        let isOrder = reader.isWord(0, Verbs.all)
+        let isOrder = reader.isWord(0, Verbs.all) || reader.word(0) == "let"
         guard let request = (1..<max(reader.count, 1)).lazy.compactMap({ start($0, isOrder: isOrder) }).first
         else { return fragments }
         let own = fragments.filter { $0.range.lowerBound >= request && !$0.isWeak }

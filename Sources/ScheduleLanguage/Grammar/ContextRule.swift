@@ -22,10 +22,6 @@ extension Reader {
             let isOrder =
                 isWord(range.upperBound, Verbs.all) && isWord(range.upperBound + 1, Sentence.determiners)
             return range.count == 1 && isFrequency && precedesNoun && !isOrder
-        // "close tickets that were idle for 14 days", "lock accounts inactive for 90 days"
-        case .lasting:
-            return isWord(before, "idle inactive open unread unpaid unused untouched offline stuck quiet")
-                || (max(before - 3, 0)..<range.lowerBound).contains { isWord($0, "that which who") }
         case .monthDays(let days) where days.isNamed: return precedesNoun
         // "the 24/7 vet"
         case .filler, .dayPart: return isDetermined && precedesNoun

@@ -100,7 +100,8 @@ struct Edges {
         }
         if roles[index] == .condition, reader.isWord(index, Self.strictConditions) { return true }
         // "order the milk *every full moon*"; "email every customer" is for all of them
-        if index > 0, roles[index - 1] == .thing || reader.word(index - 1) == "at", reader.isWord(index, "every each"),
+        if index > 0, roles[index - 1] == .thing || reader.isWord(index - 1, "at me us"),
+            reader.isWord(index, "every each"),
             !reader.isWord(index - 1, Verbs.all), reader.word(index + 1) != "other"
         {
             return true
@@ -126,8 +127,10 @@ struct Edges {
     private func relation(before gap: Range<Int>) -> Int? {
         let last = gap.upperBound - 1
         // "on patch Tuesday", "on a rainy Sunday"
-        if last > gap.lowerBound, roles[last] == .thing, !reader.isWord(last, "sale call duty air site"),
-            reader.isWord(reader.isWord(last - 1, "a an") ? last - 2 : last - 1, "on every each after before"),
+        if roles[last] == .thing || roles[last] == .name, !reader.isWord(last, "sale call duty air site"),
+            let opener = gap.dropLast().last(where: {
+                !reader.isWord($0, "a an") && !(roles[$0] == .thing && reader.tokens[$0].isCapitalised)
+            }), reader.isWord(opener, "on every each after before"),
             reader.weekday(last + 1)?.isPlural == false, reader.dayNames(last + 1)?.names.days.count == 1
         {
             return last - 1

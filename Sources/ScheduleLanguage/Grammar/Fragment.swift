@@ -53,6 +53,16 @@ extension Fragment.Kind {
     var isStep: Bool { if case .step = self { true } else { false } }
     var isRefusal: Bool { if case .refusal = self { true } else { false } }
 
+    /// Makes a schedule recurring.
+    var repeats: Bool {
+        switch self {
+        case .step, .perUnit, .dates(_, isYearly: true): true
+        case .days(let names): names.habit != .single
+        case .monthDays(let days): days.isEvery || days.scope != .unsaid
+        default: false
+        }
+    }
+
     /// Says on which days.
     var isDay: Bool {
         switch self {

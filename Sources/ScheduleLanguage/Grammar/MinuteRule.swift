@@ -30,6 +30,9 @@ extension Reader {
         if next > found.next, isWord(start, "at on"), isWord(next, "every each of"), let end = pastTheHour(next) {
             return (minutes, end)
         }
+        if next > found.next, isWord(start - 1, "hour hourly"), word(start) == "at", !isBefore, word(next) != "past" {
+            return (minutes, next)
+        }
         let isSpelledOut = next > found.next && (isMark(start - 1, ",") || word(start - 1) == "hourly")
         guard isWord(next, "past to"), isWord(start, "at") || isSpelledOut, endsHourless(next + 1) else { return nil }
         return hourlessList(minutes, next + 1)

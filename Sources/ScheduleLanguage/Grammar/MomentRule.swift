@@ -12,7 +12,7 @@ extension Reader {
         // "no standup next Monday, on Friday": a comma alone joins no second "on".
         while days.count < 12, let separated = listSeparator(next),
             !isMark(separated - 1, ",") || word(separated) != "on",
-            let item = try moment(separated, allowsBareWeekday: true)
+            let item = try moment(skipping(separated, "also"), allowsBareWeekday: true)
         {
             if word(separated - 1) == "or" { throw .choiceOfDays }
             if case .coming(let weekday) = item.day, case .inWeek(_, let ahead) = first.day {
@@ -208,7 +208,7 @@ extension Reader {
         guard let value = number(index), (1...52).contains(value), let day = weekday(index + 1),
             let next = after(index + 2, "from now|from today|hence")
         else { return nil }
-        return (.shifted(.coming(weekday: day.day), Amount(count: value - 1, unit: .week)), next)
+        return (.weekdayBeside(day.day, .daysAhead(7 * (value - 1)), isBefore: false), next)
     }
 
     /// "next Friday", "this Friday", "Monday next week", "the Monday after next".

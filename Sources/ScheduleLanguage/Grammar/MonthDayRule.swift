@@ -225,10 +225,8 @@ extension Reader {
 
     /// "the 20 of each month"
     private func dayOfEach(_ index: Int) -> Int? {
-        guard word(index + 1) == "of", isWord(index + 2, "each every the"), unit(index + 3) == .month else {
-            return nil
-        }
-        return number(index)
+        let end = numbers(index).next
+        return word(end) == "of" && unit(skipping(end + 1, "each every the")) == .month ? number(index) : nil
     }
 
     /// The plain number of "on the 0 and 30th": only right before an ordinal of the same list.

@@ -63,7 +63,7 @@ extension Reader {
             let isEnd = word(place) == "end"
             return ([isEnd ? .fromEnd(0) : .day(1)], scope, isEnd, place + 1)
         }
-        guard isWord(index, "end start beginning middle close") else { return nil }
+        guard isWord(index, "end start begin beginning middle close") else { return nil }
         let next = word(index + 1) == "of" ? index + 1 : index
         // "every month at the end"
         let isAlone = isMonthly && word(index - 1) == "the" && endsPhrase(index + 1)

@@ -16,10 +16,10 @@ extension Reader {
     }
 
     func parity(_ index: Int) -> (remainder: Int, next: Int)? {
-        guard isWord(index, "odd even") else { return nil }
+        guard isWord(index, "odd uneven even") else { return nil }
         var next = index + 1
         if isMark(next, "-"), word(next + 1) == "numbered" { next += 2 }
         next = skipping(skipping(next, "numbered"), "calendar")
-        return (word(index) == "odd" ? 1 : 0, next)
+        return (word(index) == "even" ? 0 : 1, next)
     }
 }

@@ -71,8 +71,6 @@ struct Parser {
     /// Whether a length or a condition is one of something else than the schedule, which `strong` has so far.
     private func isAside(_ kind: Fragment.Kind, _ range: Range<Int>, _ strong: [Fragment]) -> Bool {
         let first = range.lowerBound
-        // "clients who have not been in for 8 weeks"
-        if kind.isLength { return strong.isEmpty && (0..<first).contains { reader.isWord($0, "who whose not") } }
         // "except Mondays when we're shut"
         if reader.word(first) == "when", let last = strong.last, last.range.upperBound == first, last.kind.isException {
             return !(range.upperBound..<reader.count).contains {
@@ -188,7 +186,7 @@ struct Parser {
         default: break
         }
         if let next = reader.filler(i) { return ([.filler], next) }
-        if let next = reader.includedDays(i), !fragments.contains(where: \.kind.isDaysOfWeek) {
+        if let next = reader.includedDays(i), !fragments.contains(where: \.kind.isNamedDay) {
             return ([.filler], next)
         }
         if let found = try reader.except(i) { return ([.except(found.exception)], found.next) }

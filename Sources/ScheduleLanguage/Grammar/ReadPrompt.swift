@@ -1,14 +1,22 @@
 /// A prompt taken apart once, for everything that is asked of it.
 final class ReadPrompt {
-    let reader: Reader
+    /// The prompt as written, and the same with the time phrases of its task hidden from the grammar.
+    let written: Reader, reader: Reader
+    private let question: Refusal?
     /// What the grammar reads, in its order.
     let fragments: [Fragment]
     /// What sort of sentence it is.
     private(set) lazy var reason = ClassificationReason.of(reader, fragments)
 
     init(_ text: String) {
-        reader = Reader(tokens: Tokenizer.tokens(of: text))
-        fragments = Background(reader: reader, fragments: Parser.fragments(reader)).settled
+        var tokens = Tokenizer.tokens(of: text)
+        written = Reader(tokens: tokens)
+        let found = Parser.fragments(written), task = TaskPhrases(reader: written, fragments: found)
+        for index in task.ranges.joined() { (tokens[index].kind, tokens[index].text) = (.opaque, "") }
+        reader = task.ranges.isEmpty ? written : Reader(tokens: tokens)
+        fragments =
+            Background(reader: reader, fragments: task.ranges.isEmpty ? found : Parser.fragments(reader)).settled
+        question = task.question
     }
 
     /// Why nothing is to be scheduled, whatever the words of time say. A bare schedule is a request here; only the
@@ -27,8 +35,8 @@ final class ReadPrompt {
             .reject("code", "That looks like code, not like a schedule in words.")
         // "every second" and "the laundry reminder" ask for something, if not for enough.
         case .notAScheduleRequest: fragments.isEmpty && !mentions("reminder remind") ? Self.chatter : nil
-        case .timeWithoutRequest: isGreeting || isAboutTime ? Self.chatter : nil
-        case .requestWithTime, .requestWithoutTime: nil
+        case .timeWithoutRequest: isGreeting || isAboutTime ? Self.chatter : question
+        case .requestWithTime, .requestWithoutTime: question
         }
     }
 

@@ -128,7 +128,7 @@ extension Reader {
     private func startsList(_ start: Int) -> Bool {
         guard number(start) != nil,
             start == 0 || endsPhrase(start - 1) || isWord(start - 1, "job backup me report task"),
-            !isWord(start - 1, "every each in for the my of on")
+            !isWord(start - 1, "every each in the my of on")
         else { return false }
         var index = start
         while let value = number(index), (0...24).contains(value) {

@@ -9,7 +9,6 @@ extension Parser {
         let isMonthly = fragments.contains {
             if case .monthDays(let days) = $0.kind { days.scope == .everyMonth } else { false }
         }
-        let repeats = fragments.contains { $0.kind.isStep || $0.kind.isHabit }
         let hasDay = fragments.contains { $0.kind.singleDay != nil }
         let hasDates = fragments.count { $0.kind.date != nil } > 1
         for (index, fragment) in fragments.enumerated() {
@@ -21,9 +20,6 @@ extension Parser {
                 case .period(.month, _): isMonthly && index > 0
                 // "the requests for next year, 2 November every year"
                 case .period(.year, _): isFor && fragments.contains { $0.kind == .step(Amount(count: 1, unit: .year)) }
-                // "who have a lesson the next day, daily at 4pm"
-                case .moments([.daysAhead(1)]):
-                    repeats && reader.after(fragment.range.upperBound - 2, "next day") != nil
                 case .months: hasDay && isFor && start > 1
                 // "roses for Valentine's Day, every year on 7 February"
                 case .dates: hasDay && hasDates && isFor && reader.holiday(start + 1) != nil

@@ -5,6 +5,12 @@
 extension Sentence {
     var isNegated: Bool {
         if isQuestion || asksForInformation { return false }
+        // "cancel orders unpaid for 2 days every hour" cancels no schedule.
+        if reader.isWord(opening, "cancel suspend stop pause mute abort unsubscribe"), isRecurringTask,
+            !reader.word(opening + 1).hasSuffix("ing"), !reader.isWord(opening + 1, "the my our")
+        {
+            return false
+        }
         if let end = politeEnd(opening), !isHarmless(opening), negates(end) { return true }
         if negates(opening) || clauses.contains(where: negatesLate) { return true }
         return !isRequest(opening) && negatesAsStatement

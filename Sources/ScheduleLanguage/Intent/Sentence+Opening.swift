@@ -14,7 +14,7 @@ extension Sentence {
     /// "Every Monday at 9, send …" skips the time; "Monday meeting is moved" and "Weekly report" do not, it is an attribute.
     private func frontedTimeEnd(_ start: Int) -> Int? {
         let end = (start..<range.upperBound).first { !signal.covers($0) } ?? range.upperBound
-        let isAdverb = reader.isWord(start, Self.timeOpeners) || reader.number(start) != nil
+        let isAdverb = reader.isWord(start, Self.timeOpeners) || reader.number(start) != nil || end > start + 2
         let isFollowed =
             end == range.upperBound || reader.tokens[end].kind == .mark
             || [Verbs.pure, Verbs.finite, Verbs.finiteOrPlural, Self.pronouns, Self.courtesies]

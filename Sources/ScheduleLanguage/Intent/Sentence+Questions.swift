@@ -68,7 +68,7 @@ extension Sentence {
     private var repeats: Bool {
         (opening..<range.upperBound).prefix { !reader.isWord($0, "that which who scheduled how") }.contains { index in
             signal.covers(index)
-                && (reader.isWord(index, "every each")
+                && (reader.isWord(index, "every each weekdays weekends")
                     || Lexicon.frequency(reader.word(index)) != nil && reader.endsPhrase(index + 1))
         }
     }

@@ -79,7 +79,7 @@ extension Sentence {
         "said to|says to|told me to|told us to|asked me to|asked us to|wants me to|wants us to|want you|need you")
 
     /// What people say they need, want or would like when they mean a request.
-    private static let wanted = WordSet(
+    static let wanted = WordSet(
         """
         reminder reminders alarm alarms alert alerts notification notifications report reports summary summaries digest digests email emails text \
         message messages job jobs task tasks backup backups update updates meeting meetings call calls schedule sync event ping nudge export newsletter \

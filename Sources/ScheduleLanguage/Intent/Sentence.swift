@@ -44,6 +44,7 @@ struct Sentence {
     var mood: Mood {
         if opening >= range.upperBound { return asksPlainly ? .request : .fragment }
         if isQuestion { return .question }
+        if isRecurringTask { return .request }
         if asksForInformation { return .informationRequest }
         if isRequest(opening) || startsWithReminder || clauses.contains(where: isRequest) || hasOrderToAssistant
             || asksPlainly
@@ -51,6 +52,12 @@ struct Sentence {
             return .request
         }
         return isYesNoQuestion || isStatement ? .statement : .fragment
+    }
+
+    /// "*revoke* tokens unused for 90 days daily": with no subject, what precedes the words that `TaskPhrases` hid is a verb.
+    var isRecurringTask: Bool {
+        range.contains { reader.tokens[$0].text.isEmpty } && range.contains(opening) && !hasFiniteVerb
+            && WordRole.of(opening, in: reader) == .thing && !isYesNoQuestion && !reader.isWord(opening, Self.pronouns)
     }
 
     /// "please" asks, unless it introduces a statement: "Please note that …".

@@ -30,7 +30,7 @@ extension FrameBuilder {
         case .period(let unit, let ahead): frame.period = (unit, ahead)
         case .lasting(let amount): frame.lasting = amount
         case .runs(let count): frame.runs = count
-        case .zone(let identifier): frame.zone = identifier
+        case .zone(let identifier): if frame.zone == nil || !isRestated(index - 1) { frame.zone = identifier }
         case .except(let exception): frame.exceptions.append(exception)
         case .refusal(let refusal): throw refusal
         case .filler: break
@@ -87,6 +87,10 @@ extension FrameBuilder {
     }
 
     private mutating func addTimes(_ clocks: [WrittenClock], _ index: Int) throws(Refusal) {
+        if isRestated(index) {
+            if frame.zone == nil, clocks[0].reading == .exact { frame.times = clocks }
+            return
+        }
         if !frame.times.isEmpty {
             let isSame = Set(clocks.map(\.minuteOfDay)) == Set(frame.times.map(\.minuteOfDay))
             // "open it at 8 every morning, close it at 8:15"; not "lock it at 22:00 on weekdays and open it at 6:00"
@@ -101,6 +105,16 @@ extension FrameBuilder {
             if isSame { return }
         }
         frame.times = try ClockReading.distributed(frame.times + clocks)
+    }
+
+    /// "at 2:30 (14:30)", "at 8am UTC (3am EST)": the same time again in brackets.
+    func isRestated(_ index: Int) -> Bool {
+        guard index > 0, let clock = items[index].kind.clock, frame.times.count == 1,
+            reader.isMark(items[index].range.lowerBound - 1, "(")
+        else { return false }
+        return (clock.minuteOfDay - frame.times[0].minuteOfDay) % (clock.reading == frame.times[0].reading ? 1440 : 720)
+            == 0
+            || frame.zone != nil && items.dropFirst(index + 1).first?.kind.isZone == true
     }
 
     /// "9am 5pm", "on at 9am and off at 5pm"; not "at 9am (10am on weekends)", "3am, that's 4am for us".

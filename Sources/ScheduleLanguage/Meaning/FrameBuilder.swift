@@ -82,7 +82,7 @@ struct FrameBuilder {
         if kind.isDay, frame.timeStep != nil, !frame.hasDay, frame.windows.isEmpty, isGapJoined(index) {
             return next(after: index, { $0.isClock || $0.isStep && $0.isTime }, before: { $0.isDay })
         }
-        if case .times = kind, !frame.times.isEmpty, isInOtherZone(index, than: frame.zone) {
+        if case .times = kind, !frame.times.isEmpty, !isRestated(index), isInOtherZone(index, than: frame.zone) {
             // "to Berlin at 8 and to Chicago at 8 Chicago time"
             let isApart = gap(before: index).contains { !reader.isJoint($0) && !reader.isWord($0, "at") }
             if frame.zone != nil || isApart { return true }

@@ -1,0 +1,83 @@
+import CivilTime
+import ScheduleLanguage
+import Testing
+
+/// A time phrase that describes the task does not change the schedule. The sentences are model-written.
+@Suite struct TaskPhraseTests {
+    private static let schedules = [
+        ("every day at 6am", "0 6 * * *"), ("every Monday at 9am", "0 9 * * 1"), ("every hour", "0 * * * *"),
+        ("every 15 minutes", "*/15 * * * *"), ("on the 1st of every month at 8am", "0 8 1 * *"),
+        ("at 5pm on weekdays", "0 17 * * 1-5"), ("daily at noon", "0 12 * * *"), ("every night at 2am", "0 2 * * *"),
+    ]
+
+    /// NOUN and ADJ stand for invented words, so that no word list can pass.
+    private static let clearTasks = """
+        close NOUNs ADJ for 14 days|delete NOUNs ADJed for 3 weeks|purge NOUN ADJed for 90 days
+        flag any NOUN ADJ for 2 hours|escalate NOUNs ADJ in NOUN for more than 3 days|archive NOUNs older than 30 days
+        warn NOUNs whose NOUN expires in 5 days|email NOUNs who have not ADJed in for 8 weeks|list NOUNs due tomorrow
+        audit NOUNs ADJed before 2024|export NOUNs ADJed after March 1|archive the NOUNs from 2023
+        warn me if over 3 NOUNs broke in the last 30 minutes|alert us if the NOUN has been ADJ for 10 minutes
+        report NOUNs ADJed last week|summarize the NOUNs of the past 24 hours|renew NOUNs expiring within 30 days
+        remind NOUNs with no NOUN for 60 days|list NOUNs that are ADJ until Friday|send the NOUN for tomorrow
+        revoke NOUNs ADJed more than 6 months ago|notify NOUNs whose NOUN ends next week|count NOUNs ADJed yesterday
+        email NOUNs who ADJed this week|check for NOUNs ADJ since January|remind me to chase NOUNs 30 days overdue
+        list NOUNs ending in 3 days|bill NOUNs whose NOUN is today|delete the NOUNs that were ADJed in December
+        send a list of NOUNs ADJing in the next 7 days|email last week's NOUNs|text NOUNs with a NOUN tomorrow
+        """
+    private static let unclearTasks = """
+        archive NOUN ADJ for 14 days|close the NOUNs ADJ for 14 days|close NOUNs in NOUN for 3 days
+        cancel NOUNs ADJed before 5pm|list NOUNs ADJed on weekends|email NOUNs who ADJed in until June
+        count NOUNs ADJed between 9am and 5pm|list NOUNs due on Friday|send the NOUN for the next 7 days
+        """
+
+    /// The crons and end dates of the jobs, or the decision. It is Tuesday, 10 March 2026.
+    private func reading(_ prompt: String) -> String {
+        switch schedule(ScheduleRequest(prompt: prompt, now: Instant(seconds: 1_773_136_800))) {
+        case .refused(let refusal): refusal.decision.rawValue
+        case .jobs(let jobs):
+            jobs.map { job in
+                (job.cronExpression ?? "") + (job.endDate.map { " to \($0.prefix(10))" } ?? "")
+            }.joined(separator: "; ")
+        }
+    }
+
+    @Test(arguments: [true, false]) func anyTaskLeavesAnyScheduleAlone(isClear: Bool) {
+        var generator = SeededGenerator(seed: 31)
+        func invented() -> String {
+            ["blor", "zim", "quav", "frun", "glep", "vosk"].shuffled(using: &generator).prefix(2).joined()
+        }
+        for pattern in (isClear ? Self.clearTasks : Self.unclearTasks).split(whereSeparator: "|\n".contains) {
+            for (words, cron) in Self.schedules {
+                let task = pattern.replacing("NOUN", with: invented()).replacing("ADJ", with: invented())
+                for prompt in ["\(task) \(words)", "\(words), \(task)", "\(words) \(task)"] {
+                    let found = reading(prompt)
+                    #expect(found == cron || !isClear && found == "clarify", "\(prompt): \(found)")
+                    if isClear { #expect(classify(prompt).decision == .allow, "\(prompt)") }
+                }
+            }
+        }
+    }
+
+    @Test(arguments: [
+        ("every day at 6am for 14 days", "0 6 * * * to 2026-03-24"),
+        ("close stale tickets every day at 6am for 14 days", "0 6 * * * to 2026-03-24"),
+        ("close tickets stale for 3 days every day at 6am for 14 days", "0 6 * * * to 2026-03-24"),
+        ("every day at 6am take the pills for 14 days", "0 6 * * * to 2026-03-24"),
+        ("every day at 6am, close tickets stale for 3 days until March 20", "0 6 * * * to 2026-03-20"),
+        ("Members whose card expires in 5 days are billed every Monday", "reject"),
+        ("water the plants tomorrow and also on saturday", "0 9 11 3 * to 2026-03-11; 0 9 14 3 * to 2026-03-14"),
+        ("two tuesdays from now", "0 9 24 3 * to 2026-03-24"), ("two fridays from now", "0 9 20 3 * to 2026-03-20"),
+        ("on Cup Final Saturday", "clarify"), ("every payday at 7pm", "clarify"),
+        ("remind me every payday at 7pm to save", "clarify"), ("every payday at 7pm move money to savings", "clarify"),
+        ("let the hens out 7 am, shut them in 8 pm, daily", "0 7,20 * * *"), ("5,20 of month 07:00", "0 7 5,20 * *"),
+        ("begin of every quarter", "0 9 1 1,4,7,10 *"), ("every uneven hour", "0 1-23/2 * * *"),
+        ("every hour at 10 and 40 minutes", "10,40 * * * *"), ("swim x 20 mins every Friday", "0 9 * * 5"),
+        ("schedule the backup for 1, 3, and 5 o'clock PM every day", "0 13-17/2 * * *"),
+        ("run once a week at midnight (24:00) on Sunday", "0 0 * * 0"), ("daily at 18:00 (6 o'clock)", "0 18 * * *"),
+        ("every day at 9.30p.m. (at night)", "30 21 * * *"),
+        ("every day at 2:30 (14:30)", "30 14 * * *"), ("every day at 9am (10am)", "clarify"),
+        ("every day at midnight (00:00 UTC)", "0 0 * * *"), ("every day at 8am UTC (3am EST)", "0 8 * * *"),
+        ("cancel orders unpaid for 2 days every hour", "0 * * * *"),
+        ("stop closing tickets stale for 2 days every hour", "clarify"),
+    ]) func reads(prompt: String, expected: String) { #expect(reading(prompt) == expected) }
+}
