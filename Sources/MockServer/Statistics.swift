@@ -5,6 +5,8 @@ import Synchronization
 public final class Statistics: Sendable {
     let requests = Atomic<Int>(0)
     let violations = Atomic<Int>(0)
+    /// The report over all worlds, deleted ones included.
+    package let audit = Audit()
     private let told = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
 
     init() {}

@@ -9,6 +9,7 @@ package struct InputKind: Sendable {
     package static let openAPI = InputKind(name: "an OpenAPI document", limitMiB: 64, allowsYAML: true)
     package static let har = InputKind(name: "a HAR file", limitMiB: 256)
     package static let recording = InputKind(name: "a recording", limitMiB: 256)
+    package static let report = InputKind(name: "a report", limitMiB: 256)
     package static let baseline = InputKind(name: "a baseline", limitMiB: 16)
     package static let profile = InputKind(name: "a profile", limitMiB: 16)
     package static let controlBody = InputKind(name: "a JSON body", limitMiB: 8)

@@ -73,12 +73,11 @@ def as_json(value: Any) -> Any:
 
 
 def rfc3339(instant: Instant) -> str:
-    """A date without a zone is in UTC, as the world's clock is. Of a text that is no date the server says so."""
+    """A date without a zone is in UTC, as the world's clock is. Strings are for the server to read."""
+    if isinstance(instant, str):
+        return instant
     if not isinstance(instant, datetime):
-        try:
-            instant = datetime.fromisoformat(str(instant).upper().replace("Z", "+00:00"))
-        except ValueError:
-            return str(instant)
+        return f"{instant}T00:00:00Z"
     if instant.tzinfo is None:
         instant = instant.replace(tzinfo=timezone.utc)
     return instant.astimezone(timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z")

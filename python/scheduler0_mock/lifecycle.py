@@ -1,18 +1,42 @@
 """The worlds of one test, from set-up to deletion."""
 
+import json
 import os
 import re
 import zlib
-from typing import Any, Dict, Set
+from typing import Any, Dict, List, Optional, Set
 
 import pytest
 
+from . import run_report
+from .control import members, query, rfc3339
 from .errors import MockError
-from .options import EXEC, SETTINGS, START, fail, is_on, marked, option
+from .files import read_bytes
+from .options import EXEC, RUN_SETTINGS, SETTINGS, START, fail, is_on, marked, option
 from .server import Server
 from .world import World, sdk_level
 
 _USED_NAMES = pytest.StashKey[Set[str]]()
+#: The run's own server, which keeps one report over all its worlds. On any other, each test's world has a report.
+_AUDITED = pytest.StashKey[Server]()
+
+
+def audit_server(config: pytest.Config, server: Server) -> None:
+    server.world().call("PUT", "report")
+    config.stash[_AUDITED] = server
+
+
+def collect_server_report(config: pytest.Config, server: Server) -> None:
+    if config.stash.get(_AUDITED, None) is server:
+        try:
+            run_report.add_part(config, server.world().call("GET", "report"))
+        except MockError:
+            _note_lost_report(config)
+
+
+def _note_lost_report(config: pytest.Config) -> None:
+    note = "a server or world ended early; its requests are missing from this report"
+    run_report.add_part(config, {"kind": "tests", "findings": [], "notes": [note]})
 
 
 class WorldsOfTest:
@@ -22,6 +46,10 @@ class WorldsOfTest:
         self._item = item
         self._server = server
         self._options: Dict[str, Dict[str, Any]] = {}
+        #: The findings that have already failed the test; None until the test function has passed.
+        self._reported: Optional[Set[str]] = None
+        self._is_audited = item.config.stash.get(_AUDITED, None) is server
+        self._collects_reports = not self._is_audited and run_report.is_wanted(item.config)
 
     def get(self, name: str) -> World:
         """The world that the test calls `name`, set up at its first use."""
@@ -32,6 +60,9 @@ class WorldsOfTest:
             try:
                 if not self._server.is_running:
                     self._server.start()  # Another test has brought it down.
+                    if self._is_audited:
+                        _note_lost_report(item.config)
+                        audit_server(item.config, self._server)
                 world = self._server.world(self._unique_name(name))
                 try:
                     world.begin(lambda world: self._set_up(world, options))
@@ -60,37 +91,76 @@ class WorldsOfTest:
         return name
 
     def _set_up(self, world: World, options: Dict[str, Any]) -> None:
-        clock, now = options.get("clock", "frozen"), options.get("now", START)
-        settings = {"api_level": sdk_level(), "profile": option(self._item.config, "profile")}
-        world.settings(**{**settings, **{name: options[name] for name in SETTINGS if name in options}})
-        if clock == "frozen":
-            world.freeze(now)
-        elif clock == "ticking":
-            world.tick(at=now)
+        """One control call, and one more for a seed and for each fault."""
+        config = self._item.config
+        own = members({name: options[name] for name in SETTINGS if name in options})
+        if "apiLevel" in own:
+            own["apiLevel"] = str(own["apiLevel"])
+        counted = options.get("audit", True)
+        begun = world.call("PUT", "test", {
+            "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
+            "report": counted and bool(self._collects_reports or self._forbidden(options)),
+            "defaults": {"apiLevel": self._server._api_level or sdk_level()},
+            "settings": [*config.stash[RUN_SETTINGS], own],
+        })
+        world._has_api_level, world._login = True, begun["login"]
         if "seed" in options:
-            seed = options["seed"]
-            world.load(os.path.join(self._item.path.parent, seed) if isinstance(seed, (str, os.PathLike)) else seed)
+            seed: Any = options["seed"]
+            place = "seed"
+            if isinstance(seed, (str, os.PathLike)):
+                place = os.fspath(seed)
+                seed = read_bytes(os.path.join(self._item.path.parent, place))
+            try:
+                world.call("PUT", "state" + query(settings=json.dumps(begun["settings"])), seed)
+            except MockError as error:
+                raise MockError(f"{place}: {error}") from None
         faults = options.get("faults", {})
         if not isinstance(faults, dict):
             faults = {name: {} for name in ([faults] if isinstance(faults, str) else faults)}
         for name, parameters in faults.items():
             world.fault(name, **parameters)
 
+    def _clock(self, options: Dict[str, Any]) -> Optional[Dict[str, Any]]:
+        """None leaves the clock as `exec` has set it."""
+        is_set = self._item.config.stash[EXEC].get("clock")
+        if is_set and "clock" not in options and "now" not in options:
+            return None
+        mode, now = options.get("clock", "frozen"), options.get("now", None if is_set else START)
+        return {"mode": mode} if mode == "real" or now is None else {"mode": mode, "now": rfc3339(now)}
+
+    def _forbidden(self, options: Dict[str, Any]) -> Dict[str, str]:
+        """The kinds of findings that fail the test, each with the option that says so."""
+        config, kinds = self._item.config, {}
+        if is_on(options.get("strict", option(config, "strict"))):
+            kinds = dict.fromkeys(["difference", "request", "response"], "strict")
+        if is_on(option(config, "fail_on_ignored")):
+            kinds["ignored"] = "fail-on-ignored"
+        return kinds if options.get("audit", True) else {}
+
     def check(self) -> None:
         """Fails the test if it has met something that its options forbid."""
-        from . import story
-
-        met = []
+        self._reported = set()
+        strict = [name for name in self.worlds if self._forbidden(self._options[name])]
         try:
-            for name, world in self.worlds.items():
-                options = self._options[name]
-                if options.get("audit", True) and is_on(options.get("strict", option(self._item.config, "strict"))):
-                    met += list(story.breaches(world))
+            reports = {name: self.worlds[name].call("GET", "test") for name in strict}
         except MockError as error:
             fail(error)
-        if met:
-            words = f"{', '.join(dict.fromkeys(met))}: green here, but --scheduler0-mock-strict is on"
-            raise pytest.fail.Exception(words, pytrace=False)
+        self._fail_on_new_findings(reports)
+
+    def _fail_on_new_findings(self, reports: Dict[str, Any]) -> None:
+        if self._reported is None:
+            return
+        by_option: Dict[str, List[str]] = {}
+        for name, report in reports.items():
+            forbidden = self._forbidden(self._options[name])
+            for finding in report["findings"]:
+                if finding["kind"] in forbidden and finding["cause"] not in self._reported:
+                    self._reported.add(finding["cause"])
+                    words = finding["cause" if finding["kind"] == "difference" else "sentence"]
+                    by_option.setdefault(forbidden[finding["kind"]], []).append(words)
+        lines = [f"{', '.join(met)}: green here, but --scheduler0-mock-{name} is on" for name, met in by_option.items()]
+        if lines:
+            raise pytest.fail.Exception("\n".join(lines), pytrace=False)
 
     def finish(self) -> None:
         item = self._item
@@ -100,12 +170,21 @@ class WorldsOfTest:
             for name, world in self.worlds.items():
                 item.ihook.pytest_scheduler0_mock_world_finished(item=item, name=name, world=world, failed=self.failed)
         finally:
-            for name, world in self.worlds.items():
-                self._end(world, keep and self._options[name].get("audit", True))
+            reports = {
+                name: self._end(world, keep and self._options[name].get("audit", True))
+                for name, world in self.worlds.items()
+            }
+        # Fixtures make requests in their teardown too.
+        self._fail_on_new_findings({name: report for name, report in reports.items() if report})
 
-    def _end(self, world: World, keep: bool) -> None:
+    def _end(self, world: World, keep: bool) -> Any:
+        """Returns the world's report, if it has one."""
         try:
-            if not keep:
-                self._server.world().call("DELETE", "worlds/" + world.url.rpartition("/")[2])
+            report = world.call("DELETE", "test?keep=true" if keep else "test")
         except MockError:
-            pass  # The server has ended, which the test has already reported.
+            if self._collects_reports:
+                _note_lost_report(self._item.config)
+            return None
+        if report and self._collects_reports:
+            run_report.add_part(self._item.config, report)
+        return report

@@ -3,7 +3,7 @@
 import json
 import os
 from difflib import get_close_matches
-from typing import Any, Dict, List, NoReturn, Optional
+from typing import Any, Dict, List, NoReturn, Optional, Tuple
 
 import pytest
 
@@ -21,6 +21,10 @@ OPTIONS = {
     "binary": "the server executable to use instead of the bundled one",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
+    "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
+    "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
+    "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
+    "min_coverage": "fail the run if the tests saw a smaller percentage of the documented response statuses",
 }
 _KINDS: Dict[str, Dict[str, Any]] = {
     "strict": {"action": "store_true", "default": None},
@@ -30,6 +34,8 @@ _KINDS: Dict[str, Dict[str, Any]] = {
 
 #: What `scheduler0-mock exec` says of its server: `url`, the `settings` given to it, and whether it set the `clock`.
 EXEC = pytest.StashKey[Dict[str, Any]]()
+#: The settings for all worlds of the run, weakest first.
+RUN_SETTINGS = pytest.StashKey[List[Dict[str, Any]]]()
 
 
 def add_options(parser: pytest.Parser) -> None:
@@ -47,6 +53,43 @@ def detect_exec(config: pytest.Config) -> None:
     if found and given and given.rstrip("/") != found["url"]:
         raise pytest.UsageError(
             f"--scheduler0-mock-url={given} would bypass the server that scheduler0-mock exec checks; use one of them")
+
+
+def read_run_settings(config: pytest.Config) -> None:
+    """Profile files, then `profile`. What was given to `exec` ranks below pytest's command line and above the rest."""
+    from_command_line: List[Dict[str, Any]] = []
+    others: List[Dict[str, Any]] = []
+    path, profile = option(config, "profile_file"), option(config, "profile")
+    is_given = config.getoption("scheduler0_mock_profile_file")
+    ini = config.inipath if config.getini("scheduler0_mock_profile_file") and not is_given else None
+    # `exec` has already read the file that the environment names.
+    if path and (is_given or ini or not config.stash[EXEC]):
+        folder = ini.parent if ini else config.invocation_params.dir
+        (from_command_line if is_given else others).append(_profile_file(os.path.join(folder, path)))
+    if profile:
+        (from_command_line if config.getoption("scheduler0_mock_profile") else others).append({"profile": profile})
+    config.stash[RUN_SETTINGS] = list(filter(None, [*others, config.stash[EXEC].get("settings"), *from_command_line]))
+
+
+def _profile_file(path: str) -> Dict[str, Any]:
+    """The server validates the settings."""
+
+    def unique(pairs: List[Tuple[str, Any]]) -> Dict[str, Any]:
+        fields: Dict[str, Any] = {}
+        for name, value in pairs:
+            if name in fields:
+                raise ValueError(f"duplicate key {name!r}")
+            fields[name] = value
+        return fields
+
+    try:
+        with open(path, "rb") as file:
+            settings = json.loads(file.read(), object_pairs_hook=unique)
+        if not isinstance(settings, dict):
+            raise ValueError('expected an object such as {"profile": "server"}')
+    except (OSError, ValueError) as error:
+        raise pytest.UsageError(f"--scheduler0-mock-profile-file: {path}: {error}") from None
+    return settings
 
 
 def option(config: pytest.Config, name: str) -> Optional[str]:

@@ -11,6 +11,7 @@ from . import hooks
 from .files import real_files
 from .options import (  # noqa: F401 (all have been importable from this module)
     CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, choose, detect_exec, fail, is_strict, marked, option,
+    read_run_settings,
 )
 
 if TYPE_CHECKING:
@@ -18,7 +19,7 @@ if TYPE_CHECKING:
     from .server import Server
     from .world import World
 
-pytest_plugins: List[str] = []
+pytest_plugins: List[str] = ["scheduler0_mock.run_report"]
 
 #: Of a report's section, before the world's URL.
 TITLE = "scheduler0-mock: "
@@ -38,6 +39,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     detect_exec(config)
+    read_run_settings(config)
     config.addinivalue_line(
         "markers",
         f"scheduler0_mock({', '.join(f'{name}=…' for name in MARKER + SETTINGS)}): the world of this test",
@@ -54,12 +56,18 @@ def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]"
 
     config = request.config
     url = config.stash[EXEC].get("url") or option(config, "url")
-    server = Server(url=url, token=option(config, "token"), binary=option(config, "binary"))
+    level = config.stash[EXEC].get("apiLevel")
+    more = {"api_level": level} if level else {}
+    server = Server(url=url, token=option(config, "token"), binary=option(config, "binary"), **more)
     try:
         server.start()
+        if not url:
+            lifecycle.audit_server(config, server)
     except MockError as error:
+        server.stop()
         fail(error)
     yield server
+    lifecycle.collect_server_report(config, server)
     server.stop()
 
 

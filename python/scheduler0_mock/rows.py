@@ -128,6 +128,18 @@ class Violation:
 
 
 @dataclass(frozen=True)
+class IgnoredInput:
+    """A body field or query parameter that the server ignores."""
+
+    name: str
+    #: Into the body, with `*` for any element; empty for a query parameter.
+    pointer: str
+    sentence: str
+    #: The name that was probably meant.
+    suggestion: Optional[str] = None
+
+
+@dataclass(frozen=True)
 class Message:
     """One half of an exchange, secrets masked."""
 
@@ -157,6 +169,7 @@ class Request:
     request: Optional[Message] = None
     answer: Optional[Message] = None
     nearest: List[str] = field(default_factory=list)
+    ignored: List[IgnoredInput] = field(default_factory=list)
 
 
 @dataclass(frozen=True)

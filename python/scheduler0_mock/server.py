@@ -37,12 +37,12 @@ class Server:
         if url and "://" not in url:
             url = f"http://{url}"
         #: Of its default world; empty until the server is started.
-        self.url = (url or "").rstrip("/")
+        self.url = (url or "").rstrip("/").removesuffix("/api/v1")
         self._token = token or options.get("admin_token")
         self._is_ours = url is None
         self._binary = binary
         self._api_level = options.get("api_level")
-        self._options = {"port": port, "api_level": sdk_level(), **options}
+        self._options = {"port": port, "api_level": None if options.get("profile_file") else sdk_level(), **options}
         self._process: Optional["subprocess.Popen[bytes]"] = None
         self._log: Optional[IO[bytes]] = None
         self._starter = 0
@@ -71,6 +71,8 @@ class Server:
             with real_files():
                 self._launch(find_program(self._binary))
         self._check_version()
+        if self._options.get("profile_file"):
+            self._api_level = self._api_level or self.world().settings()["apiLevel"]
         return self
 
     def stop(self) -> None:

@@ -13,7 +13,7 @@ REQUESTS, WEBHOOKS, CHARACTERS = 8, 5, 300
 def tell(world: World) -> str:
     """A few lines; also when the server is gone."""
     lines: List[str] = []
-    for part in (_clock, _requests, _webhooks, _faults, _breaches):
+    for part in (_clock, _requests, _webhooks, _faults, _ignored, _breaches):
         try:
             lines += part(world)
         except Refused:
@@ -38,6 +38,13 @@ def _breaches(world: World) -> Iterator[str]:
         yield "the real server, or the OpenAPI document, has it otherwise:"
     for name, words in met.items():
         yield f"  {name}: " + "\n      ".join(words)
+
+
+def _ignored(world: World) -> Iterator[str]:
+    lines = [f"  {row.method} {row.path}: {each.sentence}" for row in world.requests() for each in row.ignored]
+    if lines:
+        yield "ignored input:"
+    yield from dict.fromkeys(lines)
 
 
 def _clock(world: World) -> Iterator[str]:

@@ -1,6 +1,7 @@
 """A world: a database, a clock, ids and a record of its own, under a URL of its own."""
 
 import os
+import re
 import sys
 from datetime import datetime, timedelta
 from functools import lru_cache
@@ -20,6 +21,13 @@ from .rows import (
 __tracebackhide__ = True
 #: The most rows that the server gives at once.
 ALL = 100_000
+_QUICKSTART = {
+    "accountId": 123, "apiKey": "api-key", "apiSecret": "api-secret", "username": "username", "password": "password",
+}
+
+
+class _FromSeed(str):
+    """Marks an argument that was left out. Its value is that of the quickstart seed."""
 
 
 @lru_cache(maxsize=None)
@@ -36,7 +44,7 @@ class World:
     """A world by its URL, such as `http://127.0.0.1:7070/worlds/x`; that of a server alone is its default world.
 
     Jobs and executors may be given by their id, or as what the SDK or this class answered. Dates are `datetime` (in UTC
-    unless they say otherwise) or RFC 3339; durations `timedelta`, seconds or ISO 8601.
+    unless they say otherwise) or strings; durations `timedelta`, seconds or strings such as `1h30m`.
     """
 
     def __init__(
@@ -44,14 +52,19 @@ class World:
         api_level: Optional[str] = None,
     ) -> None:
         #: The base URL for clients of the API.
-        self.url = url.rstrip("/")
+        self.url = url.rstrip("/").removesuffix("/api/v1")
         self._token = token
         self._explain = explain
         self._begin: Optional[Callable[["World"], None]] = None
         self._api_level = api_level
+        #: Whether the API level has been chosen already, so that `client` leaves it alone.
+        self._has_api_level = False
+        self._login: Optional[Dict[str, Any]] = None
 
     def call(self, method: str, path: str, body: Any = None, taken: "tuple[int, ...]" = ()) -> Any:
         """Any call of the control API by its path, such as `clock/advance`; answers its JSON."""
+        if method != "GET" and path.lstrip("/").startswith(("state", "reset", "snapshots")):
+            self._login = None
         try:
             return control.call(f"{self.url}/__admin/{path.lstrip('/')}", method, body, self._token, taken)
         except ServerError:
@@ -62,14 +75,22 @@ class World:
     # The API under test
 
     def client(
-        self, api_key: Optional[str] = "api-key", api_secret: Optional[str] = "api-secret",
-        account_id: Optional[str] = "123", username: Optional[str] = None, password: Optional[str] = None,
+        self, api_key: Optional[str] = _FromSeed("api-key"), api_secret: Optional[str] = _FromSeed("api-secret"),
+        account_id: Optional[str] = _FromSeed("123"), username: Optional[str] = None, password: Optional[str] = None,
     ) -> Any:
-        """A client of the official SDK. The world speaks the API level of the installed version, unless told another."""
+        """A client of the official SDK, by default with the seed's first credential.
+
+        The world uses the API level of the installed SDK unless another was chosen.
+        """
         level = sdk_level()
         if not level:
             raise MockError("client() needs the official SDK: pip install scheduler0")
-        self.settings(api_level=self._api_level or level)
+        if not self._has_api_level:
+            self.settings(api_level=self._api_level or level)
+        login = self._seed_login()
+        api_key, api_secret, account_id = (
+            login[name] if isinstance(given, _FromSeed) else given
+            for name, given in [("apiKey", api_key), ("apiSecret", api_secret), ("accountId", account_id)])
         if username:
             api_key = api_secret = None
         if "scheduler0" not in sys.modules:
@@ -83,10 +104,20 @@ class World:
     @property
     def environment(self) -> Dict[str, str]:
         """The connection as environment variables, those that `scheduler0-mock exec` exports."""
+        login = self._seed_login()
         return {
-            "SCHEDULER0_BASE_URL": self.url, "SCHEDULER0_API_KEY": "api-key", "SCHEDULER0_API_SECRET": "api-secret",
-            "SCHEDULER0_ACCOUNT_ID": "123", "SCHEDULER0_USERNAME": "username", "SCHEDULER0_PASSWORD": "password",
+            "SCHEDULER0_BASE_URL": self.url, "SCHEDULER0_API_KEY": login["apiKey"],
+            "SCHEDULER0_API_SECRET": login["apiSecret"], "SCHEDULER0_ACCOUNT_ID": login["accountId"],
+            "SCHEDULER0_USERNAME": login["username"], "SCHEDULER0_PASSWORD": login["password"],
         }
+
+    def _seed_login(self) -> Dict[str, str]:
+        """The quickstart values stand in where the seed has no credential, or the control API is off."""
+        try:
+            login = self._login or self.call("GET", "login")
+        except MockError:
+            login = {}
+        return {name: str(login.get(name) or default) for name, default in _QUICKSTART.items()}
 
     # Time
 
@@ -114,16 +145,18 @@ class World:
         return read(Clock, self.call("PUT", "clock", members({"mode": mode, "now": now, **more})))
 
     def advance(
-        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False, **by: float
+        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False, **by: Any
     ) -> Advance:
         """Runs everything that falls due, each at its own instant, and answers when all has settled.
 
-        How far: `days=7, hours=1` (as `timedelta` has them, or one), `to=` an instant, or `next=3`: to the third instant
+        How far: `days=7, hours=1` (as `timedelta` has them, or one), `"7d"`, `to=` an instant, or `next=3`: to the third instant
         from now at which a job runs. A dry run moves nothing and tells what would run.
         """
+        if isinstance(to, str) and not re.match(r"\s*\d{4}-", to) and not by:
+            to, by = None, {"by": to}
         if (to is not None) + (next is not None) + bool(by) != 1:
             raise TypeError("advance() takes one of: a duration such as days=7, to=, next=")
-        duration = to if isinstance(to, timedelta) else timedelta(**by) if by else None
+        duration = to if isinstance(to, timedelta) else by["by"] if list(by) == ["by"] else timedelta(**by) if by else None
         instant = None if to is None or isinstance(to, timedelta) else rfc3339(to)
         body = members({"by": duration, "to": instant, "next": next, "dry_run": dry_run})
         return read(Advance, self.call("POST", "clock/advance", body))

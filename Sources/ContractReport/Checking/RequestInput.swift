@@ -58,7 +58,8 @@ struct ExpectedInput: Sendable {
             let row = whole.fields["data"].flatMap { $0.fields.isEmpty ? nil : $0 } ?? whole
             names.formUnion(row.fields.keys.map { $0.lowercased() })
         }
-        return names
+        // The official Python SDK sends `date_created` back as `dateCreated`.
+        return names.union(names.map { name in name.filter { $0 != "_" } })
     }
 
     func sort(query: [RecordedExchange.Field], body json: JSON?) -> RequestInput {

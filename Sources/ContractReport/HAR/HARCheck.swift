@@ -9,6 +9,8 @@ public struct HARCheck: Sendable {
         public var hosts: [String] = []
         /// Whether a request that breaks the document is a breach.
         public var strictRequests = false
+        /// Whether input that the server ignores is a breach.
+        package var failsOnIgnored = false
         public var minimumCoverage: Double?
         /// Breaches that are accepted.
         public var baseline: Baseline?
@@ -51,6 +53,7 @@ public struct HARCheck: Sendable {
                 coverage: Coverage(of: checker.document, source: source), startedAt: nil)
         if earlier != nil { report.target += ", \(file.name)" }
         report.minimumCoverage = options.minimumCoverage
+        if options.failsOnIgnored { report.severities[.ignored] = .breach }
         report.baseline = options.baseline
         report.habits = options.habits
         let countBefore = report.exchangeCount

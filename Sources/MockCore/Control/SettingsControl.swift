@@ -5,6 +5,9 @@ import WireJSON
 struct SettingsControl {
     static let handlers: [String: ControlHandler] = [
         "getSettings": { ControlReply.json(SettingsControl(world: $0.world).json) },
+        "getLogin": { request in
+            ControlReply.json(try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json() })
+        },
         "setSettings": { request in
             let control = SettingsControl(world: request.world)
             try control.change(request.body)
@@ -16,14 +19,7 @@ struct SettingsControl {
 
     private var api: Scheduler0 { world.scheduler0 }
 
-    private var json: JSON {
-        let options = api.options
-        let quirks = options.quirks.sorted { $0.key < $1.key }.map { (key: $0.key, value: JSON.bool($0.value)) }
-        return [
-            "apiLevel": .string(options.apiLevel.rawValue), "profile": .string(options.profile.rawValue),
-            "quirks": .object(JSONObject(quirks)), "deliveries": .string(options.deliveries.rawValue),
-        ]
-    }
+    private var json: JSON { api.options.settingsJSON }
 
     /// What is left out stays. Jobs stay as they are; their specs are read anew, so every one of them must be one.
     private func change(_ change: ControlValues) throws {

@@ -7,7 +7,9 @@ enum StateControl {
         // The server reads a document beside the world; here one comes after the other.
         "setState": { request in
             let wall = request.engine.clock.wall
-            return try request.world.take(request.world.load(request.rawBody, wall: wall).read(), wall: wall)
+            return try request.world.take(
+                request.world.load(request.rawBody, overrides: request.parameters.text("settings"), wall: wall).read(),
+                wall: wall)
         },
     ]
 

@@ -47,12 +47,16 @@ public final class Differences {
     /// What the request under way has met; nil between requests.
     private var pending: [(difference: Difference, condition: Condition)]?
 
+    /// Quirks by name. One that is set to false is absent from the user's server, so it is not a difference.
+    var switches: [String: Bool] = [:]
+
     init() {}
 
     // MARK: Telling
 
     /// Between requests a difference is only written down for the first of its name: a million runs can meet the same.
     func note(_ name: String, _ condition: Condition, _ difference: () -> Difference) {
+        guard switches[name] != false else { return }
         if pending != nil {
             pending?.append((difference(), condition))
         } else if let index = entries.firstIndex(where: { $0.difference.name == name }) {

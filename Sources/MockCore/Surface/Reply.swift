@@ -66,7 +66,7 @@ public struct Notes: Sendable {
     /// The fault that touched it.
     public internal(set) var fault: String?
     /// It may break the document on purpose, as the real server does or as a test has scripted it: the check leaves it alone.
-    var isBeyondTheDocument = false
+    package var isBeyondTheDocument = false
     /// What was probably meant, when a call was refused; for people, in one line.
     public internal(set) var hint: String?
 

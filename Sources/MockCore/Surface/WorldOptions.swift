@@ -56,11 +56,22 @@ public struct WorldOptions: Sendable {
     public var baseURL = "http://127.0.0.1:7070"
     /// Folder of `/cluster/backup`.
     public var backupDirectory = "backups"
+    /// What is weaker and what is stronger than the settings of a seed.
+    var layers = SettingsLayers()
 
     public init() {}
 }
 
 extension WorldOptions {
+    /// The settings in effect, wherever they came from.
+    var settingsJSON: JSON {
+        let quirks = self.quirks.sorted { $0.key < $1.key }.map { (key: $0.key, value: JSON.bool($0.value)) }
+        return [
+            "apiLevel": .string(apiLevel.rawValue), "profile": .string(profile.rawValue),
+            "quirks": .object(JSONObject(quirks)), "deliveries": .string(deliveries.rawValue),
+        ]
+    }
+
     /// With what `PUT settings` says; what it leaves out stays.
     ///
     /// Documented: product decisions, section 5.

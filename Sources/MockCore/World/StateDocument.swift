@@ -33,6 +33,7 @@ struct StateDocument {
         for table in StateTable.all {
             let isList = try source.rows(of: table.name) { index, row in
                 try rows.add(row, to: table, pointer: "/\(table.name)/\(index)")
+                if index == 0 { try SeedLogin(api: world.scheduler0, db: db).noteFirstRow(of: table.name) }
             }
             guard isList else { throw reader.fail("/\(table.name)", "is not a list") }
         }
@@ -68,12 +69,13 @@ struct StateDocument {
             guard let value = try reader.value(object[key], column(), pointer: "") else { return }
             try engine.keep(name, value, db)
         }
-        if let settings = try setting("settings", as: "Settings") {
+        let settings = try setting("settings", as: "Settings")
+        if let settings {
             do throws(ControlError) { _ = try world.options.changed(by: settings) } catch {
                 throw reader.fail("/settings", error.error)
             }
-            try WorldSettings.keep(settings, of: world, db)
         }
+        try WorldSettings.keep(ofSeed: settings?.json ?? [:], of: world, db)
         // How specs are read depends on them.
         try world.useSettings(db)
         if let clock = try setting("clock", as: "ClockSetting") {
@@ -140,7 +142,7 @@ struct StateDocument {
     func members() throws -> JSONObject {
         var object = JSONObject()
         object.append("createdAt", .string(engine.createdAt.rfc3339()))
-        object.append("settings", try WorldSettings.stored(db, engine))
+        object.append("settings", world.scheduler0.options.settingsJSON)
         object.append("clock", ClockState.json(engine.clock))
         object.append("faults", engine.faults.json(at: engine.clock.latest))
         for api in world.apis {

@@ -56,10 +56,15 @@ public struct LoadedState: Sendable {
 extension World {
     /// What it takes to read a state for this world.
     public func load(_ body: LongBody, wall: Instant) throws(ControlError) -> StateLoad {
+        try load(body, overrides: nil, wall: wall)
+    }
+
+    /// - Parameter overrides: Settings, as JSON text, that take precedence over the document's.
+    package func load(_ body: LongBody, overrides: String?, wall: Instant) throws(ControlError) -> StateLoad {
         engine.clock.observe(wall)
         try mustNotAdvance()
         return StateLoad(
-            body: body, options: scheduler0.options, document: document, clock: engine.clock,
+            body: body, options: try optionsForLoading(overrides: overrides), document: document, clock: engine.clock,
             isInFile: !engine.store.isInMemory)
     }
 

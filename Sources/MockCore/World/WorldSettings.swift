@@ -11,23 +11,46 @@ enum WorldSettings {
 
     /// Adds to what is stored already.
     static func keep(_ change: ControlValues, of world: World, _ db: Database) throws {
-        var all = try stored(db, world.engine).objectValue ?? [:]
-        for (name, value) in change.json.objectValue ?? [:] {
-            guard name == "quirks", var quirks = all[name]?.objectValue else {
-                all[name] = value
-                continue
-            }
-            for (quirk, isOn) in value.objectValue ?? [:] { quirks[quirk] = isOn }
-            all[name] = .object(quirks)
-        }
-        try world.engine.keep(name, JSON.object(all).text, db)
+        try world.engine.keep(name, SettingsLayers.resolve([try stored(db, world.engine), change.json]).text, db)
+    }
+
+    /// Stores the settings of a seed that is being loaded, in their order of precedence.
+    static func keep(ofSeed seed: JSON, of world: World, _ db: Database) throws {
+        let all = world.options.layers.resolve(seed: seed, changed: try stored(db, world.engine))
+        if all != [:] { try world.engine.keep(name, all.text, db) }
     }
 }
 
 extension World {
+    /// Whether nothing has happened since the seed was loaded.
+    package var holdsOnlyItsSeed: Bool { isUntouched }
+
+    /// The options of the world that a state document is read into.
+    ///
+    /// - Parameter overrides: Settings, as JSON text, that take precedence over the document's.
+    func optionsForLoading(overrides: String?) throws(ControlError) -> WorldOptions {
+        var loading = options
+        loading.layers = SettingsLayers()
+        if let overrides {
+            guard let json = try? JSON.parse(overrides) else {
+                throw .body("the parameter settings is not JSON", hint: "for example {\"profile\":\"server\"}")
+            }
+            let values = try ControlDocument.builtIn.read(json, as: "Settings", at: "settings")
+            _ = try options.changed(by: values)
+            loading.layers.overrides = values.json
+        }
+        do {
+            loading.layers.inherited = try engine.store.access { db in try WorldSettings.stored(db, engine) }
+        } catch {
+            throw .ours(error)
+        }
+        return loading
+    }
+
     /// From now on; whoever calls this plans anew.
     func use(_ options: WorldOptions) {
         scheduler0.use(options)
+        scheduler0.differences.switches = options.quirks
         flask.quirks = scheduler0.quirks
     }
 

@@ -43,6 +43,8 @@ struct Admin: Sendable {
         case "getControlDocument":
             let text = String(decoding: try ControlDocument.builtIn.bytes, as: UTF8.self)
             return Reply(status: 200, headers: [("Content-Type", "application/json")], body: .text(text))
+        case let id where TestControl.operations.contains(id):
+            return try await TestControl(worlds: worlds, name: name).respond(to: call)
         case "listWorlds": return list
         case "dropWorld": return await drop(call.parameters.text("name") ?? "")
         default:

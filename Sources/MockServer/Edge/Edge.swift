@@ -70,8 +70,9 @@ struct Edge: Sendable {
         if !reply.violations.isEmpty { report(reply.violations, of: call, world: name) }
         if let hint = reply.notes.hint { say(hint, reply.status, call, world: name) }
         reply.encode()
-        let (id, isAwaited) = world.requests.append(
-            RequestRow(call, reply, took: clock.uptime - start + reply.delay.duration))
+        let row = RequestRow(call, reply, took: clock.uptime - start + reply.delay.duration)
+        world.audit.add(row)
+        let (id, isAwaited) = world.requests.append(row)
         world.events.tell(
             "request",
             [
@@ -95,6 +96,7 @@ struct Edge: Sendable {
         reply.notes = Notes(at: await world.now, hint: hint)
         reply.encode()
         let row = RequestRow(call, reply, took: .zero)
+        world.audit.add(row)
         let (id, isAwaited) = world.requests.append(row)
         if isAwaited { await world.recordHasGrown(id, []) }
         return .pageNotFound

@@ -108,6 +108,7 @@ const DETAILS = {
     return [`${row.method} ${row.path}`, [copy(row.curl)],
       facts(["Received", fullText(Date.parse(row.at))], ["Answered", `${row.status} after ${row.milliseconds} ms`], ["Operation", row.operation], ["Query", row.query],
         ["Violation", list(row.violations.map(note => `${note.in}: ${note.pointer} ${note.sentence}`))],
+        ["Ignored", list(row.ignored.map(note => capital(note.sentence)))],
         ["Difference", list(row.differences.map(note => `${note.name}: ${note.sentence}`))],
         ["Hint", capital(row.hint ?? "")], ["Nearest", list(row.nearest)], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
       ...message("Request", row.request, notes.filter(note => note.in === "request")),

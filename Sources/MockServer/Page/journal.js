@@ -15,6 +15,7 @@ function drawTabs() {
   if (focused) $("tabs").querySelector(`[data-tab=${state.tab}]`).focus();
   const odd = (n, one, tab, only) => n ? h("button", { class: "plain odd", onclick: () => show(tab, only) }, many(n, one)) : "";
   $("alerts").replaceChildren(odd(requests.filter(row => row.violations.length).length, "violation", "requests", "odd"),
+    odd(requests.filter(row => row.ignored.length).length, "ignored input", "requests", "odd"),
     odd(requests.filter(row => row.differences.length).length, "difference", "requests", "odd"),
     faults.length ? h("button", { class: "plain odd", onclick: () => show("faults") }, `${many(faults.length, "fault")} on`) : "");
 }
@@ -87,11 +88,12 @@ function listDeliveries() {
 function remark(row) {
   if (row.fault) return `Fault ${row.fault}`;
   const note = row.violations[0], difference = row.differences[0];
+  if (!note && row.ignored.length) return capital(row.ignored[0].sentence);
   return note ? `Violation: ${note.pointer} ${note.sentence}` : difference ? `Difference: ${difference.sentence}` : capital(row.hint ?? "");
 }
 function listRequests() {
   const { requests, totals, only } = state, more = older(requests, totals.requests);
-  const all = requests.filter(row => only !== "odd" || row.violations.length || row.differences.length);
+  const all = requests.filter(row => only !== "odd" || row.violations.length || row.ignored.length || row.differences.length);
   if (!all.length) return nothing(!requests.length ? `No client has called yet. Give yours the base URL ${home}`
     : `${more.length ? `Each of the last ${requests.length} requests` : "Every request"} agrees with the contract and with the real server.`).concat(more);
   return all.map((row, i) => line(`request-${row.id}`, ...stamp(row, all[i - 1]), cell(row.method, "soft"), cell(row.path),

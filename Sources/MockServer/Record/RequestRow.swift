@@ -47,7 +47,8 @@ struct RequestRow: RecordRow {
 
     // MARK: As the control API shows it
 
-    func summary(_ document: OpenAPIDocument) -> JSONObject {
+    var summary: JSONObject {
+        let checked = checked
         let query = call.target.split(separator: "?", maxSplits: 1).dropFirst().first ?? ""
         return [
             "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(call.sentMethod),
@@ -55,34 +56,20 @@ struct RequestRow: RecordRow {
             "operation": operation.map(JSON.string) ?? .null, "status": status == 0 ? .null : .int(Int64(status)),
             "milliseconds": milliseconds, "fault": notes.fault.map(JSON.string) ?? .null,
             "differences": .array(differences.map(\.json)),
-            "violations": .array((requestViolations(document) + violations).map(\.note)),
+            "violations": .array((checked.request + violations).map(\.note)),
+            "ignored": .array(checked.input.ignored.map(\.json)),
             "hint": notes.hint.map(JSON.string) ?? .null,
         ]
     }
 
     func whole(_ document: OpenAPIDocument) -> JSON {
-        var object = summary(document)
+        var object = summary
         let nearest = operation == nil ? document.lookalikes(method: call.method, path: call.path) : []
         object.append("nearest", .array(nearest.map(JSON.string)))
         object.append("request", .message(call.headers, call.body))
         object.append("answer", .message(answerHeaders, answerBody))
         object.append("curl", .string(CurlLine(recorded).text))
         return .object(object)
-    }
-
-    /// What in the request the document does not allow. That a client calls its JSON something else harms nobody.
-    private func requestViolations(_ document: OpenAPIDocument) -> [Violation] {
-        // Names of operations stand in the document of the second API as well.
-        guard call.path.hasPrefix("/api/v1/"), let operation = operation.flatMap(document.operation(id:)) else {
-            return []
-        }
-        var headers = call.headers.filter { $0.name.lowercased() != "content-type" }.map { ($0.name, $0.value) }
-        headers.append(("Content-Type", "application/json"))
-        let exchange = Exchange(
-            method: call.method, path: call.path, query: call.query.map { ($0.name, $0.value) },
-            requestHeaders: headers,
-            requestBody: .bytes(call.body), status: status)
-        return document.requestViolations(of: exchange, for: operation)
     }
 
     var recorded: RecordedExchange {

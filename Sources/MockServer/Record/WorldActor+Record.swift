@@ -19,7 +19,7 @@ extension WorldActor {
                 }
             }
             return list(requests, "requests", call.parameters, { Self.passes($0, call.parameters) }) {
-                .object($0.summary(document))
+                .object($0.summary)
             }
         case "getRequest": return find(requests, call.parameters, "request") { $0.whole(document) }
         case "getRequestsAsHAR":

@@ -27,6 +27,7 @@ actor WorldActor {
     let repeats = Repeats()
     var told = Told()
     nonisolated let events: EventFeed
+    nonisolated let audit: WorldAudit
     /// What clients sent to the API.
     nonisolated let requests: Record<RequestRow>
     /// The webhooks that were sent.
@@ -40,6 +41,7 @@ actor WorldActor {
         deliveryClient = recipe.deliveryClient
         statistics = recipe.statistics
         logger = recipe.logger
+        audit = WorldAudit(of: name, server: recipe.statistics.audit)
         requests = Record(in: recipe.recordRoom)
         sent = Record(in: recipe.recordRoom)
         events = EventFeed(firstID: clock.now.milliseconds * 1000)
@@ -84,7 +86,7 @@ actor WorldActor {
     /// The document is read beside the world, which is served meanwhile.
     private func load(_ call: ControlCall) async -> Reply {
         do throws(ControlError) {
-            let load = try world.load(call.rawBody, wall: clock.now)
+            let load = try world.load(call.rawBody, overrides: call.parameters.text("settings"), wall: clock.now)
             let state = try await LongWork.run { Result { () throws(ControlError) in try load.read() } }.get()
             let reply = try world.take(state, wall: clock.now)
             deliveries.drop { !world.awaits($0) }
@@ -172,7 +174,9 @@ actor WorldActor {
 
     /// One line for each name, however many worlds and requests meet it.
     private func reportDifferences() {
-        for difference in statistics.add(world.takeDifferences()) {
+        let differences = world.takeDifferences()
+        audit.add(differences)
+        for difference in statistics.add(differences) {
             logger.warning(
                 "differs from the real server (\(difference.name)): \(difference.sentence). \(difference.instead)",
                 metadata: ["world": "\(name)"])

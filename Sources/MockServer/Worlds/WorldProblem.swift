@@ -6,11 +6,13 @@ enum WorldProblem: Error, Equatable {
     case tooMany(limit: Int)
     case cannotMake(WorldName, String)
     case stopping
+    case testEnded(WorldName)
 
     var status: Int {
         switch self {
         case .tooMany, .stopping: 503
         case .cannotMake: 500
+        case .testEnded: 410
         }
     }
 
@@ -18,6 +20,7 @@ enum WorldProblem: Error, Equatable {
         switch self {
         case .tooMany(let limit): "there are \(limit) worlds beside the default one, and no more are made"
         case .cannotMake(let name, let reason): "the world \(name) cannot be made: \(reason)"
+        case .testEnded(let name): "the test that owned the world \(name) has ended"
         case .stopping: "the server is stopping"
         }
     }
@@ -26,6 +29,7 @@ enum WorldProblem: Error, Equatable {
         switch self {
         case .tooMany: "drop those that are done with: DELETE /__admin/worlds/{name}"
         case .cannotMake: "see the server's log"
+        case .testEnded: "stop the thread or fixture that still uses it before the test ends"
         case .stopping: "start it again"
         }
     }

@@ -41,6 +41,8 @@ final class Worlds: Sendable {
     private struct Shelf {
         var places: [WorldName: Place] = [:]
         var isStopped = false
+        /// The worlds of tests that have ended, by `WorldName.number`, in two generations to bound their memory.
+        var closed: (recent: Set<UInt64>, older: Set<UInt64>) = ([], [])
     }
 
     /// Whether the seed is planted in the time of an ordinary request: to hand that to another thread would double it.
@@ -89,6 +91,9 @@ final class Worlds: Sendable {
         try shelf.withLock { shelf throws(WorldProblem) -> Place in
             if let place = shelf.places[name] { return place }
             guard !shelf.isStopped else { throw .stopping }
+            if shelf.closed.recent.contains(name.number) || shelf.closed.older.contains(name.number) {
+                throw .testEnded(name)
+            }
             guard shelf.places.count <= recipe.limit else { throw .tooMany(limit: recipe.limit) }
             let place = new()
             shelf.places[name] = place
@@ -115,6 +120,25 @@ final class Worlds: Sendable {
         giveMemoryBack()
         return true
     }
+
+    /// Drops a test's world. A late request gets an error instead of creating it again.
+    func close(_ name: WorldName) async {
+        shelf.withLock { shelf in
+            if shelf.closed.recent.count >= 50_000 { shelf.closed = ([], shelf.closed.recent) }
+            _ = shelf.closed.recent.insert(name.number)
+        }
+        _ = await drop(name)
+    }
+
+    /// Lets a new test use the name.
+    func reopen(_ name: WorldName) {
+        shelf.withLock { shelf in
+            _ = shelf.closed.recent.remove(name.number)
+            _ = shelf.closed.older.remove(name.number)
+        }
+    }
+
+    var statistics: Statistics { recipe.statistics }
 
     /// Once for all worlds that are dropped within a second, since it goes through all memory.
     private func giveMemoryBack() {

@@ -1,6 +1,7 @@
 import ContractReport
 import MockCore
 import MockServer
+import WireJSON
 
 /// The environment of a command that runs against a server of ours.
 enum ExecEnvironment {
@@ -13,10 +14,10 @@ enum ExecEnvironment {
         variables["SCHEDULER0_BASE_URL"] = server.baseURL
         variables["SCHEDULER0_USERNAME"] = world.operatorUsername
         variables["SCHEDULER0_PASSWORD"] = world.operatorPassword
-        let login = SeedLogin(world.seed)
-        if let id = login.accountID { variables["SCHEDULER0_ACCOUNT_ID"] = String(id) }
-        if let key = login.apiKey { variables["SCHEDULER0_API_KEY"] = key }
-        if let secret = login.apiSecret { variables["SCHEDULER0_API_SECRET"] = secret }
+        let login = try waitFor { try await server.world().call("GET", "login") }
+        if let id = login["accountId"]?.intValue { variables["SCHEDULER0_ACCOUNT_ID"] = String(id) }
+        if let key = login["apiKey"]?.stringValue { variables["SCHEDULER0_API_KEY"] = key }
+        if let secret = login["apiSecret"]?.stringValue { variables["SCHEDULER0_API_SECRET"] = secret }
         exempt(RequestURL(server.baseURL).host, fromProxiesOf: &variables)
         return variables
     }

@@ -29,7 +29,7 @@ struct GivenOptions {
         guard command is Contract else { return }
         if values["list"] != nil { return warn(values.keys.filter { $0 != "list" }, "with --list") }
         guard try environment.value(values["har"]?.first, "har") != nil else {
-            return warn(["strict-requests"], "without --har")
+            return warn(["strict-requests", "fail-on-ignored"], "without --har")
         }
         if let name = Set(values.keys).subtracting(Self.ofHAR).min() {
             throw CommandFailure.cannotStart("--\(name) has no effect with --har, which sends no requests")

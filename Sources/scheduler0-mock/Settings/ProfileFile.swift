@@ -19,30 +19,21 @@ struct ProfileFileFlags: ParsableArguments {
 
 /// A file of settings, in the form that `PUT /__admin/settings` takes.
 struct ProfileFile {
-    let settings: JSON
-    let quirks: [String: Bool]
+    /// The default options with the file's settings.
+    private(set) var options = WorldOptions()
 
+    var settings: JSON { options.chosenSettings }
+    var quirks: [String: Bool] { options.quirks }
     var profile: Profile? { settings["profile"]?.stringValue.flatMap(Profile.init(rawValue:)) }
     var apiLevel: APILevel? { settings["apiLevel"]?.stringValue.flatMap(APILevel.init(rawValue:)) }
 
     init(path: String) throws(CommandFailure) {
-        let body: [UInt8]
-        do { body = try InputFile(path: path, kind: .profile).json().serialized() } catch {
+        let json: JSON
+        do { json = try InputFile(path: path, kind: .profile).json() } catch {
             throw .cannotStart("--profile-file: \(error)")
         }
-        do {
-            settings = try ControlDocument.builtIn.read(Call(method: "PUT", path: "/settings", body: body)).body
-                .json
-        } catch {
+        do { try options.choose(json) } catch {
             throw .cannotStart("--profile-file: \(path): \(error.error); \(error.hint)")
         }
-        var quirks: [String: Bool] = [:]
-        for (name, value) in settings["quirks"]?.objectValue ?? [:] {
-            guard Quirk(name: name) != nil, let isOn = value.boolValue else {
-                throw .cannotStart("--profile-file: \(path): quirks.\(name): expected a known quirk, true or false")
-            }
-            quirks[name] = isOn
-        }
-        self.quirks = quirks
     }
 }

@@ -17,6 +17,8 @@ struct WorldFlags: ParsableArguments {
     @Option(help: "Follow the API documentation, or reproduce the real server's deviations. (default: documented)")
     var profile: Profile?
 
+    @OptionGroup var profileFile: ProfileFileFlags
+
     @Option(
         help: ArgumentHelp(
             "Reproduce one deviation of the real server. Repeatable. See: scheduler0-mock differences.",
@@ -65,13 +67,10 @@ struct WorldFlags: ParsableArguments {
 
     /// The options for the core, from the flags, the environment and the defaults.
     func options(_ environment: Environment) throws(CommandFailure) -> WorldOptions {
-        var options = WorldOptions()
+        var options = try profileFile.read(environment)?.options ?? WorldOptions()
         options.seed = try seed(environment)
         options.clock = try clockSetting(environment)
-        if let value = try environment.value(apiLevel, "api-level") { options.apiLevel = value }
-        if let value = try environment.value(profile, "profile") { options.profile = value }
-        options.quirks = try quirks(environment)
-        if let value = try environment.value(deliveries, "deliveries") { options.deliveries = value }
+        try chooseSettings(&options, environment)
         if let value = try environment.value(username, "username") { options.operatorUsername = value }
         if let value = try environment.value(password, "password") { options.operatorPassword = value }
         if let value = try environment.value(backupDir, "backup-dir") { options.backupDirectory = value }
@@ -80,6 +79,24 @@ struct WorldFlags: ParsableArguments {
         if let value = try environment.value(maxEvents, "max-events") { options.maxEvents = value.number }
         options.strictContract = try environment.isSet(strictContract, "strict-contract")
         return options
+    }
+
+    /// Options take precedence over the profile file, and both over the seed.
+    private func chooseSettings(_ options: inout WorldOptions, _ environment: Environment) throws(CommandFailure) {
+        if let value = try environment.value(apiLevel, "api-level") {
+            options.apiLevel = value
+            options.markAsChosen(["apiLevel"])
+        }
+        if let value = try environment.value(profile, "profile") {
+            options.profile = value
+            options.markAsChosen(["profile"])
+        }
+        if let value = try environment.value(deliveries, "deliveries") {
+            options.deliveries = value
+            options.markAsChosen(["deliveries"])
+        }
+        options.quirks.merge(try quirks(environment)) { $1 }
+        if !options.quirks.isEmpty { options.markAsChosen(["quirks"]) }
     }
 
     /// In the environment the names are separated by commas.

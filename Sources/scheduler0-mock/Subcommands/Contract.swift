@@ -30,6 +30,8 @@ struct Contract: ParsableCommand {
     @Flag(help: "With --har: also fail on requests that violate the OpenAPI document.")
     var strictRequests = false
 
+    @OptionGroup var ignored: IgnoredInputFlags
+
     @Option(
         help: ArgumentHelp(
             "Run only these scenarios (comma-separated names or prefixes). See --list.", valueName: "names"))
@@ -153,6 +155,7 @@ struct Contract: ParsableCommand {
         let profile = try environment.value(profile, "profile")
         options.habits = Habit.ofExchanges { _ in profile == .server }
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
+        options.failsOnIgnored = try ignored.fails(environment)
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
         options.baseline = try baseline.known(environment)
         let check = HARCheck(document: contract, source: source, options: options)

@@ -1,27 +1,32 @@
 import ArgumentParser
+import ContractReport
 import Logging
 import MockCore
 import MockServer
 import Sockets
+import WireJSON
 
 /// `exec`: runs a command beside a server of its own.
 struct Exec: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "exec",
-        abstract: "Run a command beside a fresh server on a free port.",
+        abstract: "Run a command against a fresh server on a free port, and report on its requests.",
         usage: "scheduler0-mock exec [options] -- command [arguments]",
         discussion: """
-            The command finds the server in SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET,
-            SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD.
-            Its exit code is the command's; 128+n when signal n ended it. With --strict-contract it is 1 when the
-            command succeeded and an answer broke the OpenAPI document.
+            The command finds the server in SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET, \
+            SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD. The pytest plugin uses this server \
+            and its settings.
+            The exit code is the command's, or 128+n if signal n ended it. It is 1 if the command succeeded but a \
+            check asked for under Verdict, or --strict-contract, failed.
             """)
 
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
-    @Flag(help: "Exit 1 when the command succeeded and the real server would have done otherwise somewhere.")
-    var failOnDifferences = false
+    @OptionGroup(title: "Verdict")
+    var verdict: VerdictFlags
+
+    @OptionGroup var reports: ReportFlags
 
     @OptionGroup(title: "Log")
     var log: LogFlags
@@ -39,42 +44,44 @@ struct Exec: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .warning))
         options.port = 0
-        let fails = try environment.isSet(failOnDifferences, "fail-on-differences")
-        let exitCode = try Self.run(command, options, environment, failsOnDifferences: fails)
-        if exitCode != 0 { throw CommandFailure.exit(exitCode) }
-    }
+        let destinations = try reports.destinations(environment)
+        var report = try Audit.emptyReport()
+        try verdict.apply(to: &report, environment)
+        if options.world.strictContract { report.severities[.response] = .breach }
 
-    private static func run(
-        _ command: [String], _ options: ServerOptions, _ environment: Environment, failsOnDifferences: Bool
-    ) throws -> Int32 {
-        let server = try waitFor { try await MockServer.startForCommand(options) }
-        let result = Result { () throws -> Int32 in
-            try ChildProcess(
-                command: command,
-                environment: ExecEnvironment.variables(server, options.world, environment)
-            ).wait()
+        let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
+        server.statistics.startAudit(with: report)
+        let result = Result {
+            var variables = try ExecEnvironment.variables(server, options.world, environment)
+            variables["SCHEDULER0_EXEC"] = try pluginInstructions(server, options.world, environment).text
+            return try ChildProcess(command: command, environment: variables).wait()
         }
         try waitFor { try await server.stop() }
         let exitCode = try result.get()
-        let requests = server.statistics.requestsServed
-        let violations = server.statistics.contractViolations
+
+        report = server.statistics.audit.report ?? report
+        if exitCode != 0 {
+            report.checks.append(Check(name: "exited with code \(exitCode)", story: "command", outcome: .failed))
+        }
         Standard.error.write(
-            "scheduler0-mock exec: \(requests) requests served, \(violations) contract violations\n")
-        let differences = server.statistics.differences
-        if !differences.isEmpty { Standard.error.write(report(differences)) }
-        let isBroken = options.world.strictContract && violations > 0 || failsOnDifferences && !differences.isEmpty
-        return exitCode == 0 && isBroken ? 1 : exitCode
+            RunSummary(report).text(
+                prefix: "scheduler0-mock exec: ", requests: server.statistics.requestsServed,
+                showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
+        try ReportFlags.write(report, to: destinations, environment)
+        if report.isBreach { throw CommandFailure.exit(exitCode == 0 ? 1 : exitCode) }
     }
 
-    /// What would have been red in production, for whoever has just seen green.
-    private static func report(_ differences: [Differences.Entry]) -> String {
-        let lines = differences.map { entry in
-            """
-              \(entry.difference.name) (\(entry.count)): \(entry.difference.sentence)
-                \(entry.difference.instead)
-
-            """
-        }
-        return "scheduler0-mock exec: the real server would have done otherwise:\n" + lines.joined()
+    /// Tells the pytest plugin to use this server, and which of its own defaults not to apply.
+    private func pluginInstructions(
+        _ server: RunningServer, _ options: WorldOptions, _ environment: Environment
+    ) throws(CommandFailure) -> JSON {
+        var seed: JSON = [:]
+        if case .document(let document, _) = options.seed { seed = document }
+        let mode = try environment.value(world.clock, "clock"), now = try environment.value(world.now, "now")
+        return [
+            "url": .string(server.baseURL), "settings": options.chosenSettings,
+            "apiLevel": options.chosenSettings["apiLevel"] ?? seed["settings"]?["apiLevel"] ?? .null,
+            "clock": .bool(mode == .real || now != nil || seed["clock"] != nil),
+        ]
     }
 }

@@ -1,0 +1,29 @@
+import WireJSON
+
+/// What a test logs in with: the seed's first credential and the operator's login.
+struct SeedLogin {
+    let api: Scheduler0
+    let db: Database
+
+    /// Remembers the row just inserted as the first of its list in the seed. IDs need not be in order there.
+    func noteFirstRow(of table: String) throws {
+        guard table == "credentials" || table == "accounts" else { return }
+        try api.engine.keep("first_of_\(table)", try db.count("SELECT COALESCE(MAX(id), 0) FROM \(table)"), db)
+    }
+
+    func json() throws -> JSON {
+        func first(_ table: String) throws -> Int64 {
+            try db.count(
+                "SELECT COALESCE((SELECT value FROM world WHERE name = 'first_of_\(table)'), MIN(id), 0) FROM \(table)")
+        }
+        let credential = try db.first(
+            "SELECT account_id, api_key, secret FROM credentials WHERE id = ?", [try first("credentials")]
+        ) { (account: $0[0] as Int64, key: $0[1] as String, secret: $0[2] as String) }
+        let account = try credential?.account ?? first("accounts")
+        return [
+            "accountId": account > 0 ? .int(account) : .null, "apiKey": credential.map { .string($0.key) } ?? .null,
+            "apiSecret": credential.map { .string($0.secret) } ?? .null,
+            "username": .string(api.options.operatorUsername), "password": .string(api.options.operatorPassword),
+        ]
+    }
+}

@@ -1,0 +1,61 @@
+package import WireJSON
+
+/// The order of precedence of a world's settings. Every layer has the form that `PUT /__admin/settings` takes.
+///
+/// From weakest to strongest: the defaults, the initial seed, the profile file, command-line options, a test's marker,
+/// and changes made while the world runs. See docs/settings.md.
+package struct SettingsLayers: Sendable {
+    /// What the profile file and the command line chose. The initial seed cannot change it.
+    var commandLine: JSON = [:]
+    /// What the world had changed before a document was loaded into it.
+    var inherited: JSON = [:]
+    /// What takes precedence over that document.
+    var overrides: JSON = [:]
+
+    /// Merges layers, weakest first. A layer changes only the settings, and only the quirks, that it names.
+    package static func resolve(_ layers: [JSON]) -> JSON {
+        var all = JSONObject()
+        for layer in layers {
+            for (name, value) in layer.objectValue ?? [:] {
+                all[name] = name == "quirks" ? resolve([all[name] ?? [:], value]) : value
+            }
+        }
+        return .object(all)
+    }
+
+    /// What a world stores when it loads a seed with these settings.
+    ///
+    /// - Parameter changed: What was changed at run time, when the initial seed is loaded again at another date.
+    func resolve(seed: JSON, changed: JSON) -> JSON {
+        // A saved state names everything, so quirks switched since it was saved do not stay.
+        let isComplete = ["apiLevel", "profile", "quirks", "deliveries"].allSatisfy { seed[$0] != nil }
+        return Self.resolve([isComplete ? [:] : inherited, Self.removing(commandLine, from: seed), overrides, changed])
+    }
+
+    private static func removing(_ stronger: JSON, from layer: JSON) -> JSON {
+        var rest = layer.objectValue ?? [:]
+        for (name, value) in stronger.objectValue ?? [:] {
+            guard let own = rest[name] else { continue }
+            rest[name] = name == "quirks" ? removing(value, from: own) : JSON?.none
+        }
+        return .object(rest)
+    }
+}
+
+extension WorldOptions {
+    /// What the profile file and the command line chose.
+    package var chosenSettings: JSON { layers.commandLine }
+
+    /// Validates and applies settings from the profile file or the command line. A later call takes precedence.
+    package mutating func choose(_ settings: JSON) throws(ControlError) {
+        let values = try ControlDocument.builtIn.read(settings, as: "Settings")
+        self = try changed(by: values)
+        layers.commandLine = SettingsLayers.resolve([layers.commandLine, values.json])
+    }
+
+    /// Records that these settings, already applied, come from the command line.
+    package mutating func markAsChosen(_ names: [String]) {
+        let chosen = (settingsJSON.objectValue ?? [:]).filter { names.contains($0.key) }
+        layers.commandLine = SettingsLayers.resolve([layers.commandLine, .object(JSONObject(chosen))])
+    }
+}

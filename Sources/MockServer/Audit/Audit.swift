@@ -1,0 +1,59 @@
+package import ContractReport
+package import MockCore
+import OpenAPIContract
+import Synchronization
+
+/// A report that requests are added to as they are served: of a whole server, or of one test's world.
+///
+/// It costs nothing until it is started. Unlike the request log it survives resets, eviction and deleted worlds.
+package final class Audit: Sendable {
+    private let state = Mutex<Report?>(nil)
+
+    private static let prepared = APIDocument.builtIn.map { document in
+        var report = Report(
+            kind: .tests, target: "the test run", document: document.contract,
+            coverage: Coverage(of: document.contract), findingLimit: 1_000)
+        // Tests call unknown paths on purpose, and a wrong response is the mock's fault, not theirs.
+        report.severities = [.route: .warning, .response: .warning]
+        return report
+    }
+
+    /// An empty report of a test run, in which every finding is a warning.
+    package static func emptyReport() throws(ControlError) -> Report {
+        do { return try prepared.get() } catch { throw .ours(error) }
+    }
+
+    /// Nil until it is started.
+    package var report: Report? { state.withLock { $0 } }
+
+    var isStarted: Bool { state.withLock { $0 != nil } }
+
+    /// Does nothing if it has been started before.
+    func start(with report: Report) { state.withLock { if $0 == nil { $0 = report } } }
+
+    func add(_ checked: CheckedExchange, of exchange: RecordedExchange, source: String?) {
+        state.withLock { $0?.add(checked, of: exchange, source: source, bodyLimitBytes: 16 << 10) }
+    }
+
+    func add(_ differences: [Differences.Entry], source: String?) {
+        state.withLock { report in
+            for entry in differences {
+                let difference = entry.difference
+                report?.add(
+                    Finding(
+                        .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
+                        source: source, count: entry.count))
+            }
+        }
+    }
+}
+
+extension Statistics {
+    /// Starts the report over all worlds, with the differences met so far.
+    package func startAudit(with report: Report) {
+        guard !audit.isStarted else { return }
+        let earlier = differences
+        audit.start(with: report)
+        audit.add(earlier, source: nil)
+    }
+}

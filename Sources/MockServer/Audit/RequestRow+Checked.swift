@@ -1,0 +1,40 @@
+import ContractReport
+import MockCore
+import OpenAPIContract
+import WireJSON
+
+extension RequestRow {
+    private static let checker = try? ExchangeChecker(document: APIDocument.builtIn.get().contract)
+
+    /// What is wrong with this exchange, by the checker that `proxy` and `contract` use.
+    var checked: CheckedExchange {
+        var checked = CheckedExchange(operation: nil)
+        if call.path == "/scheduler" || call.path.hasPrefix("/scheduler/") {
+            checked.unchecked = ["requests to the Flask-APScheduler API (its responses are validated)"]
+        } else if let checker = Self.checker {
+            var exchange = recorded
+            // Like the real server, the mock reads a body as JSON whatever its Content-Type.
+            exchange.requestHeaders.removeAll { $0.name.lowercased() == "content-type" }
+            exchange.requestHeaders.append(.init("Content-Type", "application/json"))
+            checked = checker.checkRequest(exchange)
+            // The checker allows any base path. Here the API is at /api/v1 and nowhere else.
+            if checked.operation != nil, !call.path.hasPrefix("/api/v1/") || operation == nil && status == 404 {
+                checked = CheckedExchange(operation: nil)
+                checked.undocumented = .init(expected: "a path of the document", found: "\(call.method) \(call.path)")
+            }
+        }
+        checked.response = violations
+        if notes.isBeyondTheDocument { checked.unchecked.append("response body: set by a fault, a quirk or a script") }
+        return checked
+    }
+}
+
+extension IgnoredInput {
+    /// As the request log shows it.
+    var json: JSON {
+        [
+            "name": .string(name), "pointer": .string(pointer), "suggestion": suggestion.map(JSON.string) ?? .null,
+            "sentence": .string(message),
+        ]
+    }
+}

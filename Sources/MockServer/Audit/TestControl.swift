@@ -1,0 +1,68 @@
+import ContractReport
+import MockCore
+import OpenAPIContract
+import WireJSON
+
+/// The control calls of a test runner: one to set a test's world up, one to finish it, and the reports.
+struct TestControl {
+    static let operations: Set = ["beginTest", "getTestReport", "endTest", "startReport", "getReport"]
+
+    let worlds: Worlds
+    let name: WorldName
+
+    func respond(to call: ControlCall) async throws(ControlError) -> Reply {
+        switch call.operation.id {
+        case "beginTest": return try await begin(call.body)
+        case "startReport":
+            worlds.statistics.startAudit(with: try Audit.emptyReport())
+            return ControlReply.done
+        case "getReport": return try Self.report(worlds.statistics.audit, hint: "PUT /__admin/report starts one")
+        case "getTestReport":
+            guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).reply }
+            return try Self.report(world.audit.own, hint: "PUT /__admin/test with \"report\": true starts one")
+        default: return await end(keepingWorld: call.parameters.flag("keep"))
+        }
+    }
+
+    private func begin(_ body: ControlValues) async throws(ControlError) -> Reply {
+        worlds.reopen(name)
+        let actor: WorldActor
+        do { actor = try await worlds.open(name) } catch { return error.adminReply }
+        actor.audit.beginTest(named: body.text("name"), isCounted: body.flag("counted"))
+        if body.flag("report") { actor.audit.own.start(with: try Audit.emptyReport()) }
+        let chosen = SettingsLayers.resolve(body.list("settings").map(\.json))
+        let settings = SettingsLayers.resolve([body.json["defaults"] ?? [:], chosen])
+        let world = WorldHandle(baseURL: name.basePath, actor: actor)
+        let setUp: @Sendable () async -> Reply = {
+            do throws(ControlError) {
+                if settings != [:] { try await world.call("PUT", "settings", settings) }
+                if let clock = body.json["clock"] { try await world.call("PUT", "clock", clock) }
+                return ControlReply.json(["login": try await world.call("GET", "login"), "settings": chosen])
+            } catch {
+                return error.reply
+            }
+        }
+        // Setting the clock loads the seed again.
+        if worlds.plantsQuickly, await actor.isNew { return await setUp() }
+        return await LongWork.run(setUp)
+    }
+
+    private func end(keepingWorld: Bool) async -> Reply {
+        guard keepingWorld || name != .default else { return AdminProblem.defaultWorld.reply }
+        guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).reply }
+        if !keepingWorld { await worlds.close(name) }
+        return world.audit.own.report.map { ControlReply.json(JSONReport($0).partial) } ?? ControlReply.done
+    }
+
+    private static func report(_ audit: Audit, hint: String) throws(ControlError) -> Reply {
+        guard let report = audit.report else {
+            throw ControlError(status: 409, error: "no report has been started", hint: hint)
+        }
+        return ControlReply.json(JSONReport(report).partial)
+    }
+}
+
+extension WorldActor {
+    /// Whether it holds nothing but its seed.
+    fileprivate var isNew: Bool { world.holdsOnlyItsSeed }
+}

@@ -1,0 +1,265 @@
+"""The same exchanges give the same findings and exit codes at every entry point."""
+
+import http.server
+import json
+import os
+import signal
+import subprocess
+import sys
+import threading
+from xml.etree import ElementTree
+
+import pytest
+import requests
+
+from scheduler0_mock import Server
+
+JOB = {"projectId": 123, "timezone": "UTC", "createdBy": "me", "startDate": "2099-01-01T00:00:00Z"}
+ROW = {"id": 123, "name": "Quickstart", "accountId": 123, "dateCreated": "2026-01-01T00:00:00Z"}
+
+#: Method, path, body, and the finding expected: kind, operation, part of its message.
+REQUESTS = [
+    ("GET", "/projects?limit=5", None, None),
+    ("GET", "/projects/999", None, None),
+    ("POST", "/jobs", [{**JOB, "ExecutorID": 456}], None),
+    ("PUT", "/projects/123", {**ROW, "description": "d", "modifiedBy": "me"}, None),
+    ("PUT", "/account/ai-settings", {"provider": "openai", "dateCreated": "2026-01-01T00:00:00Z"}, None),
+    ("GET", "/executions?state=1", None, ("request", "listExecutions", "query parameter state")),
+    ("POST", "/projects", {"name": "n", "description": "d"}, ("request", "createProject", "createdBy")),
+    ("GET", "/jbos", None, ("route", None, "GET /api/v1/jbos")),
+    ("PATCH", "/jobs", None, ("route", None, "found PATCH")),
+    ("POST", "/jobs", [{**JOB, "cron": "0 0 9 * * *"}], ("ignored", "createJobs", '"cron"; did you mean spec?')),
+    ("POST", "/jobs", [{**JOB, "executor_id": 456}] * 2, ("ignored", "createJobs", "did you mean executorId?")),
+    ("GET", "/jobs?projectid=1", None, ("ignored", "listJobs", "did you mean projectId?")),
+    ("GET", "/executions?orderByDirection=ASC", None, ("ignored", "listExecutions", "did you mean orderDirection?")),
+    (
+        "POST", "/executors/456/test-invoke", {"job": {"accountId": 123, "retrymx": 1}},
+        ("ignored", "testInvokeExecutor", "in /job; did you mean retryMax?"),
+    ),
+    (
+        "POST", "/local-executors", {"name": "n", "command": "c", "createdBy": "me", "tags": ["a"]},
+        ("ignored", "registerLocalExecutor", '"tags"'),
+    ),
+]
+HEADERS = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
+CLIENT = """
+import os, pytest, requests
+
+ROWS = {rows!r}
+
+def send(url, row):
+    requests.request(row[0], url + "/api/v1" + row[1], json=row[2], headers={headers!r})
+
+@pytest.mark.parametrize("row", ROWS)
+def test_request(scheduler0_mock, row):
+    send(scheduler0_mock.url, row)
+
+if __name__ == "__main__":
+    for row in ROWS:
+        send(os.environ["SCHEDULER0_BASE_URL"], row)
+"""
+PYTEST = [sys.executable, "-m", "pytest", "-q", "test_client.py"]
+
+
+def send(url, rows):
+    for method, path, body, *_ in rows:
+        requests.request(method, f"{url}/api/v1{path}", json=body, headers=HEADERS)
+
+
+def through_proxy(program, folder, target, rows, flags):
+    command = [program, "proxy", "--target", target, "--listen", "127.0.0.1:0", *flags]
+    with subprocess.Popen(command, cwd=folder, stdout=subprocess.PIPE, text=True) as proxy:
+        try:
+            send(proxy.stdout.readline().split()[2], rows)
+        finally:
+            proxy.terminate()
+    return proxy.returncode
+
+
+@pytest.fixture
+def run(cli, program, tmp_path):
+    """Sends requests through an entry point; returns its exit code and JSON report."""
+
+    def exit_code(entry, rows, flags):
+        (tmp_path / "test_client.py").write_text(CLIENT.format(rows=rows, headers=HEADERS))
+        plugin = PYTEST + [flag.replace("--", "--scheduler0-mock-", 1) for flag in flags]
+        if entry.startswith("exec"):
+            command = PYTEST if entry == "exec pytest" else [sys.executable, "test_client.py"]
+            return cli("exec", *flags, "--", *command).returncode
+        if entry in ("pytest", "xdist"):
+            return subprocess.run([*plugin, "-n", "2" if entry == "xdist" else "0"], cwd=tmp_path).returncode
+        with Server() as server:
+            if entry == "pytest url":
+                return subprocess.run([*plugin, f"--scheduler0-mock-url={server.url}"], cwd=tmp_path).returncode
+            if entry == "proxy":
+                return through_proxy(program, tmp_path, server.url, rows, flags)
+            send(server.url, rows)
+            (tmp_path / "traffic.har").write_text(json.dumps(server.world().call("GET", "requests.har")))
+        return cli("contract", "--har", "traffic.har", *flags).returncode
+
+    def run(entry, rows, *flags):
+        code = exit_code(entry, rows, ["--report=json=report.json", *flags])
+        return code, json.loads((tmp_path / "report.json").read_text())
+
+    return run
+
+
+def of_kind(*kinds):
+    return [row for row in REQUESTS if (row[3] and row[3][0]) in kinds]
+
+
+@pytest.mark.parametrize("entry", ["exec", "exec pytest", "pytest", "xdist", "pytest url", "proxy", "har"])
+def test_every_entry_point_has_the_same_findings_and_coverage(run, entry):
+    _, report = run(entry, REQUESTS)
+    # Only the mock knows what the real server would have done.
+    found = [each for each in report["findings"] if each["kind"] != "difference"]
+    expected = [row[3] for row in REQUESTS if row[3]]
+    for kind, operation, words in expected:
+        matches = [(each["kind"], each["operationId"], each["count"]) for each in found if words in each["sentence"]]
+        assert matches == [(kind, operation, 1)], words
+    assert len(found) == len(expected), [each["sentence"] for each in found]
+    assert all(each["curl"].startswith("curl") for each in found)
+    assert report["counts"]["exchanges"] == len(REQUESTS)
+    rows = {row["operationId"]: row for row in report["coverage"]["rows"]}
+    assert rows["createJobs"]["statuses"] == {"202": 3}
+    assert rows["createJobs"]["requestFields"]["seen"] == sorted(f"/*/{name}" for name in [*JOB, "executorId"])
+    assert rows["listProjects"]["parameters"]["seen"] == ["limit"]
+    statuses = [each["status"] for row in rows.values() for each in row["documented"]]
+    assert report["coverage"]["statuses"]["all"] == 3 + sum(each not in ("301", "413", "431") for each in statuses)
+    assert "api-secret" not in json.dumps(report)
+
+
+def test_the_request_log_has_them_too(scheduler0_mock):
+    rows = of_kind(None, "request", "ignored")
+    send(scheduler0_mock.url, rows)
+    for row, logged in zip(rows, scheduler0_mock.requests()):
+        notes = [("request", each) for each in logged.violations] + [("ignored", each) for each in logged.ignored]
+        assert [kind for kind, _ in notes] == ([row[3][0]] if row[3] else [])
+        assert all(row[3][2] in note.sentence for _, note in notes)
+
+
+@pytest.mark.parametrize("entry", ["exec", "pytest", "proxy", "har"])
+def test_options_decide_the_exit_code(run, entry):
+    strict = "--strict" if entry == "pytest" else "--strict-requests"
+    for rows, flags, expected in [
+        (of_kind(None, "request"), ["--fail-on-ignored", "--min-coverage=0.5"], 0),
+        (of_kind("ignored"), ["--fail-on-ignored"], 1),
+        (of_kind("request"), [strict], 1),
+        (of_kind(None), ["--min-coverage=50"], 1),
+    ]:
+        code, report = run(entry, rows, *flags)
+        assert (code, report["passed"]) == (expected, not expected), flags
+
+
+class WrongServer(http.server.BaseHTTPRequestHandler):
+    def do_GET(self):
+        self.send_response(418)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+
+@pytest.mark.parametrize("entry", ["proxy", "proxy that keeps one finding", "har"])
+def test_a_cause_at_two_operations_fails_both(cli, program, tmp_path, entry):
+    paths = ["/nowhere", "/projects/7", "/jobs/8"]
+    flags = ["--report=junit=report.xml", "--report=json=report.json"]
+    if entry == "har":
+        entries = [
+            {
+                "request": {"method": "GET", "url": f"http://127.0.0.1/api/v1{path}", "headers": []},
+                "response": {"status": 418, "headers": [], "content": {"size": 0, "text": ""}},
+            }
+            for path in paths
+        ]
+        (tmp_path / "traffic.har").write_text(json.dumps({"log": {"version": "1.2", "entries": entries}}))
+        code = cli("contract", "--har", "traffic.har", *flags).returncode
+    else:
+        with http.server.HTTPServer(("127.0.0.1", 0), WrongServer) as server:
+            threading.Thread(target=server.serve_forever, daemon=True).start()
+            flags += [] if entry == "proxy" else ["--keep=1"]
+            rows = [("GET", path, None) for path in paths]
+            code = through_proxy(program, tmp_path, f"http://127.0.0.1:{server.server_port}", rows, flags)
+            server.shutdown()
+    cases = ElementTree.parse(tmp_path / "report.xml").findall(".//testcase")
+    assert code == 1 and all(case.find("failure") is not None for case in cases)
+    assert {"getProject", "getJob"} <= {case.get("name").partition(":")[0] for case in cases}
+    if "keeps" not in entry:
+        findings = json.loads((tmp_path / "report.json").read_text())["findings"]
+        (shared,) = [each for each in findings if each["kind"] == "response"]
+        assert [each["exchange"] for each in shared["occurrences"]] == [f"GET /api/v1{p} → 418" for p in paths[1:]]
+
+
+def test_reports_of_shards_add_up(run, cli, tmp_path):
+    for name in "ab":
+        assert run("exec", of_kind("request", "ignored"))[0] == 0
+        (tmp_path / "report.json").rename(tmp_path / name)
+    merged = cli("report", "a", "b", "--report", "html=all.html")
+    assert merged.returncode == 0 and "16 requests served, 4 contract violations, 12 ignored inputs" in merged.stderr
+    assert "did you mean executorId?" in (tmp_path / "all.html").read_text()
+    assert cli("report", "a", "b", "--fail-on-ignored").returncode == 1
+    wrong = cli("report", "/dev/stdin", input="{}")
+    assert wrong.returncode == 2 and "expected a JSON report" in wrong.stderr
+
+
+@pytest.mark.parametrize("workers", ["0", "2"])
+def test_plain_pytest_ends_with_a_summary(pytester, workers):
+    pytester.makepyfile("""
+import pytest, requests
+
+@pytest.mark.parametrize("case", [1, 2])
+def test_absent(scheduler0_mock, case):
+    scheduler0_mock.fault("status", status=503, times=1)
+    for _ in range(2):
+        with pytest.raises(requests.HTTPError):
+            scheduler0_mock.client().get_executor("99")
+    scheduler0_mock.reset()
+""")
+    result = pytester.runpytest_subprocess("-n", workers)
+    assert result.ret == 0
+    result.stdout.fnmatch_lines([
+        "scheduler0-mock: 4 requests served, 0 contract violations, 2 bodies not checked",
+        "  unknown-executor-is-zero (2): *", "    first in *::test_absent*",
+    ])
+
+
+def test_teardown_is_audited_and_a_late_request_is_rejected(pytester):
+    pytester.makepyfile("""
+import pytest, requests
+
+URLS = []
+
+@pytest.fixture
+def service(scheduler0_mock):
+    URLS.append(scheduler0_mock.url)
+    yield
+    scheduler0_mock.client()._get("/jobs?limt=1")
+
+def test_first(service): pass
+
+def test_late():
+    assert requests.get(URLS[0] + "/api/v1/healthcheck").status_code == 410
+""")
+    result = pytester.runpytest_subprocess("--scheduler0-mock-fail-on-ignored")
+    result.assert_outcomes(passed=2, errors=1)
+    assert "did you mean limit?" in result.stdout.str()
+
+
+def test_exec_warns_when_nothing_was_checked(cli):
+    done = cli("exec", "--", "true")
+    assert done.returncode == 0 and "warning: no requests" in done.stderr
+
+
+def test_exec_with_sigchld_ignored(cli):
+    done = cli("exec", "--", "sh", "-c", "exit 7", preexec_fn=lambda: signal.signal(signal.SIGCHLD, signal.SIG_IGN))
+    assert done.returncode == 7
+
+
+@pytest.mark.parametrize("given, expected", [
+    ({}, "127.0.0.1 127.0.0.1"), ({"NO_PROXY": "a"}, "a,127.0.0.1 a,127.0.0.1"),
+    ({"no_proxy": "*", "NO_PROXY": "b"}, "* b,127.0.0.1"),
+])
+def test_exec_exempts_its_server_from_proxies(cli, given, expected):
+    with http.server.HTTPServer(("127.0.0.1", 0), WrongServer) as server:
+        proxy = f"http://127.0.0.1:{server.server_port}"
+        script = 'curl -sfm 20 -o out $SCHEDULER0_BASE_URL/api/v1/healthcheck && echo "$http_proxy $no_proxy $NO_PROXY"'
+        done = cli("exec", "--", "sh", "-c", script, env={"PATH": os.environ["PATH"], "http_proxy": proxy, **given})
+    assert done.stdout == f"{proxy} {expected}\n"

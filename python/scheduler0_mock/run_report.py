@@ -1,0 +1,118 @@
+"""The summary and reports of a whole pytest run.
+
+Servers audit the requests. This module only collects their partial reports, from every xdist worker, and hands them to
+`scheduler0-mock report`, which merges and renders them and decides the exit code.
+"""
+
+import json
+import os
+from typing import Any, Dict, List, Optional, Tuple
+
+import pytest
+
+from .files import real_files
+from .options import EXEC, is_on, option
+
+_PARTS = pytest.StashKey[List[Dict[str, Any]]]()
+_SUMMARY = pytest.StashKey[str]()
+_WORKER_KEY = "scheduler0_mock_reports"
+
+
+def add_part(config: pytest.Config, part: Dict[str, Any]) -> None:
+    """Adds the report of a server or of one world."""
+    config.stash.setdefault(_PARTS, []).append(part)
+
+
+def add_finding(
+    config: pytest.Config, *, cause: str, message: str, advice: Optional[str] = None, source: Optional[str] = None,
+    accepted: bool = False,
+) -> None:
+    """Adds a finding of the sweep. Unless it is accepted, the run fails."""
+    finding = {
+        "kind": "sweep", "severity": "accepted" if accepted else "breach", "cause": cause, "sentence": message,
+        "advice": advice, "source": source,
+    }
+    add_part(config, {"kind": "tests", "findings": [finding]})
+
+
+def is_wanted(config: pytest.Config) -> bool:
+    """`scheduler0-mock exec` prints the summary itself."""
+    return not config.stash[EXEC] or bool(_arguments(config))
+
+
+def _arguments(config: pytest.Config) -> List[str]:
+    reports: Any = option(config, "report") or []
+    if isinstance(reports, str):
+        reports = [each.strip() for each in reports.replace("\n", ",").split(",") if each.strip()]
+    arguments = [f"--report={each}" for each in reports]
+    if option(config, "min_coverage"):
+        arguments.append(f"--min-coverage={option(config, 'min_coverage')}")
+    if is_on(option(config, "fail_on_ignored")):
+        arguments.append("--fail-on-ignored")
+    return arguments
+
+
+def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str]) -> Tuple[int, str]:
+    """Returns the exit code and output of `scheduler0-mock report`."""
+    with real_files():
+        import subprocess
+
+        from .binary import find_program
+        from .errors import MockError
+
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("SCHEDULER0_MOCK_")}
+        try:
+            done = subprocess.run(
+                [find_program(option(config, "binary")), "report", "/dev/stdin", *arguments],
+                input=json.dumps(parts).encode(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=environment,
+                cwd=config.invocation_params.dir, check=False)
+        except (MockError, OSError) as error:
+            return 2, f"scheduler0-mock: no summary: {error}"
+    return done.returncode, done.stdout.decode(errors="replace").partition("\nUsage:")[0].strip()
+
+
+def pytest_sessionstart(session: pytest.Session) -> None:
+    """Rejects a report that cannot be written before the tests run, not after."""
+    arguments = _arguments(session.config)
+    if arguments and not hasattr(session.config, "workerinput"):
+        code, text = _run(session.config, [], [*arguments, "--dry-run"])
+        if code:
+            raise pytest.UsageError(text.replace("--report", "--scheduler0-mock-report"))
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_testnodedown(node: Any) -> None:
+    for part in json.loads(getattr(node, "workeroutput", {}).pop(_WORKER_KEY, "[]")):
+        add_part(node.config, part)
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    config = session.config
+    parts = config.stash.get(_PARTS, [])
+    if hasattr(config, "workeroutput"):
+        config.workeroutput[_WORKER_KEY] = json.dumps(parts)
+        return
+    arguments = _arguments(config)
+    if config.getoption("collectonly") or not (arguments or _is_remarkable(parts)):
+        return
+    if session.exitstatus:
+        check = {"story": "pytest", "name": f"exited with code {int(session.exitstatus)}", "outcome": "failed"}
+        parts = [*parts, {"kind": "tests", "findings": [], "checks": [check]}]
+    code, config.stash[_SUMMARY] = _run(config, parts, arguments)
+    # A summary that nobody asked for must not fail the run just because it could not be made.
+    if not session.exitstatus and (code == 1 or (code and arguments)):
+        session.exitstatus = pytest.ExitCode.TESTS_FAILED
+
+
+def _is_remarkable(parts: List[Dict[str, Any]]) -> bool:
+    """Whether anything was found, or the mock was started and never called."""
+    if any(part["findings"] for part in parts):
+        return True
+    return bool(parts) and not any(part.get("counts", {}).get("exchanges") for part in parts)
+
+
+def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
+    if _SUMMARY in config.stash:
+        terminalreporter.write_sep("=", "scheduler0-mock")
+        terminalreporter.write_line(config.stash[_SUMMARY])
