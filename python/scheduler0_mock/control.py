@@ -1,4 +1,4 @@
-"""How the control API is spoken to: a connection for each call, so that threads and forks need no care."""
+"""Calls of the control API, and Python values as their JSON. Safe to use from threads and forked processes."""
 
 import json
 from datetime import date, datetime, timedelta, timezone
@@ -61,6 +61,8 @@ def members(values: Mapping[str, Any]) -> Dict[str, Any]:
 
 
 def as_json(value: Any) -> Any:
+    if value is None or isinstance(value, (str, int)):
+        return value
     if isinstance(value, date):
         return rfc3339(value)
     if isinstance(value, timedelta):

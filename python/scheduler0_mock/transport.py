@@ -6,24 +6,32 @@ the built-in socket type directly.
 """
 
 import _socket
+import atexit
 import io
+import os
+import re
 import socket
 from http.client import HTTPResponse
-from typing import Any, Mapping, Tuple
+from typing import Any, List, Mapping, Tuple
 from urllib.parse import SplitResult, quote
+
+#: The connection of the last call, with its process ID and address. A caller takes it out, so threads never share it.
+_idle: List[Tuple[Tuple[int, str, str], Any]] = []
+_STATUS = re.compile(rb"HTTP/1\.1 ([2-5]\d\d) ")
 
 
 class _Reader(io.RawIOBase):
-    """What `HTTPResponse` needs of a socket."""
+    """What `HTTPResponse` needs of a socket whose first bytes have been read."""
 
-    def __init__(self, connection: Any) -> None:
+    def __init__(self, connection: Any, first: bytes) -> None:
         self._connection = connection
+        self._first = io.BytesIO(first)
 
     def readable(self) -> bool:
         return True
 
     def readinto(self, buffer: Any) -> int:
-        return int(self._connection.recv_into(buffer))
+        return self._first.readinto(buffer) or int(self._connection.recv_into(buffer))
 
     def makefile(self, mode: str) -> Any:
         return io.BufferedReader(self)
@@ -36,15 +44,54 @@ def request(address: SplitResult, method: str, headers: Mapping[str, str], body:
     lines = [f"{method} {target} HTTP/1.1", *(f"{name}: {value}" for name, value in fields.items())]
     if any("\r" in line or "\n" in line for line in lines):
         raise ValueError("the method or the admin token contains a line break")
-    connection = _connect(address)
+    message = "\r\n".join([*lines, "", ""]).encode() + body
+    key = (os.getpid(), address.scheme, address.netloc)
+    connection = _take_idle(key) or _connect(address)
     try:
-        connection.sendall("\r\n".join([*lines, "", ""]).encode() + body)
-        reader: Any = _Reader(connection)
-        with HTTPResponse(reader, method=method) as response:
-            response.begin()
-            return response.status, response.read()
-    finally:
+        connection.sendall(message)
+        status, content, is_reusable = _read_response(connection, method)
+    except BaseException:
         connection.close()
+        raise
+    if is_reusable and not _idle and type(connection) is _socket.socket and connection.gettimeout() is None:
+        _idle.append((key, connection))
+    else:
+        connection.close()
+    return status, content
+
+
+def _read_response(connection: Any, method: str) -> Tuple[int, bytes, bool]:
+    """The status, the body, and whether the connection stays open."""
+    first = connection.recv(65536)
+    head, is_whole, body = first.partition(b"\r\n\r\n")
+    status, fields = _STATUS.match(head), head.lower().split(b"\r\n")
+    # Nearly every response arrives in one piece, and parsing its headers would cost more than the call itself.
+    if status and is_whole and (status[1] == b"204" or b"content-length: %d" % len(body) in fields):
+        return int(status[1]), body, b"connection: close" not in fields
+    reader: Any = _Reader(connection, first)
+    with HTTPResponse(reader, method=method) as response:
+        response.begin()
+        return response.status, response.read(), False
+
+
+def _take_idle(key: object) -> Any:
+    """The idle connection, if it belongs to this process and address and the server has not closed it."""
+    try:
+        owner, connection = _idle.pop()
+    except IndexError:
+        return None
+    try:
+        if owner == key:
+            connection.recv(1, _socket.MSG_PEEK | _socket.MSG_DONTWAIT)
+    except BlockingIOError:
+        return connection
+    except OSError:
+        pass
+    connection.close()
+    return None
+
+
+atexit.register(_take_idle, None)
 
 
 def _connect(address: SplitResult) -> Any:

@@ -1,8 +1,11 @@
 """The plugin beside libraries that patch the process, and under unusual limits."""
 
+from concurrent.futures import ThreadPoolExecutor
 from xml.etree import ElementTree
 
 import pytest
+
+from scheduler0_mock import Server
 
 
 def test_a_cassette_neither_blocks_nor_records_control_calls(fails):
@@ -86,3 +89,13 @@ def test_junitxml_has_the_failure_report(pytester, fails, workers):
     text = fails("def test_lost(scheduler0_mock): assert False", "--junitxml=out.xml", "-n", workers)
     assert "clock: frozen" in ElementTree.parse(pytester.path / "out.xml").find(".//failure").text
     assert text.count("clock: frozen") == 1
+
+
+def test_control_calls_from_threads_and_across_a_restart():
+    port = 0
+    for _ in range(2):
+        with Server(port=port) as server, ThreadPoolExecutor(4) as pool:
+            port = int(server.url.rpartition(":")[2])
+            years = range(2030, 2050)
+            clocks = pool.map(lambda year: server.world(str(year)).freeze(f"{year}-01-01"), years)
+            assert [clock.now.year for clock in clocks] == list(years)
