@@ -35,6 +35,8 @@ let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 #else
     let yamlConfig: String? = nil
 #endif
+let asyncHTTPClient = Target.Dependency.product(
+    name: "AsyncHTTPClient", package: "async-http-client", condition: .when(traits: ["AsyncHTTPClient"]))
 
 let package = Package(
     name: "scheduler0-mock",
@@ -47,7 +49,12 @@ let package = Package(
         .library(name: "ScheduleLanguage", targets: ["ScheduleLanguage"]),
         .library(name: "Scheduler0Client", targets: ["Scheduler0Client", "Scheduler0API", "CivilTime", "WireJSON"]),
     ],
+    traits: [
+        .trait(
+            name: "AsyncHTTPClient", description: "The deprecated members of HTTPTransport that use AsyncHTTPClient.")
+    ],
     dependencies: [
+        .package(url: "https://github.com/swift-server/async-http-client", from: "1.37.0"),
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
         .package(url: "https://github.com/apple/swift-crypto", "3.12.3"..<"5.0.0"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
@@ -70,16 +77,17 @@ let package = Package(
         module(
             "ContractProxy",
             [
-                "CScheduler0Zlib", "CivilTime", "ContractReport", "OpenAPIContract", "Sockets", "WireJSON", logging,
+                "BodyCoding", "CivilTime", "ContractReport", "OpenAPIContract", "Sockets", "WireJSON", logging,
                 nioCore, nioHTTP1,
             ]),
+        module("BodyCoding", ["CScheduler0Zlib", nioHTTP1]),
         module("Sockets", [nioCore, nioHTTP1, nioPosix, nioSSL]),
         module("Cron", ["CivilTime"]),
         module("APSchedulerTriggers", ["CivilTime"]),
         module("ScheduleLanguage", ["CivilTime", "Cron"]),
         module("Suggestions", ["CivilTime", "WireJSON"]),
         module("Scheduler0API", ["CivilTime", "WireJSON"]),
-        module("Scheduler0Client", ["Scheduler0API", "Sockets", "WireJSON"]),
+        module("Scheduler0Client", ["Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
         module("MockEngine", ["CScheduler0SQLite", "CivilTime", "WireJSON"]),
         module(
             "MockCore",
@@ -92,7 +100,7 @@ let package = Package(
         module(
             "MockServer",
             [
-                "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "MockCore",
+                "BodyCoding", "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "MockCore",
                 "OpenAPIContract", "Sockets", "UserInput",
                 "WireJSON", logging, nioCore, nioHTTP1, nioPosix,
             ], exclude: ["Page"]),

@@ -3,12 +3,14 @@
     make bench
 """
 
+import http.server
 import json
 import os
 import pathlib
 import statistics
 import sys
 import tempfile
+import threading
 import time
 
 import run
@@ -66,16 +68,41 @@ def measure_idle_jobs(folder: pathlib.Path):
     report("cost of a firing beside 100,000 idle jobs", beside / without, "x", 1.1, at_most=True)
 
 
+def add_webhook(server: Server, url: str) -> int:
+    executor = {
+        "name": "hook", "type": "webhook_url", "webhookUrl": f"{url}/hook", "webhookMethod": "POST",
+        "createdBy": "bench",
+    }
+    return json.loads(server.send("POST", "/api/v1/executors", executor))["data"]["id"]
+
+
+def measure_python_receiver(kind: type[http.server.HTTPServer], protocol: str) -> None:
+    """20 daily jobs for 7 days, delivered to http.server with its listen backlog of 5."""
+    received = []
+
+    class Handler(http.server.BaseHTTPRequestHandler):
+        protocol_version = protocol
+
+        def do_POST(self) -> None:
+            received.append(self.rfile.read(int(self.headers["Content-Length"])))
+            self.send_response_only(204)
+            self.end_headers()
+
+    with kind(("127.0.0.1", 0), Handler) as receiver, frozen() as server:
+        threading.Thread(target=receiver.serve_forever, daemon=True).start()
+        executor = add_webhook(server, f"http://127.0.0.1:{receiver.server_port}")
+        server.send("POST", "/api/v1/jobs", [MINUTELY | {"spec": "0 0 9 * * *", "executorId": executor}] * 20)
+        seconds, fired = advance(server, "P7D")
+        receiver.shutdown()
+    assert fired == len(received) == 140, (fired, len(received))
+    report(f"140 webhooks to {kind.__name__}, {protocol}", seconds, "s", 1, at_most=True)
+
+
 def measure_deliveries(folder: pathlib.Path):
     answer = folder / "answer"
     answer.write_bytes(b"{}")
     with Program(str(BUILD / "bare-server"), "200", str(answer)) as receiver, frozen() as server:
-        executor = {
-            "name": "hook", "type": "webhook_url", "webhookUrl": f"{receiver.url}/hook", "webhookMethod": "POST",
-            "createdBy": "bench",
-        }
-        made = json.loads(server.send("POST", "/api/v1/executors", executor))["data"]["id"]
-        fill(server, MINUTELY | {"executorId": made}, 1_000)
+        fill(server, MINUTELY | {"executorId": add_webhook(server, receiver.url)}, 1_000)
         advance(server, "PT1M")
         seconds, fired = advance(server, "PT20M")
         report(f"live deliveries a second ({fired:,})", fired / seconds, "/s", 2_000, at_most=False)
@@ -102,6 +129,9 @@ def main():
         measure_day(folder)
         measure_idle_jobs(folder)
         measure_deliveries(folder)
+    for kind in (http.server.HTTPServer, http.server.ThreadingHTTPServer):
+        for protocol in ("HTTP/1.0", "HTTP/1.1"):
+            measure_python_receiver(kind, protocol)
     measure_idle_server()
     sys.exit(1 if run.failed else 0)
 

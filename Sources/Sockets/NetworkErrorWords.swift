@@ -36,6 +36,13 @@ public enum NetworkErrorWords {
         {
             return "its certificate is not trusted, or not for this name"
         }
+        if words.contains("UNSUPPORTED_PROTOCOL") || words.contains("ALERT_PROTOCOL_VERSION") {
+            return "it does not support TLS 1.2 or later"
+        }
+        if words.contains("CERTIFICATE_REQUIRED") { return "it requires a client certificate" }
+        if words.contains("ALERT_UNKNOWN_CA") || words.contains("ALERT_BAD_CERTIFICATE") {
+            return "it rejected the client certificate"
+        }
         return words.contains("WRONG_VERSION_NUMBER") ? "it does not speak TLS" : "the TLS handshake failed"
     }
 

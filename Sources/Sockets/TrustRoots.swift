@@ -30,15 +30,15 @@ public struct TrustRoots: Sendable {
         caFile: String? = nil, environment: [String: String]? = nil
     ) throws(Fault) {
         let environment = environment ?? ProcessInfo.processInfo.environment
-        files = try Self.paths("SSL_CERT_FILE", environment)
-        folders = try Self.paths("SSL_CERT_DIR", environment)
+        files = Self.paths("SSL_CERT_FILE", environment)
+        folders = Self.paths("SSL_CERT_DIR", environment)
         replacesSystem = !files.isEmpty && !folders.isEmpty
         certificates = try caFile.map(Self.certificates(in:)) ?? []
     }
 
     /// For every TLS connection to another server. Reads all certificates: some milliseconds.
-    func tlsContext() throws -> NIOSSLContext {
-        var configuration = TLSConfiguration.makeClientConfiguration()
+    func tlsContext(_ identity: ClientCertificate?) throws -> NIOSSLContext {
+        var configuration = ClientTLS.configuration(identity)
         let paths = files + folders.flatMap(Self.hashedFiles)
         // As OpenSSL does, what cannot be read is passed over: the others may be all that is needed.
         let found = paths.flatMap { (try? NIOSSLCertificate.fromPEMFile($0)) ?? [] }
@@ -57,7 +57,7 @@ public struct TrustRoots: Sendable {
         }.map { "\(folder)/\($0)" }
     }
 
-    private static func certificates(in path: String) throws(Fault) -> [NIOSSLCertificate] {
+    static func certificates(in path: String) throws(Fault) -> [NIOSSLCertificate] {
         guard FileManager.default.isReadableFile(atPath: path) else {
             throw Fault(description: "\(path) cannot be read")
         }
@@ -69,11 +69,13 @@ public struct TrustRoots: Sendable {
     }
 
     /// The paths that a variable names, separated by colons; none when it is not set.
-    private static func paths(_ name: String, _ environment: [String: String]) throws(Fault) -> [String] {
-        let paths = (environment[name] ?? "").split(separator: ":").map(String.init)
-        for path in paths where !FileManager.default.isReadableFile(atPath: path) {
-            throw Fault(description: "\(name): \(path) cannot be read")
-        }
-        return paths
+    private static func paths(_ name: String, _ environment: [String: String]) -> [String] {
+        (environment[name] ?? "").split(separator: ":").map(String.init)
+    }
+
+    /// The paths in the two variables that cannot be read. They are skipped, as OpenSSL and Go skip them.
+    package var unreadablePaths: [(variable: String, path: String)] {
+        let all = files.map { ("SSL_CERT_FILE", $0) } + folders.map { ("SSL_CERT_DIR", $0) }
+        return all.filter { !FileManager.default.isReadableFile(atPath: $0.1) }
     }
 }

@@ -18,7 +18,7 @@ struct DeliveryRequestTests {
         #expect(next.method == "GET")
         #expect(next.url == "http://one.test:81/other")
         #expect(next.body.isEmpty)
-        #expect(next.headers.map(\.name) == ["Authorization", "X-Webhook-Secret"])
+        #expect(next.headers.map(\.name) == ["Authorization", "X-Webhook-Secret", "Referer"])
     }
 
     @Test(arguments: [307, 308])
@@ -27,12 +27,12 @@ struct DeliveryRequestTests {
         #expect(next.method == "PUT")
         #expect(next.url == "http://one.test:81/a/other")
         #expect(next.body == first.body)
-        #expect(next.headers.map(\.name) == ["Content-Type", "Authorization", "X-Webhook-Secret"])
+        #expect(next.headers.map(\.name) == ["Content-Type", "Authorization", "X-Webhook-Secret", "Referer"])
     }
 
     @Test func anotherHostIsNotToldTheAuthorization() throws {
         let next = try #require(try first.following(status: 307, location: "http://two.test/x"))
-        #expect(next.headers.map(\.name) == ["Content-Type", "X-Webhook-Secret"])
+        #expect(next.headers.map(\.name) == ["Content-Type", "X-Webhook-Secret", "Referer"])
     }
 
     @Test func otherAnswersAreTheLast() throws {
@@ -80,7 +80,8 @@ struct HTTPDeliveryClientTests {
         let receiver = try await ScriptedReceiver.start([
             "HTTP/1.1 307 Again\r\nLocation: \(url)\r\nContent-Length: 0\r\n\r\n"
         ])
-        #expect(try await deliver(to: receiver.url) == expected)
+        let reason = "redirected to \(url), which is not a valid http or https URL"
+        #expect(try await deliver(to: receiver.url) == .failed(reason: reason))
         try await receiver.stop()
         #expect(HealthProbe(baseURL: url) == nil)
     }
@@ -108,16 +109,14 @@ struct HTTPDeliveryClientTests {
         try await receiver.stop()
     }
 
-    @Test func connectionsAreUsedAgain() async throws {
+    @Test func everyWebhookHasItsOwnConnection() async throws {
         let receiver = try await ScriptedReceiver.start(["HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"])
         let client = HTTPDeliveryClient(trusting: nil)
         for id in 1...5 {
             let delivery = Delivery(id: Int64(id), method: "POST", url: receiver.url, headers: [], body: [])
             #expect(await client.deliver(delivery).outcome == .answered(status: 200))
-            // The answer's body is read while the outcome is already told.
-            try await Task.sleep(for: .milliseconds(50))
         }
-        #expect(receiver.connectionCount < 5)
+        #expect(receiver.connectionCount == 5)
         client.close()
         try await receiver.stop()
     }

@@ -95,7 +95,7 @@ import Testing
                 }
             }
             _ = try await send(.init("GET", url + "/a b\r\nX: y?c=\u{e9}"))
-            #expect(server.seen.withLock { $0.requests.first?.split(separator: "\r\n").count } == 2)
+            #expect(server.seen.withLock { $0.requests.first?.split(separator: "\r\n").count } == 3)
         }
     }
 
@@ -110,7 +110,8 @@ import Testing
                 try await HTTPClient().send(.init("GET", url), within: .seconds(5))
             }
             let byAddress = url.replacingOccurrences(of: "localhost", with: "127.0.0.1")
-            await #expect(throws: HTTPClient.Failure.unanswered(words)) {
+            let mismatch = "its certificate has no subject alternative name (SAN) for 127.0.0.1"
+            await #expect(throws: HTTPClient.Failure.unanswered(mismatch)) {
                 try await HTTPClient(Dialer(trusting: roots)).send(.init("GET", byAddress), within: .seconds(5))
             }
         }
@@ -140,11 +141,24 @@ struct HTTPAddressTests {
     @Test(arguments: [
         ("http://a", "a", "/"), ("HTTP://a:80/b?c=d#e", "a", "/b?c=d"), ("https://a:80?x", "a:80", "/?x"),
         ("http://[::1]:81/", "[::1]:81", "/"), ("http://me:pass@a/b", "a", "/b"),
+        ("http://a/b?ids[]=1&to=a%40b.c", "a", "/b?ids[]=1&to=a%40b.c"), ("http://a/?\u{301}", "a", "/?%CC%81"),
+        ("http://a/%2F é|5%?q=%26 {é}%", "a", "/%2F%20%C3%A9%7C5%25?q=%26%20{%C3%A9}%"),
     ])
     func anAddressIsRead(_ url: String, _ authority: String, _ target: String) throws {
         let address = try #require(HTTPAddress(url))
         #expect(address.server.authority == authority)
         #expect(address.target == target)
+    }
+
+    /// The examples of RFC 3986, 5.4.
+    @Test(arguments: [
+        ("g", "a/b/c/g"), ("./g", "a/b/c/g"), ("g/", "a/b/c/g/"), ("/g", "a/g"), ("//g", "g/"), ("?y", "a/b/c/d;p?y"),
+        ("#s", "a/b/c/d;p?q"), (".", "a/b/c/"), ("..", "a/b/"), ("../..", "a/"), ("../../../g", "a/g"),
+        ("g/../h", "a/b/c/h"), ("g?y/../x", "a/b/c/g?y/../x"), ("..g", "a/b/c/..g"),
+    ])
+    func aReferenceIsResolved(_ reference: String, _ expected: String) {
+        let url = URLParts("http://a/b/c/d;p?q").resolving(reference)
+        #expect(url.origin + url.target == "http://\(expected)")
     }
 
     @Test(arguments: ["", "a", "ftp://a", "http://", "http:///b", "http://a:0", "http://a:65536", "/b"])

@@ -9,10 +9,12 @@ struct ProxyServices: Sendable {
     let checker: ExchangeChecker
     let report: ProxyReport
     let dialer: Dialer
+    let addedHeaders: AddedHeaders
 
     init(_ options: ProxyOptions) {
         self.options = options
-        dialer = Dialer(trusting: options.caFile)
+        dialer = options.dialer ?? Dialer(trusting: options.caFile)
+        addedHeaders = AddedHeaders(dialer.headers)
         checker = ExchangeChecker(document: options.document)
         report = ProxyReport(options)
     }
@@ -23,6 +25,7 @@ struct ProxyServices: Sendable {
     func check(_ exchange: RecordedExchange) -> CheckedExchange {
         var exchange = exchange
         let corrupt = exchange.decodeBodies(limitBytes: options.heldBodyLimitBytes)
+        exchange = addedHeaders.masked(in: exchange)
         var checked = checker.check(exchange)
         checked.request += corrupt.request
         checked.response += corrupt.response

@@ -1,3 +1,4 @@
+import BodyCoding
 import ContractReport
 import NIOHTTP1
 import OpenAPIContract

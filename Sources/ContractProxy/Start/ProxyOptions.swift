@@ -2,6 +2,7 @@ public import CivilTime
 package import ContractReport
 public import Logging
 public import OpenAPIContract
+package import Sockets
 public import WireJSON
 
 /// What a proxy is started with.
@@ -33,6 +34,8 @@ public struct ProxyOptions: Sendable {
     public var minimumCoverage: Double?
     /// A PEM file with certificate authorities that a target with TLS may be signed by, besides the system's.
     public var caFile: String?
+    /// Opens the connections to the target. If set, `caFile` is not used.
+    package var dialer: Dialer?
     /// Connections held at once, as far as the system lets us.
     public var connectionLimit = 10_000
     /// How long a stop may take before what is in flight is broken off.

@@ -1,3 +1,4 @@
+import BodyCoding
 import NIOHTTP1
 import OpenAPIContract
 

@@ -221,7 +221,7 @@ extension ClientConnection {
             }
         let body: RecordedBody =
             if case .brokenOff = fault { .connectionClosed } else { .unread(reason: "not received") }
-        let recorded = exchange.recorded(answer, body)
+        let recorded = services.addedHeaders.masked(in: exchange.recorded(answer, body))
         let operation = services.checker.operationID(of: recorded)
         services.report.record(fault, of: recorded, operationID: operation, isNew: isNew)
     }

@@ -1,3 +1,4 @@
+import BodyCoding
 import NIOHTTP1
 
 /// What a proxy may and must change of a message's headers.

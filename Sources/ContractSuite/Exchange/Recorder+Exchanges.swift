@@ -69,7 +69,11 @@ extension Recorder {
                 state.withLock { $0.created.note(request, received, operationID, mark: runMark) }
             }
         }
-        let response = try await inner.exchange(identified, timeout: timeout)
+        var response = try await inner.exchange(identified, timeout: timeout)
+        // Scenarios quote responses in their messages.
+        let added = AddedHeaders(target.addedHeaders)
+        response.headers = response.headers.map { HeaderField($0.name, added.masked(header: $0.value)) }
+        response.body = added.masked(body: response.body, status: response.status)
         received = response
         return response
     }
@@ -119,7 +123,7 @@ extension Recorder {
         // The suite's own keys are deleted when it ends.
         let key = request.headers.first { $0.name.lowercased() == "x-api-key" }?.value
         exchange.isRepeatedByOperator = target.operatorLogin != nil && key != nil && key != target.key?.key
-        return exchange
+        return AddedHeaders(target.addedHeaders).masked(in: exchange)
     }
 
     // MARK: - Pace

@@ -13,6 +13,8 @@ public struct SuiteTarget: Sendable {
     public var staysInAccount = false
     /// How requests travel; nil is HTTP.
     public var transport: (any Transport)?
+    /// The headers that `transport` adds to every request. Reports mask their values.
+    package var addedHeaders: [(name: String, value: String)] = []
     let hadLoginInURL: Bool
 
     /// The user's credentials; the operator's login takes precedence.

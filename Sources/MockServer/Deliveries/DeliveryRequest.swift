@@ -1,10 +1,5 @@
 import MockCore
-
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
-#else
-    import Foundation
-#endif
+import Sockets
 
 /// The request a delivery makes, and the one that follows when its receiver redirects.
 struct DeliveryRequest: Sendable {
@@ -15,7 +10,7 @@ struct DeliveryRequest: Sendable {
         var description: String {
             switch self {
             case .tooMany(let limit): "stopped after \(limit) redirects"
-            case .badLocation(let location): "redirected to \(location), which is no URL"
+            case .badLocation(let location): "redirected to \(location), which is not a valid http or https URL"
             }
         }
     }
@@ -31,17 +26,23 @@ struct DeliveryRequest: Sendable {
     /// that carry a secret do not follow to another host. A redirect that names no place is an answer like any other.
     func following(status: Int, location: String?) throws(RequestError) -> DeliveryRequest? {
         guard [301, 302, 303, 307, 308].contains(status), let location, !location.isEmpty else { return nil }
-        guard let base = URL(string: url), let target = URL(string: location, relativeTo: base)?.absoluteURL,
-            target.host != nil
-        else { throw .badLocation(location) }
+        let resolved = URLParts(url).resolving(location)
         var next = self
-        next.url = target.absoluteString
+        next.url = resolved.origin + resolved.target
+        guard let base = HTTPAddress(url), let target = HTTPAddress(next.url)?.server else {
+            throw .badLocation(location)
+        }
+        next.headers.removeAll { $0.name.lowercased() == "referer" }
+        if target.usesTLS || !base.server.usesTLS {
+            let scheme = base.server.usesTLS ? "https" : "http"
+            next.headers.append(("Referer", "\(scheme)://\(base.server.authority)\(base.target)"))
+        }
         if status < 307 {
             if method != "HEAD" { next.method = "GET" }
             next.body = []
             next.headers.removeAll { ["content-type", "content-length"].contains($0.name.lowercased()) }
         }
-        if target.host != base.host {
+        if target.host != base.server.host {
             next.headers.removeAll { ["authorization", "cookie", "www-authenticate"].contains($0.name.lowercased()) }
         }
         return next
@@ -51,11 +52,10 @@ struct DeliveryRequest: Sendable {
 extension DeliveryRequest {
     /// The headers, with the name and password that the URL holds, as Go's client sends them.
     var headersOnTheWire: [(name: String, value: String)] {
-        guard let url = URL(string: url), let user = url.user(percentEncoded: false),
+        guard let login = HTTPAddress.basicAuthorization(in: url),
             !headers.contains(where: { $0.name.lowercased() == "authorization" })
         else { return headers }
-        let login = "\(user):\(url.password(percentEncoded: false) ?? "")"
-        return headers + [("Authorization", "Basic \(Data(login.utf8).base64EncodedString())")]
+        return headers + [("Authorization", login)]
     }
 
     init(_ delivery: Delivery) {

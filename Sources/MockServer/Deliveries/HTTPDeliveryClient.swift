@@ -1,3 +1,4 @@
+import BodyCoding
 import MockCore
 import Sockets
 
@@ -7,13 +8,14 @@ import Sockets
 /// Observed: server-behaviour 6.5.
 struct HTTPDeliveryClient: DeliveryClient {
     static let redirectLimit = 10
+    private static let bodyLimitBytes = 64 << 10
     /// The status decides, as with Go's client: a body that is long, or late, is not waited for.
-    private static let reading = HTTPClient.Reading.beginning(limitBytes: 64 << 10, within: .seconds(1))
+    private static let reading = HTTPClient.Reading.beginning(limitBytes: bodyLimitBytes, within: .seconds(1))
 
     private let client: HTTPClient
 
     /// - Parameter caFile: A PEM file with certificate authorities that receivers may be signed by, besides the system's.
-    init(trusting caFile: String?) { client = HTTPClient(Dialer(trusting: caFile)) }
+    init(trusting caFile: String?) { client = HTTPClient(Dialer(trusting: caFile), reusesConnections: false) }
 
     /// Ends the connections that are kept for the next delivery.
     func close() { client.close() }
@@ -21,7 +23,8 @@ struct HTTPDeliveryClient: DeliveryClient {
     func deliver(_ delivery: Delivery) async -> Delivered {
         do {
             let answer = try await follow(DeliveryRequest(delivery))
-            return Delivered(outcome: .answered(status: answer.status), headers: answer.headers, body: answer.body)
+            return Delivered(
+                outcome: .answered(status: answer.status), headers: answer.headers, body: Self.readableBody(of: answer))
         } catch let error as DeliveryRequest.RequestError {
             return Delivered(outcome: .failed(reason: error.description))
         } catch HTTPClient.Failure.unanswered(let reason) {
@@ -31,6 +34,12 @@ struct HTTPDeliveryClient: DeliveryClient {
         } catch {
             return Delivered(outcome: .cancelled)
         }
+    }
+
+    /// The body only goes to the delivery log, so one that cannot be decompressed is kept as it came.
+    private static func readableBody(of answer: HTTPClient.Answer) -> [UInt8] {
+        let coding = answer.header("Content-Encoding").flatMap { ContentCoding(name: $0.lowercased()) }
+        return (try? coding?.decode(answer.body, limitBytes: bodyLimitBytes)) ?? answer.body
     }
 
     /// The last answer.

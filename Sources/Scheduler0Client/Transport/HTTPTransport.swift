@@ -1,22 +1,34 @@
-import Sockets
+package import Sockets
 
 /// Requests over HTTP/1.1. A server that cannot be reached is told at once rather than at the time-out.
 public struct HTTPTransport: Transport {
     /// The connections of this process.
     public static let shared = HTTPTransport()
 
+    @available(*, deprecated, message: "the limit is 64 MiB")
+    public static var largestAnswerBytes: Int { responseLimitBytes }
+
+    static let responseLimitBytes = 64 << 20
+
     private let client: HTTPClient
+    /// Sends the requests instead of `client`. Set only with the AsyncHTTPClient trait.
+    var replacement: (any Transport)?
 
     /// - Parameter caFile: A PEM file with certificate authorities to trust besides the system's.
     public init(trusting caFile: String? = nil) { client = HTTPClient(Dialer(trusting: caFile)) }
 
+    package init(dialer: Dialer) { client = HTTPClient(dialer) }
+
     public func exchange(
         _ request: TransportRequest, timeout: Duration
     ) async throws(TransportError) -> TransportResponse {
+        if let replacement { return try await replacement.exchange(request, timeout: timeout) }
         let headers = request.headers.map { (name: $0.name, value: $0.value) }
         do throws(HTTPClient.Failure) {
             let answer = try await client.send(
-                HTTPClient.Request(request.method, request.url, headers: headers, body: request.body), within: timeout)
+                HTTPClient.Request(
+                    request.method, request.url, headers: headers, body: request.body,
+                    reading: .whole(limitBytes: Self.responseLimitBytes)), within: timeout)
             return TransportResponse(
                 status: answer.status, headers: answer.headers.map { HeaderField($0.name, $0.value) },
                 body: answer.body)

@@ -16,6 +16,8 @@ final class Call {
     /// There once the head of the answer is.
     private var answer: HTTPClient.Answer?
     private var isOver = false
+    private var holdsSlot = false
+    private var connectTimeouts = 0
 
     init(
         _ head: HTTPRequestHead, _ request: HTTPClient.Request, to server: HTTPAddress.Server, by client: HTTPClient,
@@ -31,9 +33,28 @@ final class Call {
 
     private var eventLoop: any EventLoop { promise.futureResult.eventLoop }
 
-    private static let connectLimit = TimeAmount.seconds(10)
+    /// On loopback only a full backlog delays a connection, and a new attempt is quicker than the kernel's retransmission.
+    private var connectLimit: TimeAmount {
+        client.pacer != nil && server.isLoopback ? .milliseconds(25 << min(connectTimeouts, 3)) : .seconds(10)
+    }
 
     func begin(on kept: CallConnection?, within limit: TimeAmount) {
+        guard let pacer = client.pacer else { return start(on: kept, within: limit) }
+        pacer.acquire(server, on: eventLoop).assumeIsolated().whenSuccess {
+            self.holdsSlot = true
+            guard !self.isOver else { return self.releaseSlot() }
+            self.timers.append(
+                self.eventLoop.assumeIsolated().scheduleTask(in: ConnectionPacer.holdLimit) { self.releaseSlot() })
+            self.start(on: nil, within: limit)
+        }
+    }
+
+    private func releaseSlot() {
+        if holdsSlot { client.pacer?.release(server) }
+        holdsSlot = false
+    }
+
+    private func start(on kept: CallConnection?, within limit: TimeAmount) {
         end(after: limit) { .failure(.timedOut) }
         if let kept, kept.isOpen {
             isOnKeptConnection = true
@@ -53,13 +74,17 @@ final class Call {
         isOnKeptConnection = false
         let idle = client.idle
         let server = server
-        client.dialer.connect(to: server, on: eventLoop, within: Self.connectLimit) { channel in
+        client.dialer.connect(to: server, on: eventLoop, within: connectLimit) { channel in
             try channel.pipeline.syncOperations.addHandler(CallConnection(to: server, idle))
         }
         .assumeIsolated().whenComplete { result in
             do {
                 let pipeline = try result.get().pipeline.syncOperations
                 self.carry(on: try pipeline.handler(type: CallConnection.self))
+            } catch ChannelError.connectTimeout where self.client.pacer != nil && !self.isOver {
+                // Nothing has been sent yet.
+                self.connectTimeouts += 1
+                self.connect()
             } catch {
                 self.end(.failure(.unanswered(NetworkErrorWords.describe(error))))
             }
@@ -123,6 +148,7 @@ final class Call {
     func end(_ result: Result<HTTPClient.Answer, HTTPClient.Failure>) {
         guard !isOver else { return }
         isOver = true
+        releaseSlot()
         for timer in timers { timer.cancel() }
         connection?.close()
         promise.completeWith(result.mapError { $0 as any Error })

@@ -57,9 +57,15 @@ final class CallConnection: ChannelInboundHandler {
         case .body(let bytes): call.take(bytes)
         case .end:
             self.call = nil
-            if isKept, isRequestOut { rest(context.eventLoop) } else { close() }
+            if isKept, isRequestOut { rest(context.eventLoop) } else { linger(context.eventLoop) }
             call.takeEnd()
         }
+    }
+
+    /// Lets the server close first. The side that does keeps the connection in TIME_WAIT, and a client would run out of
+    /// ports.
+    private func linger(_ eventLoop: any EventLoop) {
+        idleTimer = eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(20)) { self.close() }
     }
 
     private func rest(_ eventLoop: any EventLoop) {
@@ -74,8 +80,15 @@ final class CallConnection: ChannelInboundHandler {
         // The end of TLS without a goodbye: whether the answer was complete is for HTTP to say.
         if case NIOSSLError.uncleanShutdown = error { return }
         // The first one is the cause.
-        if self.error == nil { self.error = error }
+        if self.error == nil { self.error = Self.cause(of: error, context) }
         close()
+    }
+
+    private static func cause(of error: any Error, _ context: ChannelHandlerContext) -> any Error {
+        guard let parsing = error as? HTTPParserError, parsing != .invalidConstant,
+            (try? context.pipeline.syncOperations.handler(type: LineEndingCheck.self))?.sawBareLineFeed == true
+        else { return error }
+        return ConnectionError("its response has bare line feeds (LF); HTTP/1.1 lines must end in CRLF")
     }
 
     func channelInactive(context: ChannelHandlerContext) {

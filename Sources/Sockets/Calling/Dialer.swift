@@ -8,15 +8,29 @@ import Synchronization
 public final class Dialer: Sendable {
     private let caFile: String?
     private let environment: [String: String]?
+    private let identity: ClientCertificate?
+    private let proxy: ForwardProxy?
+    /// Added to every request.
+    package let headers: [(name: String, value: String)]
     /// Made for the first https address: reading the roots takes longer than a call.
     private let tls = Mutex<NIOSSLContext?>(nil)
 
     /// - Parameters:
     ///   - caFile: A PEM file with certificate authorities to trust besides the system's, see ``TrustRoots``.
     ///   - environment: Where `SSL_CERT_FILE` and `SSL_CERT_DIR` are looked for; nil is this process's.
-    public init(trusting caFile: String? = nil, environment: [String: String]? = nil) {
+    public convenience init(trusting caFile: String? = nil, environment: [String: String]? = nil) {
+        self.init(trusting: caFile, environment: environment, identity: nil, proxy: nil, headers: [])
+    }
+
+    package init(
+        trusting caFile: String?, environment: [String: String]?, identity: ClientCertificate?, proxy: ForwardProxy?,
+        headers: [(name: String, value: String)]
+    ) {
         self.caFile = caFile
         self.environment = environment
+        self.identity = identity
+        self.proxy = proxy
+        self.headers = headers
     }
 
     /// Connects on the event loop of whoever needs the connection, without a hop between the two. Framing and interim
@@ -27,28 +41,81 @@ public final class Dialer: Sendable {
         to server: HTTPAddress.Server, on eventLoop: any EventLoop, within limit: TimeAmount,
         setUp: @escaping @Sendable (any Channel) throws -> Void
     ) -> EventLoopFuture<any Channel> {
-        ClientBootstrap(group: eventLoop)
-            .connectTimeout(limit)
-            .channelInitializer { channel in
-                channel.eventLoop.makeCompletedFuture {
-                    if server.usesTLS { try channel.pipeline.syncOperations.addHandler(self.tlsHandler(server)) }
-                    try Self.addHTTP(to: channel)
-                    try setUp(channel)
-                }
-            }
-            .connect(host: server.host, port: server.port)
+        let opened =
+            proxy.map { open(server, through: $0, on: eventLoop, within: limit) }
+            ?? Self.open(server, on: eventLoop, within: limit)
+        return Self.prepare(opened) { channel in
+            if server.usesTLS { try self.addTLS(for: server, to: channel) }
+            try Self.addHTTP(to: channel)
+            try self.addRewriter(for: server, to: channel)
+            try setUp(channel)
+            guard channel.isActive else { throw ChannelError.ioOnClosedChannel }
+            // The handlers were added after the channel's own event.
+            try channel.pipeline.syncOperations.context(handlerType: LineEndingCheck.self).fireChannelActive()
+            return eventLoop.makeSucceededVoidFuture()
+        }
     }
 
-    private func tlsHandler(_ server: HTTPAddress.Server) throws -> NIOSSLClientHandler {
-        // TLS names hosts, not addresses.
-        let isAddress = (try? SocketAddress(ipAddress: server.host, port: server.port)) != nil
-        return try NIOSSLClientHandler(context: context(), serverHostname: isAddress ? nil : server.host)
+    /// Opens a TCP connection. The resolver runs on another thread and is skipped where the address is known.
+    private static func open(
+        _ server: HTTPAddress.Server, on eventLoop: any EventLoop, within limit: TimeAmount
+    ) -> EventLoopFuture<any Channel> {
+        @Sendable func connect(_ host: String) -> EventLoopFuture<any Channel> {
+            let bootstrap = ClientBootstrap(group: eventLoop).connectTimeout(limit)
+            guard let address = try? SocketAddress(ipAddress: host, port: server.port) else {
+                return bootstrap.connect(host: host, port: server.port)
+            }
+            return bootstrap.connect(to: address)
+        }
+        guard server.isLocalhost else { return connect(server.host) }
+        return connect("127.0.0.1").flatMapError { first in
+            guard first is IOError else { return eventLoop.makeFailedFuture(first) }
+            return connect("::1").flatMapErrorThrowing { second in throw second is IOError ? first : second }
+        }
+    }
+
+    private func open(
+        _ server: HTTPAddress.Server, through proxy: ForwardProxy, on eventLoop: any EventLoop, within limit: TimeAmount
+    ) -> EventLoopFuture<any Channel> {
+        Self.prepare(Self.open(proxy.server, on: eventLoop, within: limit)) { channel in
+            if proxy.server.usesTLS { try self.addTLS(for: proxy.server, to: channel) }
+            guard server.usesTLS else { return eventLoop.makeSucceededVoidFuture() }
+            return ProxyTunnel.open(on: channel, to: server, authorization: proxy.authorization, within: limit)
+        }.flatMapErrorThrowing { error in
+            throw ConnectionError("proxy \(proxy.server.authority): \(NetworkErrorWords.describe(error))")
+        }
+    }
+
+    /// Runs `step` once the channel is open and has delivered its current event. Closes the channel if `step` fails.
+    private static func prepare(
+        _ opened: EventLoopFuture<any Channel>,
+        _ step: @escaping @Sendable (any Channel) throws -> EventLoopFuture<Void>
+    ) -> EventLoopFuture<any Channel> {
+        opened.flatMap { channel in
+            let done = channel.eventLoop.submit { try step(channel) }.flatMap { $0 }
+            done.whenFailure { _ in channel.close(promise: nil) }
+            return done.map { channel }
+        }
+    }
+
+    private func addTLS(for server: HTTPAddress.Server, to channel: any Channel) throws {
+        try channel.pipeline.syncOperations.addHandler(ClientTLS.handler(for: server, context()))
+    }
+
+    private func addRewriter(for server: HTTPAddress.Server, to channel: any Channel) throws {
+        // In a tunnel the proxy does not see the request.
+        let reader = server.usesTLS ? nil : proxy
+        guard reader != nil || !headers.isEmpty else { return }
+        var fields = HTTPHeaders(headers.map { ($0.name, $0.value) })
+        if let login = reader?.authorization { fields.add(name: "Proxy-Authorization", value: login) }
+        try channel.pipeline.syncOperations.addHandler(
+            RequestRewriter(headers: fields, origin: reader == nil ? "" : "http://\(server.authority)"))
     }
 
     private func context() throws -> NIOSSLContext {
         try tls.withLock { context in
             if let context { return context }
-            let made = try TrustRoots(caFile: caFile, environment: environment).tlsContext()
+            let made = try TrustRoots(caFile: caFile, environment: environment).tlsContext(identity)
             context = made
             return made
         }
@@ -61,6 +128,7 @@ public final class Dialer: Sendable {
             leftOverBytesStrategy: .dropBytes, informationalResponseStrategy: .forward,
             limitConfiguration: .beyondAnyServer)
         let pipeline = channel.pipeline.syncOperations
+        try pipeline.addHandler(LineEndingCheck())
         try pipeline.addHandler(HTTPRequestEncoder(configuration: encoding))
         try pipeline.addHandler(ByteToMessageHandler(decoder))
     }

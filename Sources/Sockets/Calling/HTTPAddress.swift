@@ -31,15 +31,26 @@ public struct HTTPAddress: Hashable, Sendable {
     public let target: String
 
     /// Nil for what is no http or https URL, or has a port that cannot be.
-    public init?(_ text: String) {
-        guard let url = URL(string: text),
+    public init?(_ text: String) { self.init(text, defaultHTTPPort: 80) }
+
+    init?(_ text: String, defaultHTTPPort: Int) {
+        let parts = URLParts(text)
+        guard let url = URL(string: parts.origin),
             let usesTLS = ["http": false, "https": true][url.scheme?.lowercased() ?? ""],
-            let host = url.host(percentEncoded: false), !host.isEmpty
+            let host = url.host(percentEncoded: false), !host.isEmpty, host.utf8.allSatisfy({ $0 > 0x20 })
         else { return nil }
-        let port = url.port ?? (usesTLS ? 443 : 80)
+        let port = url.port ?? (usesTLS ? 443 : defaultHTTPPort)
         guard (1...65_535).contains(port) else { return nil }
         server = Server(usesTLS: usesTLS, host: String(host.trimmingPrefix("[").prefix { $0 != "]" }), port: port)
-        let path = url.path(percentEncoded: true)
-        target = (path.isEmpty ? "/" : path) + (url.query(percentEncoded: true).map { "?\($0)" } ?? "")
+        target = parts.target
+    }
+
+    /// The user and password of a URL as the value of an `Authorization` header; nil if it has no user.
+    package static func basicAuthorization(in text: String) -> String? {
+        guard text.utf8.contains(UInt8(ascii: "@")), let url = URL(string: URLParts(text).origin),
+            let user = url.user(percentEncoded: false)
+        else { return nil }
+        let login = "\(user):\(url.password(percentEncoded: false) ?? "")"
+        return "Basic \(Data(login.utf8).base64EncodedString())"
     }
 }

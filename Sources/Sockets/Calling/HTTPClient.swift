@@ -9,7 +9,7 @@ public final class HTTPClient: Sendable {
         public var method: String
         /// Absolute, http or https.
         public var url: String
-        /// `Host` and `Content-Length` are added where they are missing.
+        /// `Host`, `User-Agent` and `Content-Length` are added where they are missing.
         public var headers: [(name: String, value: String)]
         public var body: [UInt8]
         public var reading: Reading
@@ -69,8 +69,17 @@ public final class HTTPClient: Sendable {
 
     let dialer: Dialer
     let idle = IdleConnections()
+    /// Set when every request gets a new connection.
+    let pacer: ConnectionPacer?
 
-    public init(_ dialer: Dialer = Dialer()) { self.dialer = dialer }
+    public convenience init(_ dialer: Dialer = Dialer()) { self.init(dialer, reusesConnections: true) }
+
+    /// - Parameter reusesConnections: A request can meet a reused connection just as the server closes it, and the client
+    ///   cannot know whether it was read. Pass false for requests that must be neither lost nor sent twice.
+    package init(_ dialer: Dialer, reusesConnections: Bool) {
+        self.dialer = dialer
+        pacer = reusesConnections ? nil : ConnectionPacer()
+    }
 
     /// Closes the connections that are kept, and keeps none from now on.
     public func close() { idle.close() }
@@ -80,7 +89,7 @@ public final class HTTPClient: Sendable {
     /// - Parameter limit: From now to the end of the answer.
     public func send(_ request: Request, within limit: Duration) async throws(Failure) -> Answer {
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
-        guard let head = request.head(to: address) else {
+        guard let head = request.head(to: address, closes: pacer != nil) else {
             throw .unanswered("the method or a header holds a character that is not allowed there")
         }
         let kept = idle.take(address.server)
@@ -104,12 +113,14 @@ public final class HTTPClient: Sendable {
 
 extension HTTPClient.Request {
     /// Nil when something in it would break out of its line.
-    fileprivate func head(to address: HTTPAddress) -> HTTPRequestHead? {
+    fileprivate func head(to address: HTTPAddress, closes: Bool) -> HTTPRequestHead? {
         guard Self.isToken(method), headers.allSatisfy({ Self.isToken($0.name) && Self.isLine($0.value) }) else {
             return nil
         }
         var fields = HTTPHeaders(headers.map { ($0.name, $0.value) })
         if !fields.contains(name: "Host") { fields.add(name: "Host", value: address.server.authority) }
+        if !fields.contains(name: "User-Agent") { fields.add(name: "User-Agent", value: "scheduler0-mock") }
+        if closes { fields.replaceOrAdd(name: "Connection", value: "close") }
         let mayHaveBody = !body.isEmpty || ["POST", "PUT", "PATCH"].contains(method)
         if mayHaveBody, !fields.contains(name: "Content-Length") {
             fields.add(name: "Content-Length", value: String(body.count))
@@ -119,7 +130,7 @@ extension HTTPClient.Request {
     }
 
     /// RFC 9110, 5.6.2.
-    private static func isToken(_ text: String) -> Bool {
+    package static func isToken(_ text: String) -> Bool {
         !text.isEmpty
             && text.utf8.allSatisfy { byte in
                 switch byte {
@@ -131,5 +142,5 @@ extension HTTPClient.Request {
             }
     }
 
-    private static func isLine(_ text: String) -> Bool { text.utf8.allSatisfy { $0 != 0 && $0 != 10 && $0 != 13 } }
+    package static func isLine(_ text: String) -> Bool { text.utf8.allSatisfy { $0 != 0 && $0 != 10 && $0 != 13 } }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ContractSuite
 import Scheduler0Client
+import Sockets
 
 /// The options that name the server to check and say who asks.
 struct ContractTargetFlags: ParsableArguments {
@@ -26,7 +27,7 @@ struct ContractTargetFlags: ParsableArguments {
     @Option(help: ArgumentHelp("The operator's password.", valueName: "password"))
     var password: String?
 
-    @OptionGroup var trust: TrustFlags
+    @OptionGroup var connection: ConnectionFlags
 
     func target(_ environment: Environment) throws(CommandFailure) -> SuiteTarget {
         func text(_ given: String?, _ name: String) -> String? {
@@ -39,11 +40,17 @@ struct ContractTargetFlags: ParsableArguments {
             (text(apiKey, "API_KEY"), "--api-key"), (text(apiSecret, "API_SECRET"), "--api-secret"))
         let login = try pair(
             (text(username, "USERNAME"), "--username"), (text(password, "PASSWORD"), "--password"))
+        let dialer = try connection.dialer(for: url, environment)
+        let varied = ["x-api-key", "x-secret-key", "x-account-id"] + (login == nil ? [] : ["authorization"])
+        if let header = dialer.headers.first(where: { varied.contains($0.name.lowercased()) }) {
+            throw .cannotStart("--header cannot set \(header.name): it carries the credentials for the Scheduler0 API")
+        }
         var target = SuiteTarget(
             baseURL: url, key: key.map { (key: $0, secret: $1) },
             operatorLogin: login.map { (username: $0, password: $1) }, account: try account(text(nil, "ACCOUNT_ID")),
-            transport: HTTPTransport(trusting: try trust.path(environment)))
+            transport: HTTPTransport(dialer: dialer))
         target.staysInAccount = accountID != nil
+        target.addedHeaders = dialer.headers
         return target
     }
 

@@ -9,11 +9,13 @@ struct TrustFlags: ParsableArguments {
             valueName: "file"))
     var caFile: String?
 
-    /// The file, once it and the two variables have been found to be of use.
+    /// The file, once it is known to contain certificates.
     func path(_ environment: Environment) throws(CommandFailure) -> String? {
         let path = try environment.value(caFile, "ca-file")
         do {
-            _ = try TrustRoots(caFile: path, environment: environment.variables)
+            for skipped in try TrustRoots(caFile: path, environment: environment.variables).unreadablePaths {
+                Standard.error.write("scheduler0-mock: \(skipped.variable): skipping unreadable \(skipped.path)\n")
+            }
         } catch {
             throw .cannotStart("certificates: \(error)")
         }

@@ -51,7 +51,7 @@ struct Proxy: ParsableCommand {
             "Fail on the real server's known deviations (documented) or only list them (server). (default: documented)")
     var profile: Profile?
 
-    @OptionGroup var trust: TrustFlags
+    @OptionGroup var connection: ConnectionFlags
 
     @OptionGroup var document: DocumentFlags
 
@@ -101,7 +101,7 @@ struct Proxy: ParsableCommand {
         if let value = try environment.value(timeout, "timeout") { options.timeout = value.duration }
         if let value = try environment.value(keep, "keep") { options.findingLimit = value.number }
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
-        options.caFile = try trust.path(environment)
+        options.dialer = try connection.dialer(for: target.text, environment)
         options.answersErrors = try environment.isSet(errors, "errors")
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
         options.failsOnIgnored = try ignored.fails(environment)

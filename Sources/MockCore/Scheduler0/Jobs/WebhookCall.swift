@@ -12,6 +12,9 @@ struct WebhookCall {
             headers.append(("X-Webhook-Secret", secret))
         }
         let method = executor.webhookMethod.isEmpty ? "POST" : executor.webhookMethod.uppercased()
+        // Go's client adds these. Observed by running the 2024 server.
+        headers.append(("User-Agent", "Go-http-client/1.1"))
+        if method != "HEAD" { headers.append(("Accept-Encoding", "gzip")) }
         return Delivery(
             id: id, method: method, url: api.engine.absolute(executor.webhookURL), headers: headers,
             body: body.serialized(), cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))

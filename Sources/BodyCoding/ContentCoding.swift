@@ -1,30 +1,30 @@
 import CScheduler0Zlib
-import NIOHTTP1
+package import NIOHTTP1
 
-/// A `Content-Encoding` that the proxy can decode (RFC 9110, 8.4.1).
-enum ContentCoding: String {
+/// A `Content-Encoding` that can be decoded (RFC 9110, 8.4.1).
+package enum ContentCoding: String {
     case gzip, deflate
 
-    enum Failure: Error {
+    package enum Failure: Error {
         case tooLong
         case corrupt(String)
     }
 
     /// - Parameter name: In lower case.
-    init?(name: String) { self.init(rawValue: name == "x-gzip" ? "gzip" : name) }
+    package init?(name: String) { self.init(rawValue: name == "x-gzip" ? "gzip" : name) }
 
     /// The names of the codings applied to a body, in the order they were applied.
-    static func names(in headers: HTTPHeaders) -> [String] {
+    package static func names(in headers: HTTPHeaders) -> [String] {
         headers[canonicalForm: "content-encoding"].map { $0.lowercased() }.filter { $0 != "identity" && !$0.isEmpty }
     }
 
     /// Whether a body with these codings can be decoded. Their number is limited because each costs a pass.
-    static func canDecode(_ names: [String]) -> Bool {
+    package static func canDecode(_ names: [String]) -> Bool {
         names.count <= 4 && names.allSatisfy { ContentCoding(name: $0) != nil }
     }
 
     /// Removes the codings that the proxy cannot decode from `Accept-Encoding`.
-    static func restrictOffer(in headers: inout HTTPHeaders) {
+    package static func restrictOffer(in headers: inout HTTPHeaders) {
         let offered = headers[canonicalForm: "accept-encoding"]
         let readable = offered.filter { item in
             let name = item.prefix { $0 != ";" && !$0.isWhitespace }.lowercased()
@@ -36,7 +36,7 @@ enum ContentCoding: String {
     }
 
     /// Decompresses `bytes`, stopping as soon as the result exceeds `limitBytes`.
-    func decode(_ bytes: [UInt8], limitBytes: Int) throws(Failure) -> [UInt8] {
+    package func decode(_ bytes: [UInt8], limitBytes: Int) throws(Failure) -> [UInt8] {
         // zlib keeps pointers to the stream and both buffers, so their addresses must be stable.
         let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
         let input = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: bytes.count)
