@@ -58,9 +58,12 @@ extension Engine {
     func runDue(upTo limit: Instant, atMost: Int) throws -> Int {
         defer { clock.stand(at: nil) }
         return try store.access { db in
-            var ran = 0
+            var (ran, limit) = (0, limit)
             while ran < atMost, let due = try next(upTo: limit, db) {
+                let before = clock.latest
                 ran += try run(due, upTo: limit, atMost: atMost - ran, db)
+                // A restored backup brings its own clock.
+                if clock.latest < before { limit = clock.latest }
             }
             return ran
         }
