@@ -43,14 +43,13 @@ import WireJSON
             try refusal(path) == "cannot open the database FILE: it was written by a newer version of this program")
     }
 
-    @Test func anOlderVersionsFileIsNotTouchedAndTheWayOnIsSaid() throws {
+    @Test func aFileThatCannotBeUpgradedIsNotTouched() throws {
         let path = try path()
         _ = try TestWorld(database: path)
         try StateTests.sqlite("DELETE FROM grdb_migrations; INSERT INTO grdb_migrations VALUES ('1 tables')", at: path)
         let before = try Data(contentsOf: URL(fileURLWithPath: path))
         let refusal = try refusal(path)
-        #expect(refusal.hasPrefix("cannot open the database FILE: it was written by an older version"))
-        #expect(refusal.contains("--seed-file"))
+        #expect(refusal.hasPrefix("cannot open the database FILE: upgrading it failed, and its data is unchanged"))
         #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == before)
     }
 

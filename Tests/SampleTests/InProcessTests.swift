@@ -9,7 +9,7 @@ import WireJSON
 @Suite struct InProcessTests {
     @Test func aWeekOfReportsIsDelivered() async throws {
         try await MockServer.withServer { server in
-            let world = try await server.world("weekly-report")
+            let world = try server.world("weekly-report")
             try await world.freeze(at: Instant(rfc3339: "2026-01-01T00:00:00Z"))
             let scheduler0 = try Scheduler0(
                 baseURL: world.baseURL, authentication: .key("api-key", secret: "api-secret"), account: 123)
@@ -31,7 +31,7 @@ import WireJSON
 
     @Test func worldsDoNotSeeEachOther() async throws {
         try await MockServer.withServer { server in
-            let one = try await server.world("one")
+            let one = try server.world("one")
             try await one.load(["accounts": [["id": 1, "name": "System"], ["id": 7, "name": "Mine"]]])
             #expect(try await one.state()["accounts"]?.arrayValue?.count == 2)
             #expect(try await server.world("two").state()["accounts"]?.arrayValue?.count == 3)

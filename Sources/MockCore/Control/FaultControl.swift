@@ -31,7 +31,7 @@ enum FaultControl {
     ]
 
     /// A world in which nothing else has happened stays one: its clock may still be set with its seed.
-    private static func change(_ request: ControlRequest, _ change: (inout Faults) -> Void) throws {
+    static func change(_ request: ControlRequest, _ change: (inout Faults) -> Void) throws {
         let isUntouched = request.world.isUntouched
         change(&request.engine.faults)
         try request.access(request.engine.keepFaults)

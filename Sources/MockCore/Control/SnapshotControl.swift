@@ -3,7 +3,8 @@ import WireJSON
 /// Saved copies of a world, kept in memory: `/snapshots`.
 enum SnapshotControl {
     static let handlers: [String: ControlHandler] = [
-        "listSnapshots": { list($0.world, status: 200) }, "saveSnapshot": save, "restoreSnapshot": restore,
+        "listSnapshots": { ControlReply.json(["snapshots": names($0.world)]) }, "saveSnapshot": save,
+        "restoreSnapshot": restore,
         "forgetSnapshot": { request in
             guard request.world.snapshots.removeValue(forKey: request.name) != nil else { throw missing(request.name) }
             return ControlReply.done
@@ -12,9 +13,7 @@ enum SnapshotControl {
 
     private static let most = 100
 
-    private static func list(_ world: World, status: Int) -> Reply {
-        ControlReply.json(["snapshots": .array(world.snapshots.keys.sorted().map(JSON.string))], status: status)
-    }
+    private static func names(_ world: World) -> JSON { .array(world.snapshots.keys.sorted().map(JSON.string)) }
 
     private static func save(_ request: ControlRequest) throws -> Reply {
         let world = request.world
@@ -23,7 +22,7 @@ enum SnapshotControl {
         }
         if case .ticking = world.engine.clock.mode { try request.access { db in try world.engine.saveClock(db) } }
         world.snapshots[request.name] = try world.engine.store.copied()
-        return list(world, status: 201)
+        return ControlReply.json(["snapshots": names(world), "name": .string(request.name)], status: 201)
     }
 
     private static func restore(_ request: ControlRequest) throws -> Reply {

@@ -12,7 +12,7 @@ enum ControlHandlers {
         ClockControl.handlers, JobControl.handlers, OutcomeControl.handlers, SinkControl.handlers, TaskControl.handlers,
         FaultControl.handlers, PromptControl.handlers, FunctionControl.handlers, SettingsControl.handlers,
         StateControl.handlers, SnapshotControl.handlers, JobListControl.handlers, TimelineControl.handlers,
-        SentenceControl.handlers,
+        SentenceControl.handlers, ClusterControl.handlers,
     ].reduce(into: [:]) { all, some in all.merge(some) { _, last in last } }
 }
 

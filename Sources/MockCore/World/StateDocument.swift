@@ -12,7 +12,7 @@ struct StateDocument {
     private var scheduler0: Scheduler0 { world.scheduler0 }
 
     private static let otherMembers = [
-        "settings", "clock", "tasks", "prompts", "faults", "raftIndex", "createdAt", "flaskScheduler",
+        "settings", "clock", "tasks", "prompts", "faults", "raftIndex", "createdAt", "flaskScheduler", "cluster",
     ]
 
     private static let knownMembers = StateTable.all.map(\.name) + otherMembers
@@ -32,7 +32,8 @@ struct StateDocument {
         }
         for table in StateTable.all {
             let isList = try source.rows(of: table.name) { index, row in
-                try rows.add(row, to: table, pointer: "/\(table.name)/\(index)")
+                let pointer = "/\(table.name)/\(index)"
+                try rows.add(upgraded(row, of: table, pointer: pointer, reader), to: table, pointer: pointer)
                 if index == 0 { try SeedLogin(api: world.scheduler0, db: db).noteFirstRow(of: table.name) }
             }
             guard isList else { throw reader.fail("/\(table.name)", "is not a list") }
@@ -89,6 +90,7 @@ struct StateDocument {
             try object[key].flatMap { try fieldReader.value($0, StateTable.count(key), pointer: "") }
         }
         for api in world.apis { try api.loadState(fields, db) }
+        if let cluster = try setting("cluster", as: "ClusterState") { try readClusterState(cluster) }
         try keep("createdAt", as: "created_at", StateTable.column("createdAt", .instant))
         engine.createdAt = Instant(milliseconds: try engine.number("created_at", db))
     }

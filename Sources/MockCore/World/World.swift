@@ -46,7 +46,11 @@ public final class World {
         self.options = options
         self.document = document
         let store: Store
-        do { store = try Store(path: databasePath, Self.blank.get()) } catch {
+        do {
+            let blank = try Self.blank.get()
+            if let databasePath { try DatabaseUpgrade(path: databasePath, schema: blank.schema).convertInPlace() }
+            store = try Store(path: databasePath, blank)
+        } catch {
             throw WorldError.database(path: databasePath ?? ":memory:", reason: Store.reason(error))
         }
         engine = Engine(store: store, wall: wall, baseURL: options.baseURL, seed: options.randomSeed)

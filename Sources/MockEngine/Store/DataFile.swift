@@ -11,15 +11,12 @@
 /// The file behind `--database`, and backups: looked at before anything is written or taken over.
 package enum DataFile {
     package enum Fault: Error, CustomStringConvertible {
-        case noDatabase, anotherProgram, olderVersion, newerVersion
+        case noDatabase, anotherProgram, newerVersion
 
         package var description: String {
             switch self {
             case .noDatabase: "it is not a database"
             case .anotherProgram: "it is the database of another program"
-            case .olderVersion:
-                "it was written by an older version of this program: start that one with it, save "
-                    + "GET /__admin/state to a file, and start this one with --seed-file and a new database"
             case .newerVersion: "it was written by a newer version of this program"
             }
         }
@@ -49,7 +46,6 @@ package enum DataFile {
         guard tables.isSubset(of: [Schema.marks]) || tables.isSuperset(of: ["world", "schedules"]) else {
             throw Fault.anotherProgram
         }
-        guard try Schema.seen(by: db).isDisjoint(with: Schema.olderVersions) else { throw Fault.olderVersion }
         if try schema.isSuperseded(db) { throw Fault.newerVersion }
     }
 }

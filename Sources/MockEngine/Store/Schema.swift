@@ -30,7 +30,7 @@ package final class Schema: Sendable {
 
     /// Whether the database has seen migrations that this version does not know.
     package func isSuperseded(_ db: Database) throws -> Bool {
-        try !Self.seen(by: db).isSubset(of: migrations.map(\.mark))
+        try !Self.seen(by: db).subtracting(Self.format1).isSubset(of: migrations.map(\.mark))
     }
 
     /// The table in which a file says which migrations it has seen; the name is that of the first files.
@@ -44,6 +44,11 @@ package final class Schema: Sendable {
     /// What the names of indexes begin with that a world may have or not, and those of no others.
     package static let optionalIndexes = "list_"
 
-    /// What files of the first versions are marked with: their secrets were encrypted, their tasks had times of their own.
-    package static let olderVersions: Set<String> = ["1 tables", "2 indexes of lists on demand"]
+    /// The migrations of the first release. Its files are converted to `initial` before a store opens them.
+    private static let format1: Set<String> = ["1 tables", "2 indexes of lists on demand"]
+
+    package static func isFormat1(_ db: Database) throws -> Bool { try !seen(by: db).isDisjoint(with: format1) }
+
+    /// Only the first migration.
+    package var initial: Schema { Schema(Array(migrations.prefix(1))) }
 }

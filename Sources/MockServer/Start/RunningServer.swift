@@ -31,12 +31,12 @@ public final class RunningServer: Sendable {
     /// A world of this server, made now if there is none of that name yet; nil is the default one.
     ///
     /// - Throws: ``StartError`` when the name is no name of a world (1 to 200 characters, no `/`), or there are too many.
-    public func world(_ name: String? = nil) async throws(StartError) -> WorldHandle {
+    public func world(_ name: String? = nil) throws(StartError) -> WorldHandle {
         guard let name = name.map({ WorldName($0) }) ?? .default else {
             throw StartError(WorldName.rule)
         }
         do throws(WorldProblem) {
-            return WorldHandle(baseURL: baseURL + name.basePath, actor: try await worlds.open(name))
+            return WorldHandle(baseURL: baseURL + name.basePath, place: try worlds.openNow(name))
         } catch {
             throw StartError("\(error.error); \(error.hint)")
         }

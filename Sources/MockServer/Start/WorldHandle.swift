@@ -16,11 +16,11 @@ public struct WorldHandle: Sendable {
 
     /// The base URL for clients of this world.
     public let baseURL: String
-    private let actor: WorldActor
+    private let place: Worlds.Place
 
-    init(baseURL: String, actor: WorldActor) {
+    init(baseURL: String, place: Worlds.Place) {
         self.baseURL = baseURL
-        self.actor = actor
+        self.place = place
     }
 
     /// Back to the seed.
@@ -58,6 +58,10 @@ public struct WorldHandle: Sendable {
     @discardableResult
     public func call(_ method: String, _ path: String, _ body: JSON? = nil) async throws(ControlError) -> JSON {
         let call = Call(method: method, target: "/\(path)", body: body?.serialized() ?? [])
+        let actor: WorldActor
+        do { actor = try await place.finished() } catch {
+            throw ControlError(status: 500, error: error.error, hint: error.hint)
+        }
         let reply = await actor.control(try ControlDocument.builtIn.read(call))
         let json: JSON
         switch reply.body {

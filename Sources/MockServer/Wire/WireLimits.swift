@@ -25,6 +25,8 @@ public struct WireLimits: Sendable {
     /// How long what a client still sends is thrown away after an answer that ends the connection. Closing at once would
     /// reset the connection, and the client could lose the answer.
     public var linger = Duration.seconds(2)
+    @available(*, deprecated, message: "has no effect: timeouts are no longer rounded")
+    public var tick = Duration.milliseconds(500)
 
     public init() {}
 }

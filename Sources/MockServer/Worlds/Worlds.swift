@@ -22,7 +22,7 @@ final class Worlds: Sendable {
     }
 
     /// A name that somebody has used, and the world that is made for it or there already.
-    private enum Place {
+    enum Place {
         case made(WorldActor)
         case making(Task<Result<WorldActor, WorldProblem>, Never>)
 
@@ -69,6 +69,15 @@ final class Worlds: Sendable {
         let world = try await plantsQuickly ? makeHere(name) : makeAside(name)
         await world.wakeUp()
         return world
+    }
+
+    /// As `open`, for a caller that cannot suspend. The world may still be in the making for another caller.
+    func openNow(_ name: WorldName) throws(WorldProblem) -> Place {
+        if let place = shelf.withLock({ $0.places[name] }) { return place }
+        let world = try make(name).get()
+        let place = try place(name) { .made(world) }
+        Task { await place.world?.wakeUp() }
+        return place
     }
 
     /// Of two first calls each may make one; both get that which was on the shelf first.

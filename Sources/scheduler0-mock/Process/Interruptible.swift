@@ -1,4 +1,5 @@
 import ContractReport
+import MockServer
 import Synchronization
 
 #if canImport(Glibc)

@@ -42,7 +42,7 @@ struct Backup {
             return try queue.fail(task, "backup file does not exist: \(path)")
         }
         do {
-            let copy = try Database(path: path, .readOnly)
+            let copy = try DatabaseUpgrade(path: path, schema: api.engine.store.schema).readBackup()
             guard try isWorld(copy) else { throw RestoreFailure.noBackup }
             try copy.copy(to: db)
             try api.reloadWorld(db)

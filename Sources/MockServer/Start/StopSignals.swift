@@ -7,13 +7,14 @@ import Dispatch
 #endif
 
 /// SIGINT and SIGTERM, for whoever has something to put in order before the end: they end the program no more.
-struct StopSignals {
-    private let sources: [any DispatchSourceSignal]
+package struct StopSignals: Sendable {
+    /// Dispatch sources are thread-safe.
+    private nonisolated(unsafe) let sources: [any DispatchSourceSignal]
 
     /// Returns when the signals are heard: one that came before would be lost, and the program would never end.
     ///
     /// - Parameter handle: Called at each signal.
-    init(_ handle: @escaping @Sendable () -> Void) {
+    package init(_ handle: @escaping @Sendable () -> Void) {
         // A queue of its own has a thread of its own, also where all others wait, as this one does.
         let queue = DispatchQueue(label: "signals")
         let isHeard = DispatchSemaphore(value: 0)
@@ -29,5 +30,5 @@ struct StopSignals {
     }
 
     /// Hears of no more signals; they stay ignored.
-    func cancel() { for source in sources { source.cancel() } }
+    package func cancel() { for source in sources { source.cancel() } }
 }

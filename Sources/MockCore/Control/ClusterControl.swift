@@ -1,0 +1,24 @@
+import WireJSON
+
+/// `/cluster`: a deprecated alias for the cluster faults.
+enum ClusterControl {
+    static let handlers: [String: ControlHandler] = ["getClusterState": state, "setClusterState": set]
+
+    private static func state(_ request: ControlRequest) -> Reply {
+        let faults = request.engine.faults.active.filter { $0.left(at: request.engine.clock.latest) != 0 }
+        return ControlReply.json(faults.compactMap(ClusterState.setting).first ?? ["state": "ready"])
+    }
+
+    private static func set(_ request: ControlRequest) throws -> Reply {
+        let new = try ClusterState.fault(for: request.body.json).map {
+            try FaultReader(world: request.world).read(row: $0)
+        }
+        try FaultControl.change(request) { faults in
+            for fault in faults.active {
+                if case .some = ClusterState.setting(for: fault) { faults.switchOff(fault.name) }
+            }
+            if let new { faults.switchOn(new) }
+        }
+        return state(request)
+    }
+}

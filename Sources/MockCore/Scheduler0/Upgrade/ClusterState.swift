@@ -1,0 +1,29 @@
+import WireJSON
+
+/// The first release's cluster state, such as `{"state": "no_leader"}`. Each state is now a fault.
+enum ClusterState {
+    /// The fault as a row of `GET /__admin/faults`; nil for `ready`.
+    static func fault(for setting: JSON) -> JSON? {
+        guard let state = setting["state"]?.stringValue, state != "ready" else { return nil }
+        var row: JSONObject = ["name": .string(state.replacing("_", with: "-"))]
+        if state == "follower", let leader = setting["leader"]?.stringValue, !leader.isEmpty {
+            // The state accepted any text; the fault needs a URL.
+            let isURL = ["http://", "https://"].contains { leader.hasPrefix($0) && leader != $0 }
+            row["leader"] = .string((isURL ? leader : "http://\(leader)").replacing(" ", with: "%20"))
+        }
+        return .object(row)
+    }
+
+    /// The state that a fault stands for, if there is one.
+    static func setting(for fault: ActiveFault) -> JSON? {
+        guard let effect = fault.effect as? GateFault else { return nil }
+        switch effect {
+        case .starting: return ["state": "starting"]
+        case .leaderNotReady, .leaderChange: return ["state": "leader_not_ready"]
+        case .noLeader: return ["state": "no_leader"]
+        case .follower(let leader): return ["state": "follower", "leader": .string(leader)]
+        case .writeFailure: return ["state": "write_failure"]
+        case .keyRevoked: return .none
+        }
+    }
+}
