@@ -193,6 +193,13 @@ class PageTests(InBrowser):
             page.evaluate("lanes.scrollTop = lanes.scrollHeight")
             expect(page.locator(".job .planned").last).to_have_attribute("d", re.compile("M"))
 
+    def test_ignored_input_is_shown_as_text(self):
+        self.world.call("GET", "/api/v1/jobs?limt=1&%3Cb%3E=2", None, KEY)
+        page = self.live()
+        page.locator("#alerts").get_by_text("ignored input").click()
+        page.locator("#list").get_by_text("did you mean limit?").click()
+        expect(page.locator("#details")).to_contain_text('ignores the query parameter "<b>"')
+
     def test_a_run_on_the_timetable_opens_its_webhook(self):
         self.world.freeze("2026-01-01T00:00:00Z")
         self.world.call("PUT", "sinks/quickstart", {"answers": [{"status": 200}, {"status": 503}]})
