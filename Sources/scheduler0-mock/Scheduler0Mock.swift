@@ -14,7 +14,7 @@ struct Scheduler0Mock: ParsableCommand {
         version: mockServerVersion,
         subcommands: [
             Serve.self, Exec.self, Wait.self, Healthcheck.self, Contract.self, Proxy.self, ReportCommand.self,
-            Prompt.self,
+            Calibrate.self, Prompt.self,
             CronCommand.self, OpenAPI.self, Routes.self, FaultList.self, DifferenceList.self,
         ],
         defaultSubcommand: Serve.self)

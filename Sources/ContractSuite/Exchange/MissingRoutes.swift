@@ -26,15 +26,14 @@ struct MissingRoutes: Sendable {
     func add(to report: inout Report, document: OpenAPIDocument) {
         let operations = document.operations.filter { contains($0.id) }
         guard !operations.isEmpty else { return }
-        let expectation = Finding.Expectation(
-            expected: "a route for every documented operation",
-            found: "\(operations.count) missing: the server is probably an older version")
+        var finding = Finding(
+            .response, cause: "missing route",
+            message: "no route for \(operations.count) of the documented operations: probably an older version",
+            advice: "upgrade the server or fix the gateway's routes, or accept this with --baseline", severity: .breach)
         for operation in operations {
-            let check = Check(
-                name: "\(operation.method) \(operation.pathTemplate) exists", story: "routes",
-                operationID: operation.id, outcome: .passed)
-            let finding = Finding(operationID: operation.id, exchange: missing[operation.id], expectation: expectation)
-            _ = report.add(check, [finding])
+            finding.operationID = operation.id
+            finding.exchange = missing[operation.id]
+            report.add(finding)
         }
         report.notes.append("missing routes: \(names(of: operations, in: document).joined(separator: ", "))")
     }

@@ -203,6 +203,8 @@ extension Recorder {
             }
             if let operation = checked.operation, let status = exchange.status {
                 state.report.coverage.record(operationID: operation.id, status: status, body: json)
+                state.report.coverage.record(checked.input, operationID: operation.id)
+                for reason in checked.unchecked { state.report.addUnchecked(reason) }
                 if status == 403 { noteRefusal(exchange, operation, &state) }
             }
             let suspect = (fault ?? state.hiddenCache).map {

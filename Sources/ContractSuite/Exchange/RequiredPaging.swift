@@ -23,9 +23,12 @@ enum RequiredPaging {
     }
 
     static func finding(_ exchange: RecordedExchange, _ operationID: String?) -> Finding {
-        Finding(
-            operationID: operationID, exchange: exchange,
-            expectation: .init(
-                expected: "limit and offset to be optional in lists", found: "that they are required"))
+        var finding = Finding(
+            .response, cause: "lists require limit and offset",
+            message: "lists require limit and offset, which are documented as optional",
+            advice: "send both with every list request, or upgrade the server", severity: .breach)
+        finding.operationID = operationID
+        finding.exchange = exchange
+        return finding
     }
 }

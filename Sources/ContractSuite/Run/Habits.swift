@@ -93,6 +93,7 @@ enum Habits {
             "unknown-executor-delete-is-bad-request", row: 47,
             "an executor that does not exist is a 400 when it is deleted",
             [
+                .init("executors: deleted, it is gone", "status 404, found 400"),
                 .init("path-ids: deleteExecutor knows no id *", "status 404, found 400"),
                 .init("isolation: executors of another account cannot be deleted", "status 404, found 400"),
             ]),
@@ -147,6 +148,12 @@ enum Habits {
         Deviation(
             "hourly-analytics", row: 20, "analytics count by the hour",
             [.init("executions: analytics count a point a minute around the instant", "points: 721, found 13")]),
+        Deviation(
+            "blank-prompts-pass", row: 97, "a prompt of blanks is a 500",
+            [
+                .init("prompts: a blank prompt at * is refused", "status 400, found 500"),
+                .init("prompts: an answer costs one token, a refusal none", "status 400, found 500"),
+            ]),
         Deviation(
             "prompt-limits-are-server-errors", row: 38, "a prompt beyond the limits is a 500",
             [.init("prompts: * at * is refused", "status 400, found 500")]),

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ContractReport
 import ContractSuite
+import MockCore
 import MockServer
 import UserInput
 
@@ -72,6 +73,8 @@ struct Contract: ParsableCommand {
             """)
     var profile: SuiteOptions.Profile?
 
+    @OptionGroup var profileFile: ProfileFileFlags
+
     @OptionGroup var baseline: BaselineFlags
 
     @OptionGroup var document: DocumentFlags
@@ -119,12 +122,21 @@ struct Contract: ParsableCommand {
         let others: String? = try environment.value(except, "except")
         options.except = (others ?? "").split(separator: ",").map { $0.filter { $0 != " " } }
         options.baseline = try baseline.known(environment)
-        if let value = try environment.value(profile, "profile") { options.profile = value }
+        (options.profile, options.quirks) = try expectedBehaviour(environment)
         options.failsFast = try environment.isSet(failFast, "fail-fast")
         if let value = try environment.value(seed, "seed") { options.seed = value }
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
         if try environment.isSet(mayHarm, "may-harm") { options.mayHarm = true }
         return options
+    }
+
+    /// `--profile` takes precedence over the profile file's; quirks named in the file take precedence over both.
+    private func expectedBehaviour(
+        _ environment: Environment
+    ) throws(CommandFailure) -> (profile: SuiteOptions.Profile, quirks: [String: Bool]) {
+        let file = try profileFile.read(environment)
+        let given = try environment.value(profile, "profile")
+        return (given ?? (file?.profile == .server ? .server : .documented), file?.quirks ?? [:])
     }
 
     /// The report on standard output, unless another one goes there, and wherever it was asked for; then the exit code.
@@ -147,13 +159,13 @@ struct Contract: ParsableCommand {
         har path: String, _ destinations: [ReportDestination], _ environment: Environment
     ) throws {
         let (contract, source) = try document.document(environment)
+        let expected = try expectedBehaviour(environment)
         var options = HARCheck.Options()
         if let text = server.baseURL {
             let url = try BaseURL(text, option: "--base-url")
             (options.hosts, options.basePath) = ([RequestURL(url.origin).authority], url.path)
         }
-        let profile = try environment.value(profile, "profile")
-        options.habits = Habit.ofExchanges { _ in profile == .server }
+        options.habits = Habit.ofExchanges { expected.quirks[$0] ?? (expected.profile == .server) }
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
         options.failsOnIgnored = try ignored.fails(environment)
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number

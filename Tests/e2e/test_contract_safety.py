@@ -71,7 +71,7 @@ def test_rows_that_cannot_be_deleted_are_listed(cluster, status):
     assert left and set(left) <= set(map(int, listed.split(",")))
 
 
-@pytest.mark.parametrize("command", ["contract"])
+@pytest.mark.parametrize("command", ["contract", "calibrate"])
 @pytest.mark.parametrize("login", ["http://me:hunter2", "http://me:hunter2/#?", "me:hunter2", "ftp://me:a@hunter2"])
 def test_a_password_in_the_base_url_is_not_printed(cluster, command, login):
     result = run(command, "--base-url", f"{login}@{cluster[7:]}", "--username", "me", "--password", "wrong")
@@ -107,7 +107,7 @@ def test_an_older_server_is_checked_as_far_as_it_goes(cluster, login):
     result, requests = contract(
         older_server(cluster), *login, "--only", "paging,projects,jobs,executors,authentication", "--report", "text=-")
     assert result.returncode == 1
-    for once in ["probably an older version", "missing routes: ", "limit and offset to be optional"]:
+    for once in ["probably an older version", "missing routes: ", "lists require limit and offset"]:
         assert len([line for line in result.stdout.splitlines() if once in line and "met before" not in line]) == 1
     assert "/executors" in re.search("missing routes: .*", result.stdout)[0]
     assert "found 404" not in result.stdout and "header names are read" not in result.stdout

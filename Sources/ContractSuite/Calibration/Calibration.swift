@@ -1,0 +1,50 @@
+/// Which quirks a server has, as far as probes through its public API can tell.
+package struct Calibration: Sendable {
+    package enum Outcome: Sendable, Hashable {
+        case present, absent
+        /// A response fits neither behaviour.
+        case unrecognized
+        /// The probe needs other credentials or `--may-harm`, or got no response from the server itself.
+        case notProbed
+        /// The response is possible with and without the quirk.
+        case inconclusive
+        /// The server behaves as with the quirk, but so does API level 1.2 without it.
+        case presentOrNewerAPI
+
+        /// Nil when undecided.
+        package var isPresent: Bool? { self == .present ? true : self == .absent ? false : nil }
+    }
+
+    package struct Result: Error, Sendable {
+        package let outcome: Outcome
+        /// The evidence, or why there is none; one line, with secrets masked.
+        package let reason: String
+
+        init(_ outcome: Outcome, _ reason: String) {
+            self.outcome = outcome
+            self.reason = reason
+        }
+    }
+
+    var results: [String: Result] = [:]
+    /// `1.0` or `1.2`; nil when undecided.
+    package internal(set) var apiLevel: String?
+    /// What the run left on the server, one line each.
+    package internal(set) var notes: [String] = []
+
+    package func result(for quirk: String) -> Result {
+        results[quirk] ?? Result(.inconclusive, Self.unprobed.first { $0.quirks.contains(quirk) }?.reason ?? "no probe")
+    }
+
+    private static let unprobed: [(reason: String, quirks: [String])] = [
+        ("needs a job that runs and calls a receiver", ["retries-of-retries", "attempts-are-paid"]),
+        ("needs a job's run time to pass", ["idle-jobs-stay-idle", "no-leases"]),
+        ("shows only after a month", ["executions-never-renewed", "months-of-thirty-days"]),
+        ("shows only when the clocks change", ["repeated-hour-runs-twice", "unusual-clock-changes"]),
+        ("never probed: the spec can keep a server's CPU busy", ["cron-search-five-years", "endless-cron-search"]),
+        ("never probed: it deactivates all jobs of the account", ["cleanup-retires-jobs"]),
+        ("needs an exhausted AI quota or balance", ["prompt-sizes-last", "platform-models-cost"]),
+        ("needs the address of a follower node", ["followers-answer-twice"]),
+        ("concerns Flask-APScheduler", ["patch-needs-trigger", "scheduler-never-recovers"]),
+    ]
+}

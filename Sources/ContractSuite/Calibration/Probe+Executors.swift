@@ -1,0 +1,70 @@
+import WireJSON
+
+/// Probes of executors, all of type `local`.
+extension Probe {
+    static let executors: [Probe] = [
+        Probe("unknown-executor-is-zero") { server in
+            let response = try await server.send("GET", "/executors/\(Prober.unknownID)")
+            return Result(
+                present: response.matches(200) && response.data["id"]?.intValue == 0,
+                absent: response.matches(.error(404, "executor")),
+                "GET of an unknown executor returns \(response.summary)")
+        },
+        Probe("unknown-executor-delete-is-bad-request") { server in
+            var response = try await server.delete("/executors/\(server.deletedExecutor())")
+            // This server still knows deleted executors.
+            if response.status == 204 { response = try await server.delete("/executors/\(Prober.unknownID)") }
+            return response.decides(
+                "DELETE of an unknown executor", present: .error(400, "account id"), absent: .error(404, "executor"))
+        },
+        Probe("deleted-executors-work") { server in
+            try await server.send("GET", "/local-executors/\(server.deletedExecutor())/jobs")
+                .decides("a pull by a deleted executor", present: 200, absent: .error(404, "executor"))
+        },
+        Probe("executor-update-needs-type") { server in
+            let fields: JSONObject = ["name": .string(server.test.unique()), "command": "true"]
+            return try await server.update("/executors/\(server.executor())", fields)
+                .decides("PUT of an executor without type", present: .error(400, "type"), absent: 200)
+        },
+        Probe("executor-update-clears") { server in
+            let name = server.test.unique()
+            let path = "/executors/\(try await server.executor(["name": .string(name)]))"
+            try await server.update(path, ["type": "local", "command": "false"]).required(200)
+            let row = try await server.read(path)
+            let (found, isUpdated) = (row["name"]?.stringValue ?? "", row["command"] == "false")
+            return Result(
+                present: isUpdated && found.isEmpty, absent: isUpdated && found == name,
+                "after a PUT without name, the name is \(found == name ? "unchanged" : "\"\(found)\"")")
+        },
+        Probe("executor-update-answers-first") { server in
+            var id = try await server.executor()
+            if id == 1 { id = try await server.executor() }
+            let fields: JSONObject = ["name": .string(server.test.unique()), "type": "local", "command": "true"]
+            let found = try await server.update("/executors/\(id)", fields).required(200).field("id")
+            // Executor 1 of another account is returned as an empty row.
+            return Result(
+                present: found == 0 || found == 1, absent: found == .int(id),
+                "PUT of executor \(id) returns executor \(found.text)")
+        },
+        Probe("any-executor-type") { server in
+            try await server.postExecutor(["type": "my-local-type"])
+                .decides("an executor of type my-local-type", present: 201, absent: .error(400, "type"))
+        },
+        Probe("pull-lists-inactive-jobs") { server in
+            let executor = try await server.executor()
+            let inactive = try await server.job(["executorId": .int(executor)])
+            let active = try await server.job(["executorId": .int(executor), "status": "active"])
+            let jobs = try await server.read("/local-executors/\(executor)/jobs").arrayValue ?? []
+            let ids = Set(jobs.compactMap { $0["id"]?.intValue })
+            return Result(
+                present: ids == [active, inactive], absent: ids == [active],
+                "of one active and one inactive job, a pull returns \(jobs.count)")
+        },
+        Probe("any-report-state") { server in
+            // Without a uniqueId the report is neither logged nor counted against the quota.
+            let report: JSON = ["jobId": .int(try await server.job()), "state": 7]
+            return try await server.send("POST", "/local-executors/\(server.executor())/executions", [report])
+                .decides("a report with state 7", present: 200, absent: .error(400, "state"))
+        },
+    ]
+}

@@ -1,0 +1,109 @@
+import Scheduler0Client
+import WireJSON
+
+/// Probes of how jobs are validated, updated and deleted.
+extension Probe {
+    static let jobRules: [Probe] = [
+        // Both specs of each pair have a next run in whichever reading accepts them.
+        specs("cron-seconds-first", accepted: "0 0 0 * *", rejected: "0 9 * * MON"),
+        specs("cron-library-syntax", accepted: "0 0 9, * * *", rejected: "@daily "),
+        rejects("executor-required", "without executorId", ["executorId": .null], .error(400, "executor")),
+        rejects("job-creator-required", "without createdBy", ["createdBy": .null], .error(400, "createdBy")),
+        rejects(
+            "past-dates-refused", "that starts in 2020", ["startDate": "2020-01-01T00:00:00Z"], .error(400, "past")),
+        rejects(
+            "dates-need-offset", "with a date without offset", ["startDate": "2099-01-01T00:00:00"],
+            .error(422, "parsing time")),
+        rejects("strict-job-decoding", "with an empty endDate", ["endDate": ""], .error(422, "parsing time")),
+        Probe("retry-max-three") { server in
+            let result = try await server.postJob(["retryMax": 4])
+                .decides("a job with retryMax 4", present: .error(400, "retry"), absent: 202)
+            guard result.outcome == .absent else { return result }
+            let account = try await server.test.raw("GET", "/accounts/\(server.test.home.account)")
+            try server.needs(account.matches(200), "retryMax 4 is accepted, but the account's features cannot be read")
+            let features = account.data["features"]?.arrayValue ?? []
+            guard features.contains(where: { ($0["featureId"]?.intValue ?? 1) == 1 }) else { return result }
+            return Result(.inconclusive, "the account has feature 1, which lifts the limit")
+        },
+        Probe("deleted-owners-accepted") { server in
+            try await server.postJob(["executorId": .int(server.deletedExecutor())])
+                .decides("a job of a deleted executor", present: 202, absent: .error(400, "executor"))
+        },
+        Probe("system-account-unchecked") { server in
+            try server.needsMayHarm("sends an invalid job to the System account")
+            try server.needs(server.test.callers.login != nil, SkipReason.noLogin)
+            let client = server.test.client
+            let job: JSON = [
+                "projectId": .int(Prober.unknownID), "executorId": .int(Prober.unknownID), "spec": "@yearly",
+                "timezone": "Mars/Olympus", "status": "inactive", "createdBy": server.author,
+            ]
+            let system = RawCaller.client(client.authenticated(by: client.authentication, account: 1))
+            return try await server.test.raw("POST", "/jobs", [job], as: system).decides(
+                "a System job with an unknown timezone and project", present: .error(400, "project"),
+                absent: .error(400, "Mars/Olympus"))
+        },
+        Probe("task-events-first") { server in
+            for _ in 1...3 {
+                let response = try await server.submitJob([:])
+                try response.required(202)
+                let task = try await server.read("/async-tasks/\(response.taskID ?? "")")
+                _ = try await server.createdJob(response)
+                if task.field("dateCreated").isYearOne, task["output"]?.stringValue?.isEmpty != false {
+                    return Result(.present, "the first read of a task has no output and dateCreated in year 1")
+                }
+            }
+            return Result(.inconclusive, "not seen in three tasks, but it depends on timing")
+        },
+    ]
+
+    static let jobUpdates: [Probe] = [
+        Probe("spec-immutable") { server in
+            let path = "/jobs/\(try await server.job())"
+            let response = try await server.update(path, ["projectId": server.projectID(), "spec": "0 0 0 2 1 *"])
+            let spec = try await server.read(path).field("spec")
+            return Result(
+                present: response.matches(.error(400, "spec")), absent: response.matches(200) && spec == "0 0 0 2 1 *",
+                "PUT of another spec returns \(response.summary); the spec is then \(spec.text)")
+        },
+        Probe("update-needs-project") { server in
+            let path = "/jobs/\(try await server.job())"
+            try await server.update(path, ["projectId": server.projectID(), "data": "first"]).required(200)
+            return try await server.update(path, ["data": "second"])
+                .decides("PUT of a job without projectId", present: .error(404, "project"), absent: 200)
+        },
+        Probe("deleted-jobs-readable") { server in
+            let response = try await server.send("GET", "/jobs/\(server.deletedJob())")
+            return Result(
+                present: response.matches(200) && response.data["deletedBy"] == server.author,
+                absent: response.matches(.error(404, "job")), "GET of a deleted job returns \(response.summary)")
+        },
+        Probe("deleted-jobs-come-back") { server in
+            let path = "/jobs/\(try await server.deletedJob())"
+            let response = try await server.update(path, ["projectId": server.projectID(), "status": "inactive"])
+            let read = try await server.send("GET", path)
+            let isBack = read.matches(200) && read.data["deletedBy"]?.stringValue?.isEmpty != false
+            return Result(
+                present: response.matches(200) && isBack, absent: response.matches(.error(404, "job")),
+                "PUT of a deleted job returns \(response.summary)")
+        },
+    ]
+
+    /// With the quirk, the server rejects a job that it otherwise accepts.
+    private static func rejects(
+        _ quirk: String, _ description: String, _ changes: JSONObject, _ error: RawAnswer.Pattern
+    ) -> Probe {
+        Probe(quirk) { try await $0.postJob(changes).decides("a job \(description)", present: error, absent: 202) }
+    }
+
+    /// With the quirk, one spec is accepted and the other rejected. Without it, the reverse.
+    private static func specs(_ quirk: String, accepted: String, rejected: String) -> Probe {
+        Probe(quirk) { server in
+            let first = try await server.postJob(["spec": .string(accepted)])
+            let second = try await server.postJob(["spec": .string(rejected)])
+            return Result(
+                present: first.matches(202) && second.matches(.error(400, "spec")),
+                absent: first.matches(.error(400, "spec")) && second.matches(202),
+                "spec \"\(accepted)\" returns \(first.status), \"\(rejected)\" returns \(second.status)")
+        }
+    }
+}

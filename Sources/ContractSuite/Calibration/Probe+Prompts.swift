@@ -1,0 +1,89 @@
+import WireJSON
+
+/// Probes of AI settings and prompts.
+extension Probe {
+    static let prompts: [Probe] = [
+        Probe("settings-without-model") { server in
+            let settings = try await server.read("/ai/settings")
+            let count = ["provider", "model"].count { settings[$0] != nil }
+            return Result(
+                present: count == 0 && settings["account_id"] != nil, absent: count == 2,
+                "AI settings have \(count) of the top-level fields provider and model")
+        },
+        Probe("snake-case-settings-only") { server in
+            try server.needs(server.test.callers.ownsHome, SkipReason.noOwnAccount)
+            var regions: [String] = []
+            // The last request clears the region again.
+            for body in [["bedrock_region": "eu-west-1"], ["bedrockRegion": "eu-west-2"], [:]] as [JSON] {
+                try await server.send("PUT", "/ai/settings", body).required(200)
+                regions.append(try await server.read("/ai/settings")["bedrock_region"]?.stringValue ?? "")
+            }
+            return Result(
+                present: regions[0] == "eu-west-1" && ["", "eu-west-1"].contains(regions[1]),
+                absent: regions[1] == "eu-west-2", "bedrockRegion eu-west-2 is read back as \"\(regions[1])\"")
+        },
+        Probe("prompt-limits-are-server-errors") { server in
+            try await server.prompt(["prompt": .string(String(repeating: "x", count: 200))])
+                .decides("a prompt of 200 characters", present: .error(500, "160"), absent: .error(400, "160"))
+        },
+        Probe("prompt-limits-in-bytes") { server in
+            // Invalid either way; the message says which limit was exceeded first.
+            let response = try await server.prompt([
+                "prompt": .string(String(repeating: "é", count: 100)), "channels": ["a", "b", "c", "d", "e", "f"],
+            ])
+            return Result(
+                present: [400, 500].contains { response.matches(.error($0, "160")) },
+                absent: [400, 500].contains { response.matches(.error($0, "channels")) },
+                "a prompt of 100 two-byte characters and six channels returns \(response.summary)")
+        },
+        Probe("blank-prompts-pass") { server in
+            try await server.prompt(["prompt": "  "])
+                .decides("a blank prompt", present: .error(500, "prompt"), absent: .error(400, "prompt"))
+        },
+        Probe("prompts-cost-no-token") { server in
+            try server.needsMayHarm(Prober.spendsCredits)
+            let path = "/accounts/\(server.test.home.account)/tokens"
+            let before = try await server.test.raw("GET", path).data["tokens"]?.intValue
+            let data = try await server.prompt(["prompt": .string(PromptStory.sentence)]).required(200)
+            server.promptLevel = data.arrayValue != nil ? "1.0" : data["providers"] != nil ? "1.2" : nil
+            guard let after = try await server.read(path)["tokens"]?.intValue, let before else {
+                return Result(.unrecognized, "the account's tokens cannot be read")
+            }
+            return Result(
+                present: after == before, absent: after &+ 1 == before, "a prompt leaves \(after) of \(before) tokens")
+        },
+        Probe("failed-schedules-count") { server in
+            try server.needsMayHarm(Prober.spendsCredits)
+            try server.needs(server.test.callers.ownsHome, SkipReason.noOwnAccount)
+            let before = try await server.read("/ai/prompt-requests?limit=1")["total"]?.intValue
+            let request: JSON = [
+                "prompt": .string(PromptStory.sentence), "createdBy": server.author,
+                "projectId": try await server.projectID(), "executorId": .int(Prober.unknownID),
+            ]
+            try await server.send("POST", "/ai/schedule", request).required(404)
+            guard let after = try await server.read("/ai/prompt-requests?limit=1")["total"]?.intValue, let before else {
+                return Result(.unrecognized, "the prompt log has no total")
+            }
+            return Result(
+                present: after > before, absent: after == before,
+                "a failed schedule takes the prompt log from \(before) to \(after) entries")
+        },
+    ]
+}
+
+extension Prober {
+    /// Even for an invalid prompt, since a server of another version may accept it.
+    fileprivate static let spendsCredits = "can spend AI credits"
+
+    /// Sends a prompt to the older path, where the response shows the API level, or else to the current one.
+    fileprivate func prompt(_ body: JSON) async throws -> RawAnswer {
+        try needsMayHarm(Self.spendsCredits)
+        let old = try await test.recorder.ifRouted {
+            let response = try await send("POST", "/prompt", body)
+            try needs(response.status != 404, "POST /prompt returns \(response.summary)")
+            return response
+        }
+        if let old { return old }
+        return try await send("POST", "/ai/prompt", body)
+    }
+}

@@ -1,0 +1,91 @@
+import ContractReport
+import WireJSON
+
+/// An experiment that tells whether a server has one quirk, whichever others it has.
+struct Probe: Sendable {
+    typealias Result = Calibration.Result
+
+    let quirk: String
+    /// Throws a `Result` to end early as undecided.
+    private let run: @Sendable (Prober) async throws -> Result
+
+    init(_ quirk: String, _ run: @escaping @Sendable (Prober) async throws -> Result) {
+        self.quirk = quirk
+        self.run = run
+    }
+
+    func result(with prober: Prober) async -> Result {
+        let recorder = prober.test.recorder
+        recorder.beginCheck()
+        var result: Result
+        do { result = try await run(prober) } catch { result = error as? Result ?? Result(.notProbed, "\(error)") }
+        let seen = recorder.endCheck()
+        if let reason = seen.skipReason {
+            result = Result(reason == SkipReason.missingRoute ? .unrecognized : .notProbed, reason)
+        } else if let finding = seen.suspect ?? seen.findings.first(where: { $0.fault != nil }),
+            let fault = finding.fault, let exchange = finding.exchange
+        {
+            result = Result(.notProbed, fault.words(for: exchange))
+        }
+        let printable = SecretMask.shown(text: result.reason).unicodeScalars.map { scalar -> Character in
+            scalar.properties.generalCategory == .control ? " " : Character(scalar)
+        }
+        return Result(result.outcome, String(printable))
+    }
+}
+
+extension Calibration.Result {
+    /// Decided only if the evidence fits exactly one of the two behaviours.
+    init(present: Bool, absent: Bool, _ evidence: String) {
+        if present == absent {
+            self.init(.unrecognized, "fits neither behaviour: \(evidence)")
+        } else {
+            self.init(present ? .present : .absent, evidence)
+        }
+    }
+}
+
+extension RawAnswer {
+    /// A status, and for an error a part of its message. An error with another message has another cause.
+    struct Pattern: ExpressibleByIntegerLiteral {
+        let status: Int
+        var message = ""
+
+        init(integerLiteral status: Int) { self.status = status }
+
+        static func error(_ status: Int, _ message: String) -> Pattern {
+            var pattern = Pattern(integerLiteral: status)
+            pattern.message = message
+            return pattern
+        }
+    }
+
+    var text: String { String(decoding: body, as: UTF8.self) }
+
+    func matches(_ pattern: Pattern) -> Bool {
+        guard status == pattern.status else { return false }
+        guard status == 204 || json?["success"]?.boolValue == (status < 300) else { return false }
+        return pattern.message.isEmpty || data.text.localizedLowercaseContains(pattern.message)
+    }
+
+    /// `400 "createdBy is required"`
+    var summary: String {
+        guard status >= 300, !body.isEmpty else { return "\(status)" }
+        let message = json?["data"]?.text ?? text
+        return "\(status) \(message.prefix(80))\(message.count > 80 ? "…" : "")"
+    }
+
+    /// - Parameter request: What was sent, in words.
+    func decides(_ request: String, present: Pattern, absent: Pattern) -> Calibration.Result {
+        .init(present: matches(present), absent: matches(absent), "\(request) returns \(summary)")
+    }
+
+    /// The `data` of a step that has to succeed before the probe means anything.
+    @discardableResult
+    func required(_ status: Int) throws -> JSON {
+        guard !matches(Pattern(integerLiteral: status)) else { return data }
+        let request = source.map { "\($0.exchange.method) \($0.exchange.path)" } ?? "a request"
+        let found = self.status == status ? "an unexpected body" : summary
+        throw Calibration.Result(.unrecognized, "a preparatory step failed: \(request) returns \(found)")
+    }
+}

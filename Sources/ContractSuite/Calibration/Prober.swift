@@ -1,0 +1,135 @@
+import CivilTime
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// What probes work with: requests, and rows that are valid with any combination of quirks.
+final class Prober {
+    let test: TestContext
+    /// The API level, as the response to a prompt has shown it.
+    var promptLevel: String?
+    private var validJob: JSONObject?
+
+    /// The start of every active job, so that none runs. It is a time of the jobs' spec.
+    static let start = "2099-01-01T00:00:00Z"
+    static let unknownID: Int64 = 999_999_999
+
+    init(_ test: TestContext) { self.test = test }
+
+    var author: JSON { .string(test.author) }
+
+    // MARK: - Requirements
+
+    func needs(_ isMet: Bool, _ reason: String) throws {
+        if !isMet { throw Calibration.Result(.notProbed, reason) }
+    }
+
+    func needsMayHarm(_ harm: String) throws { try needs(test.callers.mayHarm, "needs --may-harm: \(harm)") }
+
+    // MARK: - Requests
+
+    func send(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> RawAnswer {
+        let response = try await test.raw(method, path, body)
+        try needs(!response.matches(.error(403, "scope")), "the key lacks a scope: \(response.summary)")
+        return response
+    }
+
+    func read(_ path: String) async throws -> JSON { try await send("GET", path).required(200) }
+
+    func update(_ path: String, _ fields: JSONObject) async throws -> RawAnswer {
+        var fields = fields
+        fields["modifiedBy"] = fields["modifiedBy"] ?? author
+        return try await send("PUT", path, .object(fields))
+    }
+
+    func delete(_ path: String) async throws -> RawAnswer { try await send("DELETE", path, ["deletedBy": author]) }
+
+    // MARK: - Rows
+
+    func id(of row: JSON?) throws -> Int64 {
+        guard let id = row?["id"]?.intValue, id > 0 else {
+            throw Calibration.Result(.unrecognized, "a preparatory step failed: a new row has no id")
+        }
+        return id
+    }
+
+    func postExecutor(_ changes: JSONObject = [:]) async throws -> RawAnswer {
+        var body: JSONObject = [
+            "name": .string(test.unique()), "type": "local", "command": "true", "createdBy": author,
+        ]
+        for (key, value) in changes { body[key] = value }
+        return try await send("POST", "/executors", .object(body))
+    }
+
+    func executor(_ changes: JSONObject = [:]) async throws -> Int64 {
+        try id(of: await postExecutor(changes).required(201))
+    }
+
+    func deletedExecutor() async throws -> Int64 {
+        let id = try await executor()
+        try await delete("/executors/\(id)").required(204)
+        return id
+    }
+
+    func credential() async throws -> JSON {
+        try await send("POST", "/credentials", ["createdBy": author, "scopes": ["read"]]).required(201)
+    }
+
+    // MARK: - Jobs
+
+    /// The body of an inactive job of a local executor. The server has accepted it once, so the rejection of a variant is
+    /// due to what was changed.
+    private func jobBody() async throws -> JSONObject {
+        if let validJob { return validJob }
+        let project: JSON = ["name": .string(test.unique()), "description": "calibration", "createdBy": author]
+        var body: JSONObject = [
+            "projectId": .int(try id(of: await send("POST", "/projects", project).required(201))),
+            "spec": "0 0 0 1 1 *", "timezone": "UTC", "startDate": .string(Self.start), "status": "inactive",
+            "createdBy": author,
+        ]
+        body["executorId"] = try await test.recorder.ifRouted { JSON.int(try await executor()) }
+        _ = try await createdJob(send("POST", "/jobs", [.object(body)]))
+        validJob = body
+        return body
+    }
+
+    func projectID() async throws -> JSON { try await jobBody()["projectId"] ?? .null }
+
+    /// Posts a variant of the valid job without waiting for its task. A null leaves the field out.
+    func submitJob(_ changes: JSONObject) async throws -> RawAnswer {
+        var body = try await jobBody()
+        for (key, value) in changes { body[key] = value.isNull ? .none : .some(value) }
+        return try await send("POST", "/jobs", [.object(body)])
+    }
+
+    /// The response to a variant of the valid job. After a 202, its task must succeed.
+    func postJob(_ changes: JSONObject) async throws -> RawAnswer {
+        let response = try await submitJob(changes)
+        if response.status == 202 { _ = try await createdJob(response) }
+        return response
+    }
+
+    func job(_ changes: JSONObject = [:]) async throws -> Int64 { try await createdJob(submitJob(changes)) }
+
+    func createdJob(_ response: RawAnswer) async throws -> Int64 {
+        try response.required(202)
+        let task = try await test.client.waitForTask(
+            response.taskID ?? "", atMost: test.options.taskTimeout, every: .milliseconds(25))
+        return try id(of: (try? JSON.parse(task.output))?[0])
+    }
+
+    func deletedJob() async throws -> Int64 {
+        let id = try await job()
+        try await delete("/jobs/\(id)").required(204)
+        return id
+    }
+}
+
+extension JSON {
+    var instant: Instant? { stringValue.flatMap(Instant.init(rfc3339:)) }
+    var isYearOne: Bool { stringValue?.hasPrefix("0001-01-01T") == true }
+    var isUnsetDate: Bool { isNull || isYearOne }
+
+    /// A field, or null where it is missing.
+    func field(_ name: String) -> JSON { self[name] ?? .null }
+}

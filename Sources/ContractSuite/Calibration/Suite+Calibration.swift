@@ -1,0 +1,84 @@
+package import ContractReport
+import Scheduler0Client
+import Synchronization
+
+extension Suite {
+    /// Probes the server for each quirk, with the suite's credentials, pacing and clean-up.
+    ///
+    /// - Parameter progress: Called after each probe.
+    /// - Throws: ``CouldNotRun`` when the server is unreachable, rejects the credentials or stops responding.
+    package func calibrate(progress: @escaping @Sendable (Check) -> Void) async throws(CouldNotRun) -> Calibration {
+        let session = session(progress)
+        var calibration = try await session.run { server, client async throws(CouldNotRun) in
+            let callers = try await Self.probingCallers(session, client, isAdmin: server.isAdmin(client))
+            let calibration = await session.scenario("calibration", callers) { await Self.probe(Prober($0)) }
+            if Task.isCancelled { throw CouldNotRun("interrupted") }
+            if let reason = session.recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
+            return calibration
+        }
+        calibration.notes += session.leftovers
+        return calibration
+    }
+
+    private static func probe(_ prober: Prober) async -> Calibration {
+        var calibration = Calibration()
+        let test = prober.test
+        // The first probes need an account without executors. The last ones can make a gateway drop the server.
+        let groups: [[Probe]] = [
+            Probe.emptyLists, Probe.formats, Probe.credentials, Probe.executors, Probe.jobRules, Probe.jobUpdates,
+            Probe.schedules, Probe.lists, Probe.prompts, Probe.cluster, Probe.closedConnections,
+        ]
+        for probe in groups.joined() where !Task.isCancelled && test.recorder.end == nil {
+            calibration.results[probe.quirk] = await probe.result(with: prober)
+            test.progress(Check(name: probe.quirk, story: test.story, outcome: .passed))
+        }
+        calibration.settleAPILevel(promptLevel: prober.promptLevel)
+        for account in test.callers.accounts?.made ?? [] {
+            calibration.notes.append("created account \(account); accounts cannot be deleted, so later runs reuse it")
+        }
+        return calibration
+    }
+
+    /// The operator works in the suite's own account. A key stays in its account, as the real server requires.
+    private static func probingCallers(
+        _ session: Session, _ client: Scheduler0, isAdmin: Bool
+    ) async throws(CouldNotRun) -> Callers {
+        let (recorder, mayHarm) = (session.recorder, session.options.mayHarm == true)
+        var target = recorder.target
+        if target.operatorLogin == nil { target.staysInAccount = true }
+        let setup = AccountSetup(target: target, recorder: recorder, options: session.options, mayHarm: mayHarm)
+        do {
+            let (accounts, id) = try await setup.homeAccount(client, usesUpQuotas: false, tokens: mayHarm ? 10 : 0)
+            let client = client.authenticated(by: client.authentication, account: id)
+            if id == 1 {
+                _ = try? await client.getAccount(id)
+                guard recorder.state.withLock({ $0.routes.contains("getAccount") }) else {
+                    throw CouldNotRun(
+                        "account 1 is the System account, which skips validation and cannot delete projects: "
+                            + "use another --account-id")
+                }
+            }
+            return Callers(
+                home: Caller(account: id, client: client, key: "", secret: "", credentialID: 0), other: nil,
+                admin: isAdmin ? client : nil, login: target.operatorLogin, scoped: [:], accounts: accounts,
+                mayHarm: mayHarm)
+        } catch {
+            let reason = recorder.end ?? "cannot set up an account (\(error)): give --account-id"
+            throw error as? CouldNotRun ?? CouldNotRun("\(client.baseURL): \(reason)")
+        }
+    }
+}
+
+extension Calibration {
+    /// API level 1.2 implies the behaviour of two quirks. If one is absent, the level is 1.0; if both show, only the
+    /// response to a prompt tells the levels apart.
+    fileprivate mutating func settleAPILevel(promptLevel: String?) {
+        let implied = ["scopes-required", "plaintext-secret-only"]
+        apiLevel = implied.contains { results[$0]?.outcome == .absent } ? "1.0" : promptLevel
+        guard apiLevel != "1.0" else { return }
+        for quirk in implied {
+            guard let result = results[quirk], result.outcome == .present else { continue }
+            results[quirk] = Result(.presentOrNewerAPI, "\(result.reason), but API level 1.2 does the same")
+        }
+    }
+}

@@ -1,0 +1,159 @@
+import ArgumentParser
+import ContractSuite
+import MockCore
+import MockServer
+import WireJSON
+
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
+/// `calibrate`: finds out which quirks a server has, and writes or checks a profile file.
+struct Calibrate: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "calibrate",
+        abstract: "Detect which quirks your server has, so that the mock can match it.",
+        discussion: """
+            A quirk is a known difference between the real server and its documentation. Each one is probed through \
+            the public API and printed as present, absent or undecided, with the reason. Pass the file of --output to \
+            serve, exec, contract or proxy as --profile-file.
+            Credentials are read as for `contract`. By default the probes change only rows they create, run no jobs \
+            and spend no AI credits.
+            Exit codes: 0 done, 1 --check found a change, 2 the server could not be probed, 130 interrupted.
+            """)
+
+    @OptionGroup(title: "Server")
+    var server: ContractTargetFlags
+
+    @Option(help: ArgumentHelp("Write the decided quirks to this profile file.", valueName: "file"))
+    var output: String?
+
+    @Option(help: ArgumentHelp("Exit 1 if the server no longer matches this profile file.", valueName: "file"))
+    var check: String?
+
+    @Flag(
+        help: """
+            Also run probes that spend AI credits or execution quota, crash a request handler, or request changes of \
+            cluster membership.
+            """)
+    var mayHarm = false
+
+    @OptionGroup var pace: PaceFlags
+
+    func run() throws {
+        let environment = Environment.ofProcess
+        let expected = try environment.value(check, "check").map(Self.profile)
+        let calibration = try calibration(environment)
+        Standard.output.write(Self.table(calibration))
+        for note in calibration.notes { Standard.error.write("scheduler0-mock: calibrate: \(note)\n") }
+        guard !Self.decided(calibration).isEmpty else {
+            throw CommandFailure.cannotStart("calibrate: no quirk could be decided")
+        }
+        if let path = try environment.value(output, "output") { try Self.write(calibration, to: path) }
+        if let expected { try Self.compare(calibration, with: expected) }
+    }
+
+    private func calibration(_ environment: Environment) throws -> Calibration {
+        var options = try pace.options(environment)
+        options.mayHarm = try environment.isSet(mayHarm, "may-harm")
+        options.taskTimeout = options.timeout
+        let suite = Suite(
+            target: try server.target(environment), options: options,
+            document: try APIDocument.forCommand().contract, wall: { WallClock().now })
+        return try Interruptible.run { progress in
+            do throws(CouldNotRun) {
+                return try await suite.calibrate(progress: progress)
+            } catch {
+                throw CommandFailure.cannotStart("calibrate: \(error)")
+            }
+        }.report
+    }
+
+    private static func decided(_ calibration: Calibration) -> [(name: String, isPresent: Bool)] {
+        Quirk.allCases.map(\.name).sorted().compactMap { name in
+            calibration.result(for: name).outcome.isPresent.map { (name, $0) }
+        }
+    }
+
+    private static func word(_ isPresent: Bool?) -> String {
+        isPresent.map { $0 ? "present" : "absent" } ?? "undecided"
+    }
+
+    private static func table(_ calibration: Calibration) -> String {
+        let names = Quirk.allCases.map(\.name)
+        let width = names.map(\.count).max() ?? 0
+        func cell(_ text: String, _ width: Int) -> String {
+            text + String(repeating: " ", count: width + 2 - text.count)
+        }
+        var (lines, counts): ([String], [String]) = ([], [])
+        for state in [true, false, nil] as [Bool?] {
+            let group = names.filter { calibration.result(for: $0).outcome.isPresent == state }
+            lines += group.map { "\(cell($0, width))\(cell(word(state), 9))\(calibration.result(for: $0).reason)" }
+            counts.append("\(group.count) \(word(state))")
+        }
+        let level = calibration.apiLevel ?? "undecided (needs a successful prompt, with --may-harm)"
+        return "\(lines.joined(separator: "\n"))\n\n\(counts.joined(separator: ", ")); API level \(level)\n"
+    }
+
+    // MARK: - Profile files
+
+    private static func profile(_ path: String) throws -> ProfileFile {
+        let file: ProfileFile
+        do { file = try ProfileFile(path: path) } catch {
+            throw CommandFailure.cannotStart((error.message ?? path).replacing("--profile-file", with: "--check"))
+        }
+        guard !file.quirks.isEmpty else {
+            throw CommandFailure.cannotStart("--check: \(path) lists no quirks; write it with calibrate --output")
+        }
+        return file
+    }
+
+    private static func write(_ calibration: Calibration, to path: String) throws {
+        var settings: JSONObject = ["profile": "server"]
+        if let level = calibration.apiLevel { settings.append("apiLevel", .string(level)) }
+        let quirks = decided(calibration).map { (key: $0.name, value: JSON.bool($0.isPresent)) }
+        settings.append("quirks", .object(JSONObject(quirks)))
+        let text = JSON.object(settings).prettyPrinted()
+        do {
+            try Data((text.hasSuffix("\n") ? text : text + "\n").utf8)
+                .write(to: URL(fileURLWithPath: path), options: .atomic)
+        } catch {
+            throw CommandFailure.cannotStart("--output: cannot write \(path); its directory must exist and be writable")
+        }
+        Standard.output.write("wrote \(path); undecided quirks are left out and follow --profile server\n")
+    }
+
+    private static func compare(_ calibration: Calibration, with file: ProfileFile) throws {
+        var (changed, unverified, confirmed): ([String], [String], Int) = ([], [], 0)
+        if let was = file.apiLevel?.rawValue, let now = calibration.apiLevel, was != now {
+            changed.append("apiLevel")
+            Standard.output.write("changed: apiLevel was \(was), is now \(now)\n")
+        }
+        for (name, was) in file.quirks.sorted(by: { $0.key < $1.key }) {
+            let result = calibration.result(for: name)
+            switch (result.outcome, was) {
+            case (.present, true), (.presentOrNewerAPI, true), (.absent, false): confirmed += 1
+            case (.present, false), (.presentOrNewerAPI, false), (.absent, true), (.unrecognized, _):
+                changed.append(name)
+                Standard.output.write("changed: \(name) was \(word(was)); now \(result.reason)\n")
+            case (.notProbed, _), (.inconclusive, _):
+                if result.outcome == .notProbed { unverified.append(name) }
+                Standard.output.write("not verified: \(name): \(result.reason)\n")
+            }
+        }
+        for (name, isPresent) in decided(calibration) where file.quirks[name] == nil {
+            Standard.output.write("not in the file: \(name) is \(word(isPresent))\n")
+        }
+        guard changed.isEmpty else {
+            throw CommandFailure.checkFailed("calibrate: the server has changed: \(changed.joined(separator: ", "))")
+        }
+        guard unverified.isEmpty, confirmed > 0 else {
+            throw CommandFailure.cannotStart(
+                "calibrate: only \(confirmed) of \(file.quirks.count) quirks could be verified; "
+                    + "use the credentials and options that wrote the file")
+        }
+        Standard.output.write("no change: \(confirmed) of \(file.quirks.count) quirks verified\n")
+    }
+}

@@ -1,0 +1,130 @@
+"""`calibrate` against a mock that it cannot recognize as one."""
+
+import json
+import random
+import re
+from contextlib import contextmanager
+
+import pytest
+from cluster_stand_in import KEY, LOGIN, OPERATOR, Request, envelope, gateway, mock, older_server, rows, run
+
+
+@pytest.fixture(scope="module")
+def names():
+    found = re.findall(r"^\| `([a-z-]+)` \|", run("differences", "--markdown").stdout, re.MULTILINE)
+    assert len(set(found)) >= 70
+    return sorted(set(found))
+
+
+@contextmanager
+def cluster(quirks, *options):
+    switches = [word for name in quirks for word in ("--quirk", name)]
+    with mock("--no-admin", *switches, *options) as url, gateway(lambda request: request.send(url)) as front:
+        yield front
+
+
+@pytest.fixture
+def file(tmp_path):
+    return tmp_path / "profile.json"
+
+
+def calibrate(url, file, *options):
+    result = run("calibrate", "--base-url", url, "--output", file, *options)
+    assert result.returncode == 0, result.stdout + result.stderr
+    return json.loads(file.read_text()), result.stdout
+
+
+@pytest.mark.parametrize("inverted", [False, True])
+@pytest.mark.parametrize(
+    "seed, level, options, least",
+    [(1, "1.0", KEY, 40), (2, "1.2", OPERATOR, 45), (3, "1.0", [*OPERATOR, "--may-harm"], 57)])
+def test_a_random_subset_of_quirks_is_detected(names, file, seed, level, options, least, inverted):
+    chance = random.Random(seed)
+    present = {name for name in names if (chance.random() < 0.5) != inverted}
+    with cluster(present, "--api-level", level) as front:
+        profile, printed = calibrate(front.url, file, *options)
+    assert profile["quirks"] == {name: name in present for name in profile["quirks"]}
+    assert len(profile["quirks"]) >= least, printed
+    assert (profile["profile"], profile.get("apiLevel", level)) == ("server", level)
+    for name in names:
+        state = {True: "present", False: "absent", None: "undecided"}[profile["quirks"].get(name)]
+        assert re.search(rf"^{name} +{state} +\S", printed, re.MULTILINE)
+    assert not re.search("no probe|fits neither|preparatory step", printed), printed
+
+
+def test_by_default_nothing_is_spent_called_or_changed(file):
+    with mock("--profile", "server") as url, gateway(lambda request: request.send(url)) as front:
+
+        def state():
+            paths = ["accounts/123/tokens", "accounts/123/execution-count", "ai/prompt-requests", "ai/settings"]
+            headers = {**LOGIN, "X-Account-ID": "123"}
+            return rows(url), [Request("GET", f"/api/v1/{path}", headers).send(url).data for path in paths]
+
+        before = state()
+        calibrate(front.url, file, *OPERATOR, "--account-id", "123")
+        assert state() == before
+        assert json.loads(Request("GET", "/__admin/deliveries", {}).send(url).body)["deliveries"] == []
+    assert all(request.target.startswith("/api/v1/") for request in front.requests)
+    written = {request.path.split("/")[1] for request in front.requests if request.method != "GET"}
+    assert written == {"credentials", "projects", "executors", "local-executors", "jobs", "healthcheck"}
+
+
+@pytest.mark.parametrize("status", [None, 418])
+def test_a_response_that_fits_neither_behaviour_is_undecided(file, status):
+    with mock("--no-admin", "--profile", "server") as url:
+
+        def respond(request):
+            response = request.send(url)
+            return envelope(status or response.status, "oops") if response.status in (400, 422, 500) else response
+
+        with gateway(respond) as front:
+            profile, printed = calibrate(front.url, file, *KEY)
+    assert all(profile["quirks"].values())
+    for name in ["executor-required", "dates-need-offset", "order-by-modified-by-fails", "cron-seconds-first"]:
+        assert re.search(rf"^{name} +undecided +fits neither", printed, re.MULTILINE)
+
+
+def test_an_older_server_is_calibrated_where_it_has_routes(file):
+    with mock("--no-admin", "--quirk", "cron-seconds-first") as url, gateway(older_server(url)) as front:
+        profile, printed = calibrate(front.url, file, *OPERATOR)
+    assert [name for name, is_present in profile["quirks"].items() if is_present] == ["cron-seconds-first"]
+    assert re.search(r"^hourly-analytics +undecided +needs a route", printed, re.MULTILINE)
+
+
+def test_the_profile_file_reproduces_the_cluster_and_detects_a_change(file):
+    quirks = ["executor-required", "retry-max-three"]
+    contract = ["contract", *OPERATOR, "--only", "job-rules", "--profile-file", file, "--base-url"]
+    check = ["calibrate", "--check", file, "--base-url"]
+    with cluster(quirks) as front:
+        calibrate(front.url, file, *OPERATOR)
+        assert run(*contract, front.url).returncode == 0
+        weaker = run(*check, front.url, *KEY)
+        assert weaker.returncode == 2 and "not verified: missing-account-is-server-error" in weaker.stdout
+    with mock("--profile-file", str(file)) as url:
+        assert run(*check, url, *OPERATOR).returncode == 0
+    with cluster([*quirks, "job-creator-required"]) as front:
+        assert run(*contract, front.url).returncode == 1
+        changed = run(*check, front.url, *OPERATOR)
+    assert changed.returncode == 1
+    assert changed.stderr.endswith("the server has changed: job-creator-required\n")
+
+
+def test_contract_accepts_quirks_that_the_full_profile_hides(file):
+    quirks = ["blank-prompts-pass", "unknown-executor-delete-is-bad-request"]
+    file.write_text(json.dumps({"quirks": dict.fromkeys(quirks, True)}))
+    with cluster(quirks) as front:
+        options = ["--only", "prompts,executors", "--profile-file", file]
+        result = run("contract", "--base-url", front.url, *OPERATOR, *options)
+    assert result.returncode == 0, result.stdout
+
+
+def test_a_run_that_fails_keeps_the_old_file(file):
+    file.write_text("old")
+    numbers = iter(range(10_000))
+    limited = envelope(429, "slow down", {"Retry-After": "3600"})
+    with mock("--no-admin") as url, gateway(lambda r: r.send(url) if next(numbers) < 40 else limited) as front:
+        result = run("calibrate", "--base-url", front.url, *KEY, "--output", file)
+        system = run("calibrate", "--base-url", url, *OPERATOR, "--account-id", "1", "--output", file)
+    assert result.returncode == 2 and "left on the server: projects" in result.stderr
+    assert system.returncode == 2 and "System account" in system.stderr
+    assert file.read_text() == "old"
