@@ -32,7 +32,7 @@ struct TestControl {
         if body.flag("report") { actor.audit.own.start(with: try Audit.emptyReport()) }
         let chosen = SettingsLayers.resolve(body.list("settings").map(\.json))
         let settings = SettingsLayers.resolve([body.json["defaults"] ?? [:], chosen])
-        let world = WorldHandle(baseURL: name.basePath, actor: actor)
+        let world = WorldHandle(baseURL: name.basePath, place: .made(actor))
         let setUp: @Sendable () async -> Reply = {
             do throws(ControlError) {
                 if settings != [:] { try await world.call("PUT", "settings", settings) }
