@@ -83,6 +83,7 @@ let package = Package(
         module("BodyCoding", ["CScheduler0Zlib", nioHTTP1]),
         module("Sockets", [nioCore, nioHTTP1, nioPosix, nioSSL]),
         module("Cron", ["CivilTime"]),
+        module("SweepPlanner", ["CivilTime"]),
         module("APSchedulerTriggers", ["CivilTime"]),
         module("ScheduleLanguage", ["CivilTime", "Cron"]),
         module("Suggestions", ["CivilTime", "WireJSON"]),
@@ -101,7 +102,7 @@ let package = Package(
             "MockServer",
             [
                 "BodyCoding", "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "MockCore",
-                "OpenAPIContract", "Sockets", "UserInput",
+                "OpenAPIContract", "Sockets", "SweepPlanner", "UserInput",
                 "WireJSON", logging, nioCore, nioHTTP1, nioPosix,
             ], exclude: ["Page"]),
         module(
@@ -112,7 +113,8 @@ let package = Package(
             dependencies: [
                 "CScheduler0Library", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CivilTime",
                 "MockCore", "UserInput",
-                "MockServer", "OpenAPIContract", "Scheduler0Client", "Sockets", "WireJSON", argumentParser, logging,
+                "MockServer", "OpenAPIContract", "Scheduler0Client", "Sockets", "SweepPlanner", "WireJSON",
+                argumentParser, logging,
             ],
             swiftSettings: strict),
         .executableTarget(

@@ -13,7 +13,8 @@ struct Scheduler0Mock: ParsableCommand {
             """,
         version: mockServerVersion,
         subcommands: [
-            Serve.self, Exec.self, Wait.self, Healthcheck.self, Contract.self, Proxy.self, ReportCommand.self,
+            Serve.self, Exec.self, Sweep.self, Replay.self, Wait.self, Healthcheck.self, Contract.self, Proxy.self,
+            ReportCommand.self,
             Calibrate.self, Prompt.self,
             CronCommand.self, OpenAPI.self, Routes.self, FaultList.self, DifferenceList.self,
         ],

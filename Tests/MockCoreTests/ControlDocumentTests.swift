@@ -6,7 +6,7 @@ import WireJSON
 /// What follows from the document of the control API alone.
 @Suite struct ControlDocumentTests {
     /// Health, worlds and record are the server's own; they are tested there.
-    private static let tagsOfTheServer: [JSON] = ["Server", "Record"]
+    private static let tagsOfTheServer: [JSON] = ["Server", "Record", "Sweep"]
     /// Takes a second caller, and with it a server.
     private static let endOfAnAdvance = "endAdvance"
 

@@ -124,6 +124,7 @@ import Testing
     @Test func theCoreKnowsNoSocketsAndNoConcurrency() throws {
         let folders = [
             "MockCore", "MockEngine", "APSchedulerTriggers", "Cron", "CivilTime", "ScheduleLanguage", "Suggestions",
+            "SweepPlanner",
             "OpenAPIContract",
             "WireJSON",
         ]

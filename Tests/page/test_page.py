@@ -66,6 +66,14 @@ class PageTests(InBrowser):
 
     # ---- the ways of a person ------------------------------------------------------------------------------
 
+    def test_a_recording_is_saved(self):
+        self.status("/api/v1/projects")
+        page = self.live()
+        with page.expect_download() as download:
+            page.get_by_role("button", name="Save recording").click()
+        self.assertEqual(download.value.suggested_filename, "test_a_recording_is_saved.json")
+        self.assertIn('"path":"/api/v1/projects"', download.value.path().read_text())
+
     def test_time_is_seen_then_moved_then_undone(self):
         self.world.freeze("2026-01-01T08:30:00Z")
         self.world.job("tea", "0 9 * * *")

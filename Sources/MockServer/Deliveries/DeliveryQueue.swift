@@ -27,6 +27,8 @@ struct DeliveryQueue {
     private var ready = CircularBuffer<Delivery>()
     private var open: [Delivery.ID: Open] = [:]
 
+    var openCount: Int { open.count }
+
     mutating func append(_ deliveries: [Delivery]) {
         for delivery in deliveries {
             receivers[delivery.url, default: Receiver()].waiting.append(delivery)

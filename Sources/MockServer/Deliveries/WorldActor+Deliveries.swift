@@ -19,14 +19,14 @@ extension WorldActor {
     /// sink sees the webhooks of one instant, and so which of them gets which scripted answer.
     private func start(_ delivery: Delivery) -> Task<Void, Never> {
         let start = clock.uptime
-        if delivery.fault == nil, let handed = world.handToSink(delivery, wall: clock.now) {
-            return Task { landed(delivery, await Delivered(handed), since: start) }
+        if delivery.fault == nil, let handed = world.handToSink(delivery, wall: wall) {
+            return Task { landed(delivery, await exchange(delivery, handed: handed), since: start) }
         }
         return Task { landed(delivery, await deliver(delivery), since: start) }
     }
 
     /// Calls the receiver, unless a fault ends it before.
-    nonisolated func deliver(_ delivery: Delivery) async -> Delivered {
+    nonisolated func send(_ delivery: Delivery) async -> Delivered {
         guard let fault = delivery.fault else { return await deliveryClient.deliver(delivery) }
         do { if fault.pause > .zero { try await Task.sleep(for: fault.pause.duration) } } catch {
             return Delivered(outcome: .cancelled)
@@ -46,7 +46,7 @@ extension WorldActor {
         // A reset has forgotten the job, and the record is that of the new world.
         guard world.awaits(delivery.id) else { return startDeliveries() }
         note(delivery, delivered, took: clock.uptime - start)
-        world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: clock.now)
+        world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: wall)
         worldChanged()
     }
 
@@ -60,6 +60,7 @@ extension WorldActor {
         } else if let line = repeats.line(line) {
             logger.warning("\(line)", metadata: ["world": "\(name)"])
         }
+        trace(delivery, delivered)
         let (id, _) = sent.append(DeliveryRow(delivery: delivery, delivered: delivered, took: took))
         events.tell(
             "delivery",
@@ -79,7 +80,7 @@ extension WorldActor {
         }
         let delivery = world.again(row.delivery), start = clock.uptime
         let delivered: Delivered
-        if delivery.fault == nil, let handed = world.handToSink(delivery, wall: clock.now) {
+        if delivery.fault == nil, let handed = world.handToSink(delivery, wall: wall) {
             delivered = await Delivered(handed)
         } else {
             delivered = await deliver(delivery)

@@ -55,7 +55,7 @@ struct Edge: Sendable {
     }
 
     /// Answers a call of an API, and puts it into the record of its world.
-    private func callAPI(_ call: Call, world name: WorldName) async -> Reply {
+    func callAPI(_ call: Call, world name: WorldName) async -> Reply {
         let check = ContractCheck(document.contract(serving: call.path), isStrict: isStrict)
         let start = clock.uptime
         let world: WorldActor

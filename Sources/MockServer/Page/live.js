@@ -213,6 +213,17 @@ function drawHelp() {
     h("dl", {}, ...Object.entries(KEYS).flatMap(([keys, words]) => [h("dt", {}, ...keys.split(" ").map(key => h("kbd", {}, key))), h("dd", {}, words)])),
     h("form", { method: "dialog" }, h("label", {}, letters, "Letters are keys"), h("button", { class: "act" }, "Close")));
 }
+$("save").addEventListener("click", async () => {
+  try {
+    // Kept as text: parsing would round large integers.
+    const response = await ask("GET", "recording"), text = await response.text();
+    if (!response.ok) throw new Error(JSON.parse(text).error);
+    const href = URL.createObjectURL(new Blob([text], { type: "application/json" }));
+    h("a", { href, download: `${here}.json` }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 60_000);
+    put($("save"), JSON.parse(text).incomplete ? "Saved, but incomplete" : "Save recording");
+  } catch (error) { put($("save"), `Not saved: ${error.message}`); }
+});
 $("help").addEventListener("click", () => $("keys").showModal());
 $("token").addEventListener("cancel", event => event.preventDefault());
 $("tokenForm").addEventListener("submit", event => {

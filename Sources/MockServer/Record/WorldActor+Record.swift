@@ -44,8 +44,11 @@ extension WorldActor {
 
     /// `near` chooses among the runs of one job; what was asked for then is that run, with all its attempts.
     private func listDeliveries(_ filters: ControlValues) -> Answer {
+        let hidden = watch?.repeatedRows ?? []
         guard let near = filters.instant("near") else {
-            return list(sent, "deliveries", filters, { $0.passes(filters) }) { .object($0.summary) }
+            return list(sent, "deliveries", filters, { $0.passes(filters) && !hidden.contains($0.id) }) {
+                .object($0.summary)
+            }
         }
         guard filters.has("job") else {
             return .reply(

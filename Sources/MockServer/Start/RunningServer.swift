@@ -9,12 +9,14 @@ public final class RunningServer: Sendable {
     public let statistics: Statistics
 
     private let worlds: Worlds
+    private let edge: Edge
     private let running: Stoppable
 
     init(_ opened: Opened, _ listeners: [Listener], stopLimit: Duration) {
         baseURL = opened.baseURL
         port = opened.port
         statistics = opened.edge.statistics
+        edge = opened.edge
         worlds = opened.edge.worlds
         running = Stoppable {
             // The worlds first, so that what waits in them does not hold up the connections.
@@ -39,6 +41,13 @@ public final class RunningServer: Sendable {
             return WorldHandle(baseURL: baseURL + name.basePath, place: try worlds.openNow(name))
         } catch {
             throw StartError("\(error.error); \(error.hint)")
+        }
+    }
+
+    /// Repeats the first `steps` steps of the recording that the server was started with; returns the first difference.
+    package func replay(_ recording: Recording, steps: Int) async -> String? {
+        await worlds.find(.default)?.replaySteps(of: recording, count: steps) {
+            await self.edge.callAPI($0, world: .default)
         }
     }
 

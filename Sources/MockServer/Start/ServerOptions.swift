@@ -28,6 +28,7 @@ public struct ServerOptions: Sendable {
     /// How long a stop may take before what is in flight is broken off.
     public var stopLimit = Duration.seconds(4)
     public var logger: Logger
+    package var instruments = Instruments()
 
     public init(world: WorldOptions, logger: Logger) {
         self.world = world

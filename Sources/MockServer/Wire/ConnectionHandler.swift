@@ -135,7 +135,8 @@ final class ConnectionHandler: ChannelDuplexHandler {
         // Bytes came, yet no part came of them: the beginning of a head.
         if case .idle = phase, !sawPartInThisRead {
             phase = .head
-            if closesWhenReused { context.close(promise: nil) }
+            // Not at once: NIO asserts if the channel closes while it handles the end of the input.
+            if closesWhenReused { eventLoop.execute { [channel = context.channel] in channel.close(promise: nil) } }
         }
         sawPartInThisRead = false
         beginLimit()

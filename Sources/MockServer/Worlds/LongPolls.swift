@@ -21,6 +21,8 @@ struct LongPolls {
 
     mutating func end(_ id: ID) { polls[id] = nil }
 
+    var hasWaiters: Bool { !polls.isEmpty }
+
     func isOver(_ id: ID) -> Bool { polls[id]?.isOver ?? true }
 
     /// Lets the poll sleep until the world changes or its wait is over.

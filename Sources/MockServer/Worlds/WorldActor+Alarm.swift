@@ -21,7 +21,7 @@ extension WorldActor {
 
     /// Sets the alarm to the instant the world names.
     func setAlarm() {
-        guard !isStopped, world.nextWakeUp != alarm.due else { return }
+        guard !isStopped, instruments.replay == nil, world.nextWakeUp != alarm.due else { return }
         startAlarm(shortest: .zero)
         // A call may have run what the old alarm stood for, and whoever waits for that has to hear of it.
         polls.worldChanged()
@@ -42,7 +42,9 @@ extension WorldActor {
     private func ring() {
         // A long sleep is slept in parts.
         if let due = world.nextWakeUp, due > clock.now { return startAlarm(shortest: Self.shortestSleep) }
-        world.tick(wall: clock.now)
+        readClock()
+        recorder.append(.tick, self)
+        world.tick(wall: wall)
         // Forget the alarm that has rung only after the world has had its say, so that this call sets the next one.
         startAlarm(shortest: Self.shortestSleep)
         worldChanged()

@@ -16,7 +16,13 @@ actor WorldActor {
     let logger: Logger
     let deliveryClient: any DeliveryClient
     let statistics: Statistics
+    let instruments: Instruments
+    let recorder: Recorder
 
+    /// The wall clock as the core sees it; `readClock()` updates it.
+    var wall: Instant
+    var watch: SweepWatch?
+    var replay: ReplayState?
     var polls = LongPolls()
     var deliveries = DeliveryQueue()
     var alarm = Alarm()
@@ -45,21 +51,31 @@ actor WorldActor {
         requests = Record(in: recipe.recordRoom)
         sent = Record(in: recipe.recordRoom)
         events = EventFeed(firstID: clock.now.milliseconds * 1000)
-        world = try World(
-            options: options, databasePath: name == .default ? recipe.databasePath : nil, document: recipe.document,
-            wall: clock.now)
+        instruments = recipe.instruments
+        let replayed = name == .default ? recipe.instruments.replay : nil
+        let path = name == .default ? recipe.databasePath : nil, began = replayed?.began ?? recipe.clock.now
+        var chosen = replayed?.options ?? options
+        chosen.backupDirectory = options.backupDirectory
+        wall = began
+        replay = replayed.map { _ in ReplayState() }
+        let made = try World(options: chosen, databasePath: path, document: recipe.document, wall: began)
+        recorder = Recorder(made, name: name.text, isStored: path != nil, wall: began, room: recipe.recordRoom)
+        world = made
     }
 
     /// Takes up what a world has to do from its start: work left over from before a restart, say.
     func wakeUp() { worldChanged() }
 
     /// What the world's clock shows.
-    var now: Instant { world.now(wall: clock.now) }
+    var now: Instant {
+        readClock()
+        return world.now(wall: wall)
+    }
 
     /// Answers a call of an API.
-    func answer(_ call: Call) async -> Reply {
-        let reply = await reply(afterWaiting: { world.answer(call, after: $0, wall: clock.now) }) {
-            let answer = world.answer(call, wall: clock.now)
+    func respond(to call: Call) async -> Reply {
+        let reply = await reply(afterWaiting: { world.answer(call, after: $0, wall: wall) }) {
+            let answer = world.answer(call, wall: wall)
             if call.method == "GET" { worldRead() } else { worldChanged() }
             return answer
         }
@@ -68,7 +84,7 @@ actor WorldActor {
     }
 
     /// Carries out a control call.
-    func control(_ call: ControlCall) async -> Reply {
+    func carryOut(_ call: ControlCall) async -> Reply {
         switch call.operation.id {
         case "endAdvance": return await endAdvance()
         case "sendDelivery": return await sendAgain(call)
@@ -86,9 +102,9 @@ actor WorldActor {
     /// The document is read beside the world, which is served meanwhile.
     private func load(_ call: ControlCall) async -> Reply {
         do throws(ControlError) {
-            let load = try world.load(call.rawBody, overrides: call.parameters.text("settings"), wall: clock.now)
+            let load = try world.load(call.rawBody, overrides: call.parameters.text("settings"), wall: wall)
             let state = try await LongWork.run { Result { () throws(ControlError) in try load.read() } }.get()
-            let reply = try world.take(state, wall: clock.now)
+            let reply = try world.take(state, wall: wall)
             deliveries.drop { !world.awaits($0) }
             worldChanged()
             tell(of: call.operation)
@@ -100,7 +116,7 @@ actor WorldActor {
     }
 
     func controlNow(_ call: ControlCall) -> Answer {
-        let answer = recorded(call) ?? world.control(call, wall: clock.now)
+        let answer = recorded(call) ?? world.control(call, wall: wall)
         if call.operation.method == "GET" {
             worldRead()
         } else {
@@ -133,18 +149,14 @@ actor WorldActor {
             succeeded: delivered.outcome.succeeded, reason: delivered.outcome.description,
             took: Span(milliseconds: Int64(took / .milliseconds(1))), id: id)
         defer { worldChanged() }
-        return world.finish(errand, result, wall: clock.now)
-    }
-
-    /// Takes in a webhook.
-    func receive(sink: String, _ call: Call) -> SinkAnswer {
-        let answer = world.receive(sink: sink, call: call, wall: clock.now)
-        worldChanged()
-        return answer
+        return world.finish(errand, result, wall: wall)
     }
 
     /// Ends what waits: long polls answer at once, deliveries are broken off (after a restart they start anew).
     func stop(because end: AdminProblem) {
+        _ = endWatch()
+        let isDeleted = if case .dropped = end { true } else { false }
+        instruments.archive?.add(recorder, isDeleted: isDeleted)
         self.end = end
         events.close()
         polls.stop()
@@ -212,6 +224,7 @@ actor WorldActor {
             } onCancel: {
                 Task { await self.giveUp(id) }
             }
+            readClock()
             let isOver = polls.isOver(id)
             let answer = ask()
             guard case .wait = answer, !isOver else { return answer }

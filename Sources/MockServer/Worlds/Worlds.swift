@@ -19,6 +19,7 @@ final class Worlds: Sendable {
         var limit: Int
         /// What the records of all worlds share.
         let recordRoom: RecordRoom
+        var instruments = Instruments()
     }
 
     /// A name that somebody has used, and the world that is made for it or there already.

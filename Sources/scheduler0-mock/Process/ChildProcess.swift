@@ -9,7 +9,13 @@ struct ChildProcess {
     /// Signals that are passed on to the child.
     private static let forwarded = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
 
-    private let processID: pid_t
+    #if canImport(Glibc)
+        typealias FileActions = posix_spawn_file_actions_t
+    #else
+        typealias FileActions = posix_spawn_file_actions_t?
+    #endif
+
+    let processID: pid_t
 
     /// To be called on the main thread before any other thread is there: the signals are waited for in ``wait()``, and
     /// every thread made later leaves them alone too.
@@ -22,7 +28,11 @@ struct ChildProcess {
     }
 
     /// Starts `command`, which is looked up in `PATH`.
-    init(command: [String], environment: [String: String]) throws(CommandFailure) {
+    ///
+    /// - Parameter actions: Other standard streams. The child then leads a process group of its own.
+    init(command: [String], environment: [String: String], ownGroupWith actions: UnsafePointer<FileActions>? = nil)
+        throws(CommandFailure)
+    {
         #if canImport(Glibc)
             var attributes = posix_spawnattr_t()
         #else
@@ -34,13 +44,14 @@ struct ChildProcess {
         var reset = Self.signalSet(Self.forwarded + [SIGCHLD, SIGPIPE])
         posix_spawnattr_setsigmask(&attributes, &none)
         posix_spawnattr_setsigdefault(&attributes, &reset)
-        posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
+        let group = actions == nil ? 0 : POSIX_SPAWN_SETPGROUP
+        posix_spawnattr_setflags(&attributes, Int16(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF))
 
         var arguments = command.map { strdup($0) } + [nil]
         var variables = environment.map { strdup("\($0.key)=\($0.value)") } + [nil]
         defer { for text in arguments + variables { free(text) } }
         var processID: pid_t = 0
-        let error = posix_spawnp(&processID, command[0], nil, &attributes, &arguments, &variables)
+        let error = posix_spawnp(&processID, command[0], actions, &attributes, &arguments, &variables)
         guard error == 0 else {
             throw .cannotStart("cannot run \(command[0]): \(String(cString: strerror(error)))")
         }

@@ -28,6 +28,9 @@ struct Exec: ParsableCommand {
 
     @OptionGroup var reports: ReportFlags
 
+    @Option(help: ArgumentHelp("If the run fails, write a recording of each world here.", valueName: "directory"))
+    var save: String?
+
     @OptionGroup(title: "Log")
     var log: LogFlags
 
@@ -44,6 +47,8 @@ struct Exec: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .warning))
         options.port = 0
+        let folder = try RecordingFolder(save, environment)
+        if folder != nil { options.instruments.archive = RecordingArchive() }
         let destinations = try reports.destinations(environment)
         var report = try Audit.emptyReport()
         try verdict.apply(to: &report, environment)
@@ -53,7 +58,7 @@ struct Exec: ParsableCommand {
         server.statistics.startAudit(with: report)
         let result = Result {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
-            variables["SCHEDULER0_EXEC"] = try pluginInstructions(server, options.world, environment).text
+            variables["SCHEDULER0_EXEC"] = try Self.pluginInstructions(server, world, options.world, environment).text
             return try ChildProcess(command: command, environment: variables).wait()
         }
         try waitFor { try await server.stop() }
@@ -68,12 +73,13 @@ struct Exec: ParsableCommand {
                 prefix: "scheduler0-mock exec: ", requests: server.statistics.requestsServed,
                 showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
         try ReportFlags.write(report, to: destinations, environment)
+        if report.isBreach, let archive = options.instruments.archive { try folder?.save(archive) }
         if report.isBreach { throw CommandFailure.exit(exitCode == 0 ? 1 : exitCode) }
     }
 
     /// Tells the pytest plugin to use this server, and which of its own defaults not to apply.
-    private func pluginInstructions(
-        _ server: RunningServer, _ options: WorldOptions, _ environment: Environment
+    static func pluginInstructions(
+        _ server: RunningServer, _ world: WorldFlags, _ options: WorldOptions, _ environment: Environment
     ) throws(CommandFailure) -> JSON {
         var seed: JSON = [:]
         if case .document(let document, _) = options.seed { seed = document }

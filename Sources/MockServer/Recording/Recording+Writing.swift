@@ -1,0 +1,97 @@
+import CivilTime
+import MockCore
+package import WireJSON
+
+extension Recording {
+    static let format = "scheduler0-mock-recording"
+    static let version: Int64 = 1
+
+    /// The contents of the file, with the user's secrets replaced.
+    package var json: JSON {
+        let start = self.start, steps = self.steps.enumerated().map { Self.json($0.element, number: $0.offset + 1) }
+        var secrets = SecretReplacer()
+        secrets.collect(from: start, isSupplied: true)
+        for step in steps {
+            // What first appears in the mock's own output, it has generated, and will generate again.
+            let isWebhook = step["kind"] == "webhook"
+            secrets.collect(from: step["request"] ?? .null, isSupplied: !isWebhook)
+            secrets.collect(from: step["response"] ?? .null, isSupplied: isWebhook)
+        }
+        return [
+            "format": .string(Self.format), "version": .int(Self.version), "server": .string(mockServerVersion),
+            "world": .string(world), "incomplete": incomplete.map(JSON.string) ?? .null,
+            "stepCount": .int(Int64(steps.count)), "start": secrets.replacing(in: start),
+            "steps": secrets.replacing(in: .array(steps)),
+        ]
+    }
+
+    private var start: JSON {
+        var object = JSONObject()
+        object["wall"] = .string(began.rfc3339())
+        if case .frozen(let instant) = options.clock { object["frozenAt"] = .string(instant.rfc3339()) }
+        object["settings"] = options.recordedSettings
+        object["chosenSettings"] = options.chosenSettings
+        for (name, path) in WorldOptions.recordedTexts { object[name] = .string(options[keyPath: path]) }
+        object["randomSeed"] = .string(String(options.randomSeed))
+        object["leaseTtl"] = .string(options.leaseTTL.iso8601)
+        object["maxEvents"] = .int(Int64(options.maxEvents))
+        switch options.seed {
+        case .quickstart: object["seed"] = "quickstart"
+        case .empty: object["seed"] = "empty"
+        case .document(let document, _): object["seed"] = document
+        }
+        return .object(object)
+    }
+
+    private static func json(_ step: Step, number: Int) -> JSON {
+        var object: JSONObject = [
+            "step": .int(Int64(number)), "kind": "tick", "order": .int(Int64(step.order)),
+            "at": .string(step.at.rfc3339()), "wall": .string(step.wall.rfc3339()),
+        ]
+        switch step.action {
+        case .request(let target, let call):
+            object["kind"] = .string(target.rawValue)
+            object["request"] = [
+                "method": .string(call.method), "path": .string(call.path), "query": json(pairs: call.query),
+                "headers": json(pairs: call.headers), "body": json(body: call.body),
+            ]
+        case .webhook(let id, let url, let body):
+            object["kind"] = "webhook"
+            object["request"] = ["id": .int(id), "url": .string(url), "body": json(body: body)]
+        case .variant(let id):
+            object["kind"] = "variant"
+            object["variant"] = .string(id)
+        case .tick: break
+        }
+        guard let response = step.response else { return .object(object) }
+        var fields: JSONObject = ["order": .int(Int64(response.order)), "wall": .string(response.wall.rfc3339())]
+        if case .answered(let status) = response.outcome {
+            fields["status"] = .int(Int64(status))
+        } else {
+            fields["error"] = .string(response.outcome.description)
+        }
+        fields["body"] = json(body: response.body)
+        object["response"] = .object(fields)
+        return .object(object)
+    }
+
+    /// A list, because a name may be repeated.
+    private static func json(pairs: [(name: String, value: String)]) -> JSON {
+        .array(pairs.map { [$0.name: .string($0.value)] })
+    }
+
+    /// A string; if the bytes are not UTF-8, one character for each, so that secrets are still found.
+    private static func json(body: [UInt8]) -> JSON {
+        if let text = String(validating: body, as: UTF8.self) { return .string(text) }
+        return ["latin1": .string(String(String.UnicodeScalarView(body.map { Unicode.Scalar($0) })))]
+    }
+}
+
+extension WorldOptions {
+    static var recordedTexts: [(name: String, path: WritableKeyPath<WorldOptions, String>)] {
+        [
+            ("username", \.operatorUsername), ("password", \.operatorPassword), ("address", \.address),
+            ("baseUrl", \.baseURL),
+        ]
+    }
+}

@@ -1,0 +1,50 @@
+import CivilTime
+import MockCore
+
+/// Everything that came into one world from outside, in order: enough to rebuild it, because the core is deterministic.
+package struct Recording: Sendable {
+    enum Target: String {
+        case api, control, sink
+    }
+
+    enum Action: Sendable {
+        case request(Target, Call)
+        case webhook(id: Int64, url: String, body: [UInt8])
+        /// A running clock reached something that was due.
+        case tick
+        /// A sweep's variant begins; an empty ID ends it.
+        case variant(String)
+    }
+
+    struct Step: Sendable {
+        let action: Action
+        /// Steps and responses are numbered together, from 0.
+        let order: Int
+        let at: Instant
+        let wall: Instant
+        /// Nil when there is none, or none yet.
+        var response: Response?
+    }
+
+    struct Response: Sendable {
+        let order: Int
+        let wall: Instant
+        let outcome: DeliveryOutcome
+        let body: [UInt8]
+    }
+
+    package let world: String
+    var options: WorldOptions
+    /// The wall clock when the world was made.
+    var began: Instant
+    var steps: [Step] = []
+    /// Why steps are missing at the end.
+    package internal(set) var incomplete: String?
+
+    package var stepCount: Int { steps.count }
+}
+
+/// Why a file cannot be replayed.
+package struct RecordingError: Error, CustomStringConvertible {
+    package let description: String
+}

@@ -1,0 +1,39 @@
+extension TestFailure {
+    /// Finds the first failure in the output of any test runner: lines that the passing run did not print.
+    package init(exitCode: Int32, output: String, passingOutput: String) {
+        let usual = Set(Self.lines(passingOutput).map(Self.withoutNumbers))
+        let new = Self.lines(output).filter { line in
+            !usual.contains(Self.withoutNumbers(line)) && !Self.noise.contains { line.hasPrefix($0) }
+        }
+        let first =
+            new.firstIndex { line in Self.headings.contains { line.hasPrefix($0) } }
+            ?? new.lastIndex { $0.lowercased().contains("error") } ?? max(0, new.count - 3)
+        let excerpt = new[first...].prefix(12).prefix { !$0.hasPrefix("code:") && !$0.hasPrefix("stack:") }.prefix(6)
+        let text = excerpt.map { Self.withoutDuration($0).prefix(200) }.joined(separator: "\n")
+        self.init(kind: .command, message: text.isEmpty ? "exit code \(exitCode)" : text)
+    }
+
+    /// How TAP, Node, Go, Jest and pytest begin to report a failure.
+    private static let headings = ["not ok", "✖", "--- FAIL", "●", "E  "]
+    /// Stack frames and bookkeeping.
+    private static let noise = ["at ", "duration_ms", "location:", "failureType:", "error: |", "FAIL\t", "Node.js v"]
+
+    private static func lines(_ output: String) -> [String] {
+        output.split(whereSeparator: \.isNewline).map { line in
+            // Colour codes end with an m.
+            let parts = line.split(separator: "\u{1B}", omittingEmptySubsequences: false)
+            let plain = parts[0] + parts.dropFirst().flatMap { $0.drop { $0 != "m" }.dropFirst() }
+            return String(plain.drop(while: \.isWhitespace))
+        }.filter { !$0.isEmpty }
+    }
+
+    private static func withoutNumbers(_ line: String) -> String { line.filter { !$0.isNumber } }
+
+    /// `--- FAIL: TestReminder (0.02s)` differs from run to run.
+    private static func withoutDuration(_ line: String) -> Substring {
+        guard line.hasSuffix("s)"), let open = line.lastIndex(of: "("),
+            line[open...].dropFirst().first?.isNumber == true
+        else { return line[...] }
+        return line[..<open].dropLast()
+    }
+}

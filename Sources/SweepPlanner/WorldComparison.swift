@@ -1,0 +1,50 @@
+import CivilTime
+
+/// How the world of a variant differs from that of the passing run, in words.
+struct WorldComparison {
+    private(set) var differences: [String] = []
+
+    /// - Parameter neutral: A passing run in the same season, for times of day.
+    init(_ trace: Trace, passing: Trace, neutral: Trace?, _ variant: Variant) {
+        count("job", trace.jobCount, passing.jobCount)
+        // A test that failed before it advanced the clock has fewer runs for that reason alone.
+        let gotAsFar = trace.stops.count >= passing.stops.count
+        if gotAsFar || trace.fired > passing.fired { count("run", trace.fired, passing.fired) }
+        if gotAsFar || trace.webhooks > passing.webhooks { count("accepted webhook", trace.webhooks, passing.webhooks) }
+        if trace.failedWebhooks > 0 { count("failed webhook", trace.failedWebhooks, passing.failedWebhooks) }
+        for route in Set(trace.calls.filter(\.isFromApplication).compactMap(\.route)).sorted() {
+            let calls = trace.calls.filter { $0.route == route }
+            let (found, usual) = (trace.carriedOut(route), passing.carriedOut(route))
+            if calls[0].isWrite, found > usual || found < usual && calls.contains(where: \.isFaulted) {
+                differences.append("\(route) carried out \(counted(found, "time")) instead of \(usual)")
+            }
+            let statuses = Set(passing.calls.filter { $0.route == route }.map(\.status))
+            if let error = calls.first(where: { $0.status >= 400 && !$0.isFaulted && !statuses.contains($0.status) }) {
+                differences.append("\(route) returned \(error.status)")
+            }
+        }
+        list("schedule", trace.schedules, passing.schedules)
+        guard case .start(let event, _) = variant else { return }
+        let named = trace.jobs.first { $0.timezone != "UTC" }.flatMap { Zone(identifier: $0.timezone) }
+        if let zone = event.zone.map({ named ?? $0 }) {
+            list("local time (\(zone))", trace.times(in: zone), (neutral ?? passing).times(in: zone))
+        } else if let first = trace.runs.min() ?? trace.jobs.compactMap(\.next).min() {
+            differences.append("first run at \(Instant(milliseconds: first))")
+        }
+    }
+
+    private mutating func count(_ noun: String, _ found: Int, _ usual: Int) {
+        if found != usual { differences.append("\(counted(found, noun)) instead of \(usual)") }
+    }
+
+    private mutating func list(_ noun: String, _ found: Set<String>, _ usual: Set<String>) {
+        func text(_ items: Set<String>) -> String {
+            items.sorted().prefix(3).joined(separator: ", ") + (items.count > 3 ? " and \(items.count - 3) more" : "")
+        }
+        let new = found.subtracting(usual)
+        if !new.isEmpty, !usual.isEmpty { differences.append("\(noun) \(text(new)) instead of \(text(usual))") }
+    }
+}
+
+/// `1 job`, `2 jobs`.
+package func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }

@@ -1,0 +1,52 @@
+import MockCore
+import MockServer
+import SweepPlanner
+import WireJSON
+
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
+/// Runs the command of `sweep`, each time beside a fresh server.
+struct SweepRunner {
+    struct Run {
+        let tests: [(world: String, trace: Trace)]
+        /// Nil when the time ran out.
+        let exitCode: Int32?
+        let output: String
+        let recordings: RecordingArchive?
+
+        var worlds: [String] { tests.map(\.world) }
+    }
+
+    let command: [String]
+    let flags: WorldFlags
+    let options: ServerOptions
+    let environment: Environment
+    let keepsRecordings: Bool
+    /// Where the command's output is collected; nil shows it.
+    var outputFile: String?
+    var limit: Duration?
+
+    func run(_ variant: Variant? = nil, in selector: WorldSelector? = nil) throws -> Run {
+        let session = SweepSession(variant, in: selector)
+        var options = options
+        options.instruments.sweep = session
+        options.instruments.archive = keepsRecordings ? RecordingArchive() : nil
+        let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
+        let exitCode = Result {
+            var variables = try ExecEnvironment.variables(server, options.world, environment)
+            variables["SCHEDULER0_EXEC"] = try Exec.pluginInstructions(server, flags, options.world, environment).text
+            variables["SCHEDULER0_SWEEP"] = "1"
+            return try LimitedProcess.run(command, environment: variables, output: outputFile, limit: limit)
+        }
+        try waitFor { try await server.stop() }
+        let output = outputFile.flatMap { try? Data(contentsOf: URL(fileURLWithPath: $0), options: .mappedIfSafe) }
+        return Run(
+            tests: session.tests, exitCode: try exitCode.get(),
+            output: String(decoding: output?.suffix(1 << 20) ?? Data(), as: UTF8.self),
+            recordings: options.instruments.archive)
+    }
+}

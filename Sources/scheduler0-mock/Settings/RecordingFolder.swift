@@ -1,0 +1,53 @@
+import MockServer
+import WireJSON
+
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
+/// The directory of `--save`.
+final class RecordingFolder {
+    private let path: String
+    private var used: Set<String> = []
+
+    /// Creates the directory, so that a wrong path shows before the run rather than after it.
+    init?(_ given: String?, _ environment: Environment) throws(CommandFailure) {
+        guard let path = try environment.value(given, "save") else { return nil }
+        try? FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
+        guard !path.isEmpty, FileManager.default.isWritableFile(atPath: "\(path)/.") else {
+            throw .cannotStart("--save: '\(path)' is not a writable directory")
+        }
+        self.path = path
+    }
+
+    /// Returns the path of the file. Names that look alike get a number.
+    func save(_ recording: Recording, as name: String) throws(CommandFailure) -> String {
+        let words = name.split { !($0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_")) }
+        let stem = words.isEmpty ? "world" : String(words.joined(separator: "-").prefix(150))
+        var unique = stem, number = 1
+        while !used.insert(unique.lowercased()).inserted {
+            number += 1
+            unique = "\(stem)-\(number)"
+        }
+        let file = "\(path)\(path.hasSuffix("/") ? "" : "/")\(unique).json"
+        do {
+            try Data("\(recording.json.prettyPrinted())\n".utf8).write(to: URL(fileURLWithPath: file), options: .atomic)
+        } catch {
+            throw .cannotStart("--save: cannot write \(file)")
+        }
+        return file
+    }
+
+    /// Saves every world of a failed command, and says so.
+    func save(_ archive: RecordingArchive) throws(CommandFailure) {
+        for recording in archive.recordings.sorted(by: { $0.world < $1.world }) {
+            let note = recording.incomplete.map { " (incomplete: \($0))" } ?? ""
+            Standard.error.write("scheduler0-mock: saved \(try save(recording, as: recording.world))\(note)\n")
+        }
+        guard archive.omitted > 0 else { return }
+        Standard.error.write(
+            "scheduler0-mock: \(archive.omitted) deleted worlds were not saved: over the memory limit\n")
+    }
+}

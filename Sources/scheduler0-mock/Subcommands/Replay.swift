@@ -1,0 +1,84 @@
+import ArgumentParser
+import Logging
+import MockCore
+import MockServer
+import SweepPlanner
+import UserInput
+
+/// `replay`: rebuilds a world from its recording.
+struct Replay: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "replay",
+        abstract: "Rebuild a world from a recording, without the application.",
+        discussion: """
+            No outside address is called: webhooks get the responses in the recording.
+            Exit codes: 0 every response matches, 1 one differs, 2 the recording is damaged or incomplete.
+            """)
+
+    @Argument(help: "A file from --save, --scheduler0-mock-save or GET /__admin/recording.")
+    var file: String
+
+    @Option(help: ArgumentHelp("Stop before this step; steps are numbered from 1.", valueName: "step"))
+    var until: Count?
+
+    @Flag(help: "Keep the world open in the web UI until interrupted.")
+    var serve = false
+
+    @Option(help: "The port for --serve. (default: any free port)")
+    var port: Port?
+
+    @OptionGroup(title: "Log")
+    var log: LogFlags
+
+    func run() throws {
+        let environment = Environment.ofProcess
+        let recording = try read()
+        let count = try stepCount(of: recording, until: environment.value(until, "until")?.number)
+        let serves = try environment.isSet(serve, "serve")
+        var options = ServerOptions(world: WorldOptions(), logger: try log.logger(environment, default: .error))
+        options.port = try serves ? environment.value(port, "port")?.number ?? 0 : 0
+        options.instruments.replay = recording
+        let matches = try withTemporaryFolder { folder in
+            options.world.backupDirectory = folder
+            return try waitFor { [options] in try await Self.replay(recording, count, options, serves: serves) }
+        }
+        if !matches { throw CommandFailure.exit(1) }
+    }
+
+    private func read() throws(CommandFailure) -> Recording {
+        do {
+            return try Recording(InputFile(path: file, kind: .recording).json())
+        } catch {
+            throw .cannotStart(error is RecordingError ? "cannot replay \(file): \(error)" : "\(error)")
+        }
+    }
+
+    private func stepCount(of recording: Recording, until: Int?) throws(CommandFailure) -> Int {
+        let total = recording.stepCount
+        if let reason = recording.incomplete, until ?? .max > total {
+            let advice = total > 0 ? "; --until \(total) replays the steps it has" : ""
+            throw .cannotStart("cannot replay \(file): the recording is incomplete, because \(reason)\(advice)")
+        }
+        guard let until else { return total }
+        guard until <= total + 1 else { throw .cannotStart("--until \(until): \(file) has \(counted(total, "step"))") }
+        return until - 1
+    }
+
+    private static func replay(
+        _ recording: Recording, _ count: Int, _ options: ServerOptions, serves: Bool
+    ) async throws -> Bool {
+        let server = try await MockServer.startForCommand(options)
+        let difference = await server.replay(recording, steps: count)
+        let success = "Replayed \(count) of \(counted(recording.stepCount, "step")): every response matches.\n"
+        Standard.output.write(difference.map { "First difference at \($0)\n" } ?? success)
+        if serves {
+            let signals = StopSignals { Task { try await server.stop() } }
+            defer { signals.cancel() }
+            Standard.output.write("scheduler0-mock listening on \(server.baseURL)\n")
+            try await server.waitUntilStopped()
+        } else {
+            try await server.stop()
+        }
+        return difference == nil
+    }
+}

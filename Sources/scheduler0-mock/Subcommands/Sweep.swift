@@ -1,0 +1,124 @@
+import ArgumentParser
+import CivilTime
+import ContractReport
+import Logging
+import MockCore
+import MockServer
+import Sockets
+import SweepPlanner
+
+/// `sweep`: reruns a passing command under production events.
+struct Sweep: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "sweep",
+        abstract: "Rerun passing tests under lost responses, duplicate webhooks and awkward dates.",
+        usage: "scheduler0-mock sweep [options] -- command [arguments]",
+        discussion: """
+            The command finds the server as it does under exec. Give each test its own world, or reset between tests.
+            Exit codes: 0 no findings, 1 findings, 2 the command fails without any variant.
+            """)
+
+    @Flag(help: "Also try every fault at every call and run.")
+    var all = false
+
+    @Option(help: ArgumentHelp("The most variants per test. (default: 200)", valueName: "number"))
+    var budget: Count?
+
+    @Option(
+        help: ArgumentHelp(
+            "Time limit of each run. (default: 10s plus five times the passing run)", valueName: "duration"))
+    var timeout: Period?
+
+    @Option(help: ArgumentHelp("Accept a known finding, such as webhook-twice. Repeatable.", valueName: "cause"))
+    var accept: [String] = []
+
+    @Option(help: ArgumentHelp("Run once under this variant, and exit with the command's exit code.", valueName: "id"))
+    var variant: String?
+
+    @Option(name: .customLong("world"), help: ArgumentHelp("Apply --variant to this world only.", valueName: "name"))
+    var onlyWorld: String?
+
+    @Option(help: ArgumentHelp("Write a recording of each finding to this directory.", valueName: "directory"))
+    var save: String?
+
+    @OptionGroup var reports: ReportFlags
+
+    @OptionGroup(title: "Worlds")
+    var world: WorldFlags
+
+    @OptionGroup(title: "Log")
+    var log: LogFlags
+
+    @Argument(parsing: .postTerminator, help: ArgumentHelp("What to run, after --.", valueName: "command"))
+    var command: [String] = []
+
+    func run() throws {
+        guard !command.isEmpty else {
+            throw CommandFailure.cannotStart("sweep has nothing to run: write scheduler0-mock sweep -- command")
+        }
+        ChildProcess.prepareSignals()
+        DescriptorLimit.raise()
+        let environment = Environment.ofProcess
+        var options = ServerOptions(
+            world: try world.options(environment), logger: try log.logger(environment, default: .error))
+        options.port = 0
+        let folder = try RecordingFolder(save, environment)
+        var runner = SweepRunner(
+            command: command, flags: world, options: options, environment: environment, keepsRecordings: folder != nil)
+        runner.limit = try environment.value(timeout, "timeout").map { .milliseconds($0.span.milliseconds) }
+        do {
+            if let id = try environment.value(variant, "variant") {
+                return try reproduce(Variant(id: id, .builtIn), runner, folder)
+            }
+            guard onlyWorld == nil else { throw SweepError("--world needs --variant") }
+            try withTemporaryFolder { path in
+                runner.outputFile = "\(path)/output"
+                try sweep(runner, folder, environment)
+            }
+        } catch let error as SweepError {
+            throw CommandFailure.cannotStart(error.description)
+        }
+    }
+
+    private func sweep(_ runner: SweepRunner, _ folder: RecordingFolder?, _ environment: Environment) throws {
+        let listed: String = try environment.value(nil, "accept") ?? ""
+        let accepted = (accept.isEmpty ? [listed] : accept).flatMap { $0.split(separator: ",") }.map(String.init)
+        try FaultCatalogue.builtIn.validate(accepted: accepted)
+        let destinations = try reports.destinations(environment)
+        var commandSweep = try CommandSweep(runner, saving: folder)
+        let tests = try commandSweep.results(
+            all: try environment.isSet(all, "all"),
+            budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget, accept: accepted)
+        let summary = SweepSummary(tests, acceptOption: "--accept", .builtIn)
+        let note =
+            "Judged by comparing worlds and output with the passing run: a command's exceptions are not visible, and "
+            + "API calls without the header X-Mock-Caller: test count as the application's."
+        let terminal = destinations.contains { $0.path == nil } ? Standard.error : Standard.output
+        terminal.write(([note, ""] + summary.lines + [""]).joined(separator: "\n"))
+        let document = try APIDocument.forCommand().contract
+        var report = Report(
+            kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
+        report.notes = [note] + summary.lines.suffix(1)
+        for each in summary.findings {
+            report.add(
+                Finding(
+                    .sweep, cause: each.cause, message: each.message, advice: each.advice,
+                    severity: each.isAccepted ? .accepted : .breach, source: each.test))
+        }
+        try ReportFlags.write(report, to: destinations, environment)
+        if summary.findings.contains(where: { !$0.isAccepted }) { throw CommandFailure.exit(1) }
+    }
+
+    private func reproduce(_ variant: Variant, _ runner: SweepRunner, _ folder: RecordingFolder?) throws {
+        guard !all, budget == nil, accept.isEmpty, reports.texts.isEmpty else {
+            throw SweepError("--variant runs the command once; leave out --all, --budget, --accept and --report")
+        }
+        let run = try runner.run(variant, in: onlyWorld.map { WorldSelector($0) })
+        if run.exitCode != 0, let recordings = run.recordings { try folder?.save(recordings) }
+        guard let code = run.exitCode else { throw CommandFailure.checkFailed("the command exceeded --timeout") }
+        guard code == 0 else { throw CommandFailure.exit(code) }
+        guard run.tests.contains(where: \.trace.isApplied) else {
+            throw SweepError("the command passed, but \(variant.id) never occurred; check --variant and --world")
+        }
+    }
+}

@@ -1,0 +1,187 @@
+"""The sweep in pytest: planted bugs are found, correct twins are quiet, and reproductions fail."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import textwrap
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+SWEEP = "--scheduler0-mock-sweep"
+
+
+def run_pytest(folder, *arguments, **variables):
+    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *arguments]
+    return subprocess.run(
+        command, cwd=folder, env={**os.environ, **variables}, capture_output=True, text=True, check=False
+    )
+
+
+def findings(output):
+    """The pairs of cause and test name in a summary."""
+    blocks = re.findall(r"^\d+\. .*\[(\S+)\]\n((?:   .*\n)+)", output, re.MULTILINE)
+    return {
+        (cause, test) for cause, block in blocks for test in re.findall(r"(?:Test|Also in): .*?::(test_\w+)", block)
+    }
+
+
+def summary(output):
+    return re.search(r"= scheduler0-mock sweep =+\n(.*^Sweep: .*?\n)", output, re.DOTALL | re.MULTILINE)[1]
+
+
+@pytest.fixture
+def applications(tmp_path):
+    return shutil.copytree(ROOT / "Tests/e2e/applications", tmp_path / "applications")
+
+
+@pytest.fixture
+def example(tmp_path):
+    return shutil.copytree(ROOT / "Examples/python-reminders", tmp_path / "example")
+
+
+def test_planted_bugs_are_found_and_reproduce(applications, cli):
+    result = run_pytest(applications, "suite.py", SWEEP, "--scheduler0-mock-save", "saved")
+    assert findings(result.stdout) == {
+        ("month-end", "test_monthly_bill"),
+        ("leap-day", "test_renewal"),
+        ("daylight-saving", "test_standup"),
+        ("daylight-saving", "test_backup"),
+        ("response-lost:createJobs", "test_enable"),
+        ("task-repeated:createJobs", "test_enable"),
+        ("response-lost:deleteJob", "test_disable"),
+        ("transient-503:createJobs", "test_trial"),
+        ("webhook-twice", "test_campaign"),
+        ("response-lost:createProject", "test_tenant"),
+    }, result.stdout
+    assert result.returncode == 1
+    assert "9 passed" in result.stdout
+    assert "2 jobs instead of 1" in result.stdout
+    commands = re.findall(r"Reproduce: (.*)", result.stdout)
+    assert len(commands) == 10
+    for command in commands:
+        pasted = subprocess.run(command, shell=True, cwd=applications, capture_output=True, text=True, check=False)
+        assert (pasted.returncode, "1 failed" in pasted.stdout) == (1, True), pasted.stdout
+    recordings = list((applications / "saved").iterdir())
+    assert len(recordings) >= 10
+    for recording in recordings:
+        assert "every response matches" in cli("replay", recording).stdout, recording.name
+
+
+def test_correct_twins_have_no_findings(applications):
+    result = run_pytest(applications, "suite.py", SWEEP, CORRECT="1")
+    assert re.search(r"Sweep: no findings in \d+ variants of 9 tests", result.stdout), result.stdout
+    assert "Not retried" in result.stdout
+    assert result.returncode == 0
+
+
+def test_the_example_has_the_same_findings_under_xdist_and_in_the_report(example):
+    alone = run_pytest(example, SWEEP)
+    causes = {"daylight-saving", "response-lost:createJobs", "task-repeated:createJobs", "webhook-twice"}
+    assert {cause for cause, _ in findings(alone.stdout)} == causes, alone.stdout
+    shared = run_pytest(example, SWEEP, "-n2", "--scheduler0-mock-report", "json=report.json")
+    assert (shared.returncode, summary(shared.stdout)) == (1, summary(alone.stdout))
+    assert "2 jobs instead of 1" in json.dumps(json.loads((example / "report.json").read_text()))
+    documented = re.search(r"```text\n(.*?)```", (ROOT / "docs/sweep.md").read_text(), re.DOTALL)[1]
+    assert documented in alone.stdout.replace("python -m ", "").replace(" -p no:cacheprovider", "")
+
+
+def test_the_fixed_example_has_no_findings(example):
+    subprocess.run(["patch", "-p1", "-i", "fix.patch"], cwd=example, check=True)
+    result = run_pytest(example, SWEEP, "--scheduler0-mock-strict")
+    assert re.search(r"Sweep: no findings in \d+ variants of 3 tests", result.stdout), result.stdout
+
+
+HEADER = """
+import itertools
+import pytest
+from scheduler0.types import JobRequestBody
+
+def schedule(client, spec="0 0 9 * * *", **fields):
+    client.create_job(JobRequestBody(123, "Europe/Berlin", 456, spec=spec, created_by="app", **fields))
+"""
+
+
+@pytest.fixture
+def sweep(tmp_path):
+    """Sweeps a test file that has its application, `schedule`, in it."""
+
+    def run(source, *arguments):
+        (tmp_path / "test_it.py").write_text(HEADER + textwrap.dedent(source))
+        return run_pytest(tmp_path, SWEEP, *arguments)
+
+    return run
+
+
+def test_the_first_test_of_the_readme_has_no_findings(sweep):
+    result = sweep(re.search(r"```python\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)[1])
+    assert "Sweep: no findings in 6 variants of 1 test" in result.stdout
+    assert "3 variants: the test or a fixture makes the call itself" in result.stdout
+    assert "1 variant: the webhooks go to a built-in sink" in result.stdout
+    assert result.returncode == 0
+
+
+def test_what_is_not_a_finding_is_counted(sweep):
+    result = sweep(
+        """
+        runs = itertools.count(1)
+
+        def test_flaky(scheduler0_mock):
+            schedule(scheduler0_mock.client())
+            assert next(runs) % 6
+
+        def test_utc_hour(scheduler0_mock):
+            schedule(scheduler0_mock.client())
+            scheduler0_mock.advance(days=7)
+            assert {each.at.hour for each in scheduler0_mock.deliveries()} == {8}
+
+        def test_days_of_24_hours(scheduler0_mock):
+            schedule(scheduler0_mock.client())
+            scheduler0_mock.advance(days=7)
+            assert len({each.at.hour for each in scheduler0_mock.deliveries()}) == 1
+
+        def test_fixed_date(scheduler0_mock):
+            schedule(scheduler0_mock.client())
+            assert scheduler0_mock.advance(to="2026-01-20").fired
+
+        @pytest.mark.scheduler0_mock(now="2026-05-05T00:00:00Z")
+        def test_own_clock_and_fault(scheduler0_mock):
+            scheduler0_mock.fault("webhook-status")
+            schedule(scheduler0_mock.client())
+            assert scheduler0_mock.advance(days=1).failed == 1
+        """
+    )
+    assert result.returncode == 0, result.stdout
+    for reason in ("1 test: flaky", "tied to its dates", "6 variants: the test sets its own clock", "its own faults"):
+        assert reason in summary(result.stdout)
+
+
+COUNTS_JOBS = """
+def test_it(scheduler0_mock):
+    schedule(scheduler0_mock.client())
+    assert len(scheduler0_mock.jobs()) == 1
+"""
+
+
+def test_markers_and_options_reproduce_and_accept(sweep):
+    marker = re.search(r"Marker: +(.*)", sweep(COUNTS_JOBS).stdout)[1]
+    assert "assert 2 == 1" in sweep(marker + COUNTS_JOBS).stdout
+    for result in (
+        sweep('@pytest.mark.scheduler0_mock(accept="task-repeated")' + COUNTS_JOBS),
+        sweep(COUNTS_JOBS, f"{SWEEP}-accept", "task-repeated:createJobs"),
+    ):
+        assert (result.returncode, "Accepted findings:" in result.stdout) == (0, True)
+    misspelt = sweep(COUNTS_JOBS, f"{SWEEP}-accept", "task-repeted")
+    assert (misspelt.returncode, 'cannot accept "task-repeted"' in misspelt.stdout) == (4, True)
+
+
+def test_sweep_all_keeps_its_budget_and_time_limit(sweep):
+    result = sweep(COUNTS_JOBS, f"{SWEEP}-all", f"{SWEEP}-budget", "20", f"{SWEEP}-timeout", "3")
+    assert "over the budget of 20 variants per test" in result.stdout
+    assert "in 20 variants of 1 test" in result.stdout
+    assert findings(result.stdout) == {("task-repeated:createJobs", "test_it"), ("stall:createJobs", "test_it")}
+    assert "did not finish in time" in result.stdout

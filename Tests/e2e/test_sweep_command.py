@@ -1,0 +1,83 @@
+"""`sweep -- command`, with the Node example and with shell scripts."""
+
+import re
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+NOW = ("--now", "2026-01-01T00:00:00Z")
+SHELL = """
+set -e
+W=$SCHEDULER0_BASE_URL
+create() {
+    curl -fsS -o /dev/null $W/api/v1/jobs -H X-API-Key:api-key -H X-Secret-Key:api-secret -H X-Account-ID:123 "$@" \\
+        -d '[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *"}]'
+}
+one_job() { curl -fsS $W/__admin/jobs | grep -q '"total":1'; }
+"""
+
+
+def causes(result):
+    return re.findall(r"^\d+\. .*\[(\S+)\]$", result.stdout, re.MULTILINE)
+
+
+def assert_reproductions_fail(result, folder):
+    commands = re.findall(r"Reproduce: (.*)", result.stdout)
+    assert len(commands) == len(causes(result))
+    for command in commands:
+        assert subprocess.run(command, shell=True, cwd=folder, check=False).returncode == 1, command
+
+
+@pytest.fixture
+def example(tmp_path):
+    return shutil.copytree(Path(__file__).parents[2] / "Examples/node-digests", tmp_path, dirs_exist_ok=True)
+
+
+def test_the_bugs_of_the_node_example_are_found(cli, example):
+    result = cli("sweep", *NOW, "--save", "saved", "--report", "junit=out.xml", "--", "node", "--test", timeout=400)
+    assert causes(result) == ["month-end", "response-lost:createJobs", "task-repeated:createJobs", "webhook-twice"]
+    assert result.returncode == 1
+    assert "24 !== 12" in result.stdout
+    assert "2 jobs instead of 1" in (example / "out.xml").read_text()
+    assert_reproductions_fail(result, example)
+    assert [cli("replay", file).returncode for file in re.findall(r"Recording: (.*)", result.stdout)] == [0] * 4
+
+
+def test_the_fixed_node_example_has_no_findings(cli, example):
+    subprocess.run(["patch", "-p1", "-i", "fix.patch"], cwd=example, check=True)
+    result = cli("sweep", *NOW, "--", "node", "digests.test.mjs", timeout=400)
+    assert (result.returncode, causes(result)) == (0, []), result.stdout
+    assert "Not retried" in result.stdout
+
+
+@pytest.mark.parametrize(
+    ("next_test", "world"),
+    [("curl -fsS -X POST $W/__admin/reset", "default#3"), ("W=$SCHEDULER0_BASE_URL/worlds/t-$$$((n=n+1))", "t-*#3")],
+)
+def test_each_use_of_a_world_is_judged_alone(cli, tmp_path, next_test, world):
+    tests = ["create -H X-Mock-Caller:test", "create", "create 2>/dev/null || true"]
+    (tmp_path / "t.sh").write_text(SHELL + "".join(f"{next_test}\n{test}\none_job\n" for test in tests))
+    result = cli("sweep", "--accept", "task-repeated", "--budget", "4", "--", "sh", "t.sh")
+    assert causes(result) == ["transient-503:createJobs"], result.stdout
+    assert re.findall(r"(?:Test|Also in): +world (.*)", result.stdout) == [world]
+    assert "0 jobs instead of 1" in result.stdout
+    assert "3 variants: the test or a fixture makes the call itself" in result.stdout
+    assert_reproductions_fail(result, tmp_path)
+
+
+@pytest.mark.parametrize(
+    ("arguments", "code", "message"),
+    [
+        (["--", "false"], 2, "fails without any variant"),
+        (["--", "true"], 2, "nothing to sweep"),
+        (["--", "mkdir", "once"], 2, "flaky"),
+        (["--variant", "response-lost:createJob", "--", "true"], 2, "unknown variant"),
+        (["--variant", "webhook-twice", "--", "true"], 2, "never occurred"),
+        (["--variant", "webhook-twice", "--timeout", "100ms", "--", "sh", "-c", "sleep 600 & wait"], 1, "--timeout"),
+    ],
+)
+def test_a_sweep_that_cannot_work_says_why(cli, arguments, code, message):
+    result = cli("sweep", *arguments)
+    assert (result.returncode, message in result.stderr) == (code, True), result.stderr

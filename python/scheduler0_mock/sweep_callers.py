@@ -1,0 +1,111 @@
+"""Tells the server who makes each API call, so that a sweep spares the calls of the test itself."""
+
+import http.client
+import inspect
+import os
+import re
+import sys
+import sysconfig
+from functools import lru_cache
+from pathlib import Path
+from types import CodeType, FrameType, ModuleType
+from typing import Any, Optional
+from urllib.parse import quote, urlsplit
+
+import pytest
+
+from .world import World
+
+#: Packages that only carry a request; whoever calls them makes it.
+TRANSPORTS = {"scheduler0", "scheduler0_mock", "requests", "urllib3", "urllib", "http", "httpx", "httpcore"}
+HELPER_FILE = re.compile(r"conftest|test_.*|.*_test|_?(helper|factorie|fixture|util)s?|support")
+LIBRARIES = tuple(sysconfig.get_path(name) + os.sep for name in ("stdlib", "purelib", "platlib"))
+
+
+def is_library(file: str) -> bool:
+    return file.startswith((*LIBRARIES, "<")) or "site-packages" in file
+
+
+def is_transport(module: object) -> bool:
+    return str(module).partition(".")[0] in TRANSPORTS
+
+
+@lru_cache(maxsize=None)
+def _is_helper_file(file: str) -> bool:
+    path = Path(file)
+    is_among_tests = path.parent.name in ("test", "tests") or "test" in path.stem
+    return is_among_tests and HELPER_FILE.fullmatch(path.stem) is not None
+
+
+class Callers:
+    """Tells the code of one test, its fixtures and its helpers from the code of the application."""
+
+    def __init__(self, item: pytest.Item) -> None:
+        self._item = item
+        self._own: set[CodeType] = set()
+        definitions = getattr(getattr(item, "_fixtureinfo", None), "name2fixturedefs", {})
+        functions = [getattr(item, "function", None), *(each.func for many in definitions.values() for each in many)]
+        self._application_is_elsewhere = False
+        for function in filter(None, functions):
+            function = inspect.unwrap(function)
+            code = getattr(function, "__code__", None)
+            if code and not is_library(code.co_filename) and not is_transport(function.__module__):
+                self._add(code)
+                self._application_is_elsewhere |= any(map(self._is_application, list(function.__globals__.values())))
+
+    def _add(self, code: CodeType) -> None:
+        """With its lambdas, comprehensions and inner functions, but not the classes that it defines."""
+        self._own.add(code)
+        for inner in code.co_consts:
+            if isinstance(inner, CodeType) and inner.co_flags & inspect.CO_NEWLOCALS:
+                self._add(inner)
+
+    def _is_test_file(self, file: str) -> bool:
+        return file == str(self._item.path) or _is_helper_file(file)
+
+    def _is_application(self, value: Any) -> bool:
+        # By type() only: any attribute of a lazy proxy may raise.
+        if not issubclass(type(value), (ModuleType, type, type(is_library))):
+            return False
+        module = inspect.getmodule(value)
+        file = getattr(module, "__file__", None)
+        return bool(
+            module and file and not (is_library(file) or is_transport(module.__name__) or self._is_test_file(file))
+        )
+
+    def is_test_code(self, frame: FrameType) -> bool:
+        code = frame.f_code
+        if code in self._own:
+            return True
+        if not self._is_test_file(code.co_filename):
+            return False
+        if code.co_name.startswith("<") and code.co_name != "<lambda>" and frame.f_back:
+            return self.is_test_code(frame.f_back)
+        if "self" in frame.f_locals:
+            return type(frame.f_locals["self"]) is getattr(self._item, "cls", None)
+        # A function among the tests is a helper, unless the application itself is written there.
+        arguments = [frame.f_locals.get(name) for name in code.co_varnames[: code.co_argcount]]
+        return self._application_is_elsewhere or World in map(type, arguments)
+
+    def place(self, frame: FrameType, line: int) -> str:
+        return f"{os.path.relpath(frame.f_code.co_filename, self._item.config.invocation_params.dir)}:{line}"
+
+    def _caller(self) -> str:
+        frame: Optional[FrameType] = sys._getframe()
+        while frame and is_transport(frame.f_globals.get("__name__")):
+            frame = frame.f_back
+        if frame is None:
+            return "application"
+        return "test" if self.is_test_code(frame) else quote(self.place(frame, frame.f_lineno), safe="/:")
+
+    def label_requests(self, world: World, patch: pytest.MonkeyPatch) -> None:
+        """Adds `X-Mock-Caller` to what `requests`, `urllib` and the official SDK send to this world."""
+        prefix = urlsplit(world.url).path + "/"
+        original = http.client.HTTPConnection.putrequest
+
+        def putrequest(connection: http.client.HTTPConnection, method: str, url: str, *more: Any, **named: Any) -> None:
+            original(connection, method, url, *more, **named)
+            if url.startswith(prefix) and not url.startswith(prefix + "__"):
+                connection.putheader("X-Mock-Caller", self._caller())
+
+        patch.setattr(http.client.HTTPConnection, "putrequest", putrequest)

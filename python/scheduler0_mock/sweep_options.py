@@ -1,0 +1,66 @@
+"""The options of a sweep, and what it keeps with each test."""
+
+import argparse
+from typing import TYPE_CHECKING
+
+import pytest
+
+from .options import marked
+
+if TYPE_CHECKING:
+    from .sweep_run import VariantRun
+
+RUN: "pytest.StashKey[VariantRun]" = pytest.StashKey()
+#: How long the ordinary run of a test took, in seconds.
+DURATION = pytest.StashKey[float]()
+ACCEPT = "--scheduler0-mock-sweep-accept"
+
+
+def add_options(parser: pytest.Parser) -> None:
+    add = parser.getgroup("scheduler0-mock").addoption
+    add(
+        "--scheduler0-mock-sweep",
+        action="store_true",
+        help="rerun passing tests under lost responses, duplicate webhooks and awkward dates",
+    )
+    add("--scheduler0-mock-sweep-all", action="store_true", help="sweep with every fault at every call and run")
+    add("--scheduler0-mock-sweep-budget", type=count, metavar="N", help="the most variants per test (default: 200)")
+    add(
+        "--scheduler0-mock-sweep-timeout",
+        type=seconds,
+        metavar="SECONDS",
+        help="time limit of a variant (default: 10 plus five times the passing run)",
+    )
+    add(ACCEPT, action="append", default=[], metavar="CAUSE", help="accept a known finding, such as webhook-twice")
+    add("--scheduler0-mock-variant", metavar="ID", help="run the tests under one variant that a sweep printed")
+
+
+def count(text: str) -> int:
+    if not 0 < int(text) <= 1_000_000:
+        raise argparse.ArgumentTypeError(f"{text} is not a number from 1 to 1000000")
+    return int(text)
+
+
+def seconds(text: str) -> float:
+    if not 0 < float(text) <= 86_400:
+        raise argparse.ArgumentTypeError(f"{text} is not a number of seconds above 0 and up to 86400")
+    return float(text)
+
+
+class SweepOptions:
+    def __init__(self, config: pytest.Config) -> None:
+        given = config.option
+        self.all: bool = given.scheduler0_mock_sweep_all
+        self.is_on: bool = given.scheduler0_mock_sweep or self.all
+        self.budget = given.scheduler0_mock_sweep_budget
+        self.variant = given.scheduler0_mock_variant
+        self._timeout = given.scheduler0_mock_sweep_timeout
+        self._accept = [name for names in given.scheduler0_mock_sweep_accept for name in names.split(",")]
+
+    def time_limit(self, item: pytest.Item) -> float:
+        """A test that has not run before, as in a reproduction, gets a minute."""
+        return float(self._timeout or 10 + 5 * item.stash.get(DURATION, 10))
+
+    def accepted(self, item: pytest.Item) -> list[str]:
+        names = marked(item).get("accept", [])
+        return [*self._accept, *map(str, names if isinstance(names, (list, tuple, set)) else [names])]
