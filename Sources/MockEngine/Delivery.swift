@@ -10,13 +10,15 @@ public struct Delivery: Sendable, Identifiable {
     public let id: Int64
     public let method: String
     public let url: String
-    public let headers: [(name: String, value: String)]
+    public package(set) var headers: [(name: String, value: String)]
     public let body: [UInt8]
     public package(set) var cause = Cause()
     /// What a test has put in its way.
     public package(set) var fault: WebhookFault?
     /// Each delivery gets this long. Observed: server-behaviour 6.5.
     public static let timeLimit = Span.seconds(30)
+    /// Carries the world's time. The real server does not send it.
+    package static let timeHeader = "X-Mock-Now"
 
     /// What a delivery is sent for. Nothing of it goes over the wire.
     public struct Cause: Sendable {

@@ -12,11 +12,20 @@ struct Scheduler0Mock: ParsableCommand {
             Exit codes: 0 fine, 1 a check failed, 2 wrong use or cannot start.
             """,
         version: mockServerVersion,
-        subcommands: [
-            Serve.self, Exec.self, Sweep.self, Replay.self, Wait.self, Healthcheck.self, Contract.self, Proxy.self,
-            ReportCommand.self,
-            Calibrate.self, Prompt.self,
-            CronCommand.self, OpenAPI.self, Routes.self, FaultList.self, DifferenceList.self,
+        groupedSubcommands: [
+            CommandGroup(name: "Server", subcommands: [Serve.self, Wait.self, Healthcheck.self]),
+            CommandGroup(name: "Testing", subcommands: [Exec.self, Sweep.self, Replay.self, ReportCommand.self]),
+            CommandGroup(
+                name: "Local development",
+                subcommands: [
+                    JobsCommand.self, AdvanceCommand.self, ClockCommand.self, RunCommand.self, FaultList.self,
+                    TailCommand.self, ResetCommand.self,
+                ]),
+            CommandGroup(
+                name: "Real cluster", subcommands: [Contract.self, Proxy.self, Calibrate.self, ExportCommand.self]),
+            CommandGroup(
+                name: "Reference",
+                subcommands: [Prompt.self, CronCommand.self, OpenAPI.self, Routes.self, DifferenceList.self]),
         ],
         defaultSubcommand: Serve.self)
 }

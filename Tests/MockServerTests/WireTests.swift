@@ -82,7 +82,7 @@ struct WireTests {
     @Test func unknownPathsGetThePageOfTheRealServer() async throws {
         let targets = [
             "/nowhere", "/api/v2/jobs", "/api/v1/nowhere", "/api/v1", "/worlds", "/worlds/",
-            "/__sink/", "/__sink/a/b", "/openapi.jso", "/__administer",
+            "/__sink/", "/openapi.jso", "/__administer",
         ]
         try await withServer { server in
             for target in targets {

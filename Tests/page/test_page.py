@@ -320,6 +320,18 @@ class PageTests(InBrowser):
         expect(page.locator("#mode")).to_have_value("real")
         expect(page.locator("#list .line").first).to_contain_text("Undone")
 
+    def test_runs_before_a_return_to_real_time_are_explained_and_not_undone(self):
+        for text in ["water the plants", "feed the cat"]:
+            self.world.job('{"user": "ada@example.com", "text": "%s"}' % text, "0 9 * * *")
+        page = self.live()
+        page.click("[data-move=P7D]")
+        expect(page.locator("#say")).to_contain_text("Ran 14 runs")
+        page.select_option("#mode", "real")
+        expect(page.locator("#list .line").first).to_contain_text("Ran ahead")
+        expect(page.locator("#list")).to_contain_text("#2 text: feed the cat")
+        expect(page.locator("#list")).not_to_contain_text("Undone")
+        expect(page.locator("#jobs")).to_contain_text("Already ran until")
+
     def test_requests_that_are_not_here_are_not_judged(self):
         self.world.call("POST", "/api/v1/jobs", [{"projectId": 123, "timezone": "UTC", "spec": "0 9 * * *", "retryMax": 50}], KEY, ok=False)
         for _ in range(100):

@@ -11,7 +11,7 @@ import pytest
 START = "2026-01-01T00:00:00Z"
 
 #: The marker's keywords; the second list has those of `World.settings`.
-MARKER = ["now", "clock", "seed", "faults", "strict", "variant", "accept"]
+MARKER = ["now", "clock", "seed", "faults", "strict", "sync_time", "variant", "accept"]
 SETTINGS = ["api_level", "profile", "quirks", "deliveries"]
 CLOCKS = ["frozen", "ticking", "real"]
 

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from .server import Server
     from .world import World
 
-pytest_plugins: List[str] = ["scheduler0_mock.run_report", "scheduler0_mock.recordings", "scheduler0_mock.sweep_plugin"]
+pytest_plugins: List[str] = ["scheduler0_mock.run_report", "scheduler0_mock.sync_time", "scheduler0_mock.recordings", "scheduler0_mock.sweep_plugin"]
 
 #: Of a report's section, before the world's URL.
 TITLE = "scheduler0-mock: "

@@ -1,5 +1,5 @@
 /// Text from a server made safe for a terminal or a log.
-enum PlainText {
+package enum PlainText {
     /// Control characters, and the marks that turn the direction of text or hide in it.
     static func isUnprintable(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
@@ -9,10 +9,10 @@ enum PlainText {
     }
 
     /// Without line breaks, so that a body cannot begin a line of its own.
-    static func oneLine(_ text: String) -> String { escaped(text) { _ in true } }
+    package static func oneLine(_ text: String) -> String { escaped(text) { _ in true } }
 
     /// With its lines and tabs.
-    static func block(_ text: String) -> String {
+    package static func block(_ text: String) -> String {
         escaped(text.replacing("\r\n", with: "\n")) { $0 != "\n" && $0 != "\t" }
     }
 
@@ -25,7 +25,7 @@ enum PlainText {
     }
 
     /// Cut where it is longer than `limit` characters.
-    static func short(_ text: String, _ limit: Int) -> String {
+    package static func short(_ text: String, _ limit: Int) -> String {
         text.count > limit ? text.prefix(limit - 1) + "…" : text
     }
 
@@ -47,7 +47,7 @@ enum PlainText {
     }
 
     /// Columns as wide as their widest cell, two spaces apart; the last one ragged.
-    static func table(_ rows: [[String]]) -> [String] {
+    package static func table(_ rows: [[String]]) -> [String] {
         let columns = rows.map(\.count).max() ?? 0
         let widths = (0..<columns).map { column in rows.map { $0.count > column ? $0[column].count : 0 }.max() ?? 0 }
         return rows.map { row in
@@ -59,7 +59,7 @@ enum PlainText {
     }
 
     /// `1 breach`, `2 breaches`.
-    static func count(_ number: Int, _ one: String, _ many: String) -> String {
+    package static func count(_ number: Int, _ one: String, _ many: String) -> String {
         "\(number) \(number == 1 ? one : many)"
     }
 

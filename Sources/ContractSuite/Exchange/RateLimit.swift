@@ -1,8 +1,8 @@
-import CivilTime
-import ContractReport
+package import CivilTime
+package import ContractReport
 
 /// Recognizes rate limiting, including a 429 in the API's own envelope.
-enum RateLimit {
+package enum RateLimit {
     /// What interfered with an exchange; nil when the response is the API's own.
     static func fault(of exchange: RecordedExchange) -> GatewayFault? {
         if let fault = GatewayFault(exchange) { return fault }
@@ -19,7 +19,7 @@ enum RateLimit {
     }
 
     /// The `Retry-After` header, given in seconds or as a date (RFC 9110, 10.2.3).
-    static func retryAfter(of exchange: RecordedExchange, now: Instant) -> Duration? {
+    package static func retryAfter(of exchange: RecordedExchange, now: Instant) -> Duration? {
         guard let value = header("retry-after", of: exchange) else { return nil }
         if let seconds = Double(value), seconds >= 0 { return .seconds(min(seconds, 1e9)) }
         guard let date = instant(httpDate: value) else { return nil }

@@ -8,7 +8,9 @@ enum JobListControl {
         let limit = request.parameters.number("limit") ?? 0
         let lists = try request.access { db in try request.world.apis.map { try $0.listJobs(limit: limit, db) } }
         let jobs = lists.flatMap(\.jobs).prefix(Int(limit)).map(\.json)
-        return ControlReply.json(["total": .int(lists.reduce(0) { $0 + $1.total }), "jobs": .array(jobs)])
+        return ControlReply.json([
+            "total": .int(lists.reduce(0) { $0 + $1.total }), "jobs": .array(JobLabels.added(to: jobs)),
+        ])
     }
 
     private static func make(_ request: ControlRequest) throws -> Reply {

@@ -44,6 +44,8 @@ public struct WorldOptions: Sendable {
     /// Keys, secrets and request ids of a world follow from this number.
     public var randomSeed: UInt64 = 0
     public var leaseTTL = Span.minutes(5)
+    /// The origin that receives all webhooks in place of their own, without a trailing slash.
+    package var forwardTo: String?
     /// The most events one advance of the clock may run.
     public var maxEvents = 10_000_000
     /// Answers 500 in place of an answer that breaks the document.

@@ -108,7 +108,7 @@ extension World {
     public func handToSink(_ delivery: Delivery, wall: Instant) -> SinkAnswer? {
         let sinks = baseURL + "/__sink/"
         guard delivery.url.hasPrefix(sinks) else { return nil }
-        let name = String(delivery.url.dropFirst(sinks.count))
+        let name = String(delivery.url.dropFirst(sinks.count).prefix { $0 != "/" })
         let isPlain = name.utf8.allSatisfy { byte in
             byte | 0x20 &- UInt8(ascii: "a") < 26 || byte &- UInt8(ascii: "0") < 10 || "-_.".utf8.contains(byte)
         }
@@ -117,7 +117,8 @@ extension World {
         let headers =
             delivery.headers + [("Host", String(afterScheme[1])), ("Content-Length", "\(delivery.body.count)")]
         let call = Call(
-            method: delivery.method, path: "/" + String(afterScheme[2]), headers: headers, body: delivery.body)
+            method: delivery.method, path: "/" + afterScheme[2].prefix { $0 != "?" }, headers: headers,
+            body: delivery.body)
         return receive(sink: name, call: call, wall: wall)
     }
 }

@@ -103,7 +103,16 @@ extension World {
     /// Observed: server-behaviour 6.2 (missed ticks).
     private func resume(_ db: Database) throws {
         if case .frozen(let instant) = options.clock, !engine.clock.isFrozen { engine.clock.set(.frozen(instant)) }
-        guard !engine.clock.isFrozen else { return }
+        let faults = engine.faults.active.filter { $0.left(at: engine.clock.latest) != 0 }.map(\.name)
+        if !faults.isEmpty {
+            scheduler0.hints.append(
+                "resumed with active faults: \(faults.joined(separator: ", ")); 'scheduler0-mock faults off' ends them")
+        }
+        guard !engine.clock.isFrozen else {
+            return scheduler0.hints.append(
+                "resumed with the clock frozen at \(engine.clock.latest); no job runs until "
+                    + "'scheduler0-mock advance' or 'scheduler0-mock clock real'")
+        }
         try engine.transaction(db) { try Planner(api: scheduler0, db: db).skipMissedTicks() }
     }
 }

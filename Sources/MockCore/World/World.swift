@@ -125,6 +125,7 @@ public final class World {
     public func again(_ delivery: Delivery) -> Delivery {
         var copy = delivery
         copy.cause.at = engine.clock.latest
+        copy.headers = delivery.headers.map { $0.name == Delivery.timeHeader ? ($0.name, "\(copy.cause.at)") : $0 }
         (copy.fault, copy.cause.faults) = (nil, [])
         return engine.spoilt(copy)
     }
@@ -145,6 +146,8 @@ public final class World {
 
     /// Whether the outcome of the delivery still matters: a world that was reset has forgotten it.
     public func awaits(_ id: Delivery.ID) -> Bool { engine.flights.awaits(id) }
+
+    package var isClockFrozen: Bool { engine.clock.isFrozen }
 
     /// Whether the clock stands still until deliveries have landed.
     public var standsForDeliveries: Bool { engine.clock.isFrozen && engine.flights.awaitsOutcomes }

@@ -56,7 +56,7 @@ extension WorldActor {
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
         let line = "webhook \(delivery.method) \(SecretMask.shown(url: delivery.url)): \(delivered.outcome)\(fault)"
         if delivered.outcome.succeeded {
-            logger.debug("\(line)", metadata: ["world": "\(name)"])
+            logger.log(level: world.isClockFrozen ? .debug : .info, "\(line)", metadata: ["world": "\(name)"])
         } else if let line = repeats.line(line) {
             logger.warning("\(line)", metadata: ["world": "\(name)"])
         }

@@ -10,7 +10,7 @@ enum Destination: Equatable {
     case flask(WorldName, path: String)
     /// `/__admin/…`: the control calls of a world; `path` is what follows `/__admin`.
     case admin(WorldName, path: Substring)
-    /// `/__sink/<name>`: a receiver of webhooks.
+    /// `/__sink/<name>` and any path below it: a receiver of webhooks.
     case sink(WorldName, name: Substring)
     /// `/`, `/worlds/<name>/` and the files beside them: the page of a world.
     case page(PageFile)
@@ -45,7 +45,9 @@ enum Destination: Equatable {
         if path.hasPrefix("/api/v1/") || path == "/api/v1" { return .api(world, path: path) }
         if path == "/__admin" { return .admin(world, path: "") }
         if path.hasPrefix("/__admin/") { return .admin(world, path: path.dropFirst("/__admin".count)) }
-        if let name = path.after("/__sink/"), !name.isEmpty, !name.contains("/") { return .sink(world, name: name) }
+        if let name = path.after("/__sink/")?.prefix(while: { $0 != "/" }), !name.isEmpty {
+            return .sink(world, name: name)
+        }
         if path == "/openapi.json" { return .document }
         return path.after("/").flatMap { PageFile(rawValue: String($0)) }.map(Destination.page) ?? .nowhere
     }

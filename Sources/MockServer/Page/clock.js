@@ -120,7 +120,7 @@ async function move(to = state.aim?.at) {
   glide(); drawClock(); drawSay(); drawComing();
   try {
     await call("PUT", UNDO);
-    state.undo = {};
+    state.undo = { after: await newestDelivery() };
     if (state.clock.mode !== "frozen") takeClock(await call("PUT", "clock", { mode: "frozen" }));
     const sum = await call("POST", "clock/advance", { to: iso(Math.max(to, now())) });
     const result = !sum.fired ? "Nothing ran" : `Ran ${many(sum.fired, "run")}${sum.failed ? "," : ", all succeeded"}`;
@@ -132,9 +132,12 @@ async function move(to = state.aim?.at) {
   drawSay(); drawClock(); drawComing(); glide(); load("clock", "jobs", "timeline", "journal");
 }
 async function undo() {
+  const { after } = state.undo;
   state.undo = null;
   try {
+    const last = await newestDelivery();
     await call("POST", `${UNDO}/restore`);
+    undone.push([after, last]);
     await call("DELETE", UNDO);
     takeClock(await call("GET", "clock"));
     state.said = [`Back at ${fullText(now())}`];

@@ -84,6 +84,8 @@ const DETAILS = {
       isFlask ? "" : copy(curl("POST", `${home}/__admin/jobs`, { body: wish }))],
       facts(["Runs", capital(job.words)], [isFlask ? "Function" : "Spec", job.spec && h("code", {}, job.spec)], ["Time zone", job.timezone],
         ["From", job.startDate && fullText(Date.parse(job.startDate))], ["Until", job.endDate && fullText(Date.parse(job.endDate))],
+        ["Data", job.data !== job.label ? job.data : ""],
+        ["Note", ranAhead(job) ? "The clock was set back after its last run. Runs are not repeated, so it continues from there." : ""],
         ["Executor", job.executor], ["Retries", job.retryMax ? `up to ${job.retryMax}` : ""],
         ["Last run", last && button(`${fullText(Date.parse(last.at))} ${OUTCOMES[last.state]}`, () => openRun(id, Date.parse(last.at)), "link")],
         ["Next runs", next.length ? h("ol", {}, ...next.map(t => h("li", {}, button(fullText(Date.parse(t)), () => online && aim(Date.parse(t), true), "link"))))

@@ -9,7 +9,9 @@ const MOST_ROWS = 2000;                                  // more than anybody re
 const rows = new Map();
 let order = [];                                          // the ids of the rows, from above
 
-const nameOf = job => job.data || job.words;
+const nameOf = job => job.label || job.words;
+/** It ran at a time that is still to come, because the clock was set back since. */
+const ranAhead = job => !!job.last && Date.parse(job.last.at) > now() + 1000;
 const numberOf = job => job.id.startsWith("flask:") ? "" : job.id;   // jobs of Flask-APScheduler are known by name
 const jobName = id => { const job = state.jobs.find(job => job.id === String(id)); return job ? nameOf(job) : `job ${id}`; };
 /** "every 5 minutes between 08:00 and 17:59 on weekdays" is long for a column. */
@@ -45,12 +47,12 @@ function drawJobs() {
   const list = state.jobs.filter(job => !asked || text(job).toLowerCase().includes(asked))
     .sort((a, b) => (Date.parse(a.next) || Infinity) - (Date.parse(b.next) || Infinity)).slice(0, MOST_ROWS);
   for (const job of list) {
-    const row = rowOf(job), key = JSON.stringify([job, state.zone]);
+    const row = rowOf(job), key = JSON.stringify([job, state.zone, ranAhead(job)]);
     row.job = job;
     if (row.key === key) continue;
     row.key = key;
     row.li.classList.toggle("rest", !job.next);
-    const words = shortly(job.words) + (job.timezone === state.zone ? "" : `, ${city(job.timezone)}`);
+    const words = (ranAhead(job) ? `Already ran until ${dateText(Date.parse(job.last.at))} · ` : "") + shortly(job.words) + (job.timezone === state.zone ? "" : `, ${city(job.timezone)}`);
     row.what.replaceChildren(dot(job.last?.state === "failed" ? "failed" : "", "last run failed"),
       h("span", { class: "soft right cut" }, numberOf(job)), h("b", { class: "cut" }, nameOf(job)),
       h("span", { class: "soft cut words" }, words));

@@ -45,8 +45,12 @@ function stamp(row, above) {
   return [cell(above && sameDay(t, Date.parse(above.at)) ? "" : dateText(t), "soft day"), cell(clockText(t))];
 }
 
-/** It was sent before the clock was put back: the record keeps it, the world knows nothing of it. */
-const isUndone = row => !!state.clock && Date.parse(row.at) > now() + 1000;
+/** The ID ranges of the deliveries that this tab's Undo took back. */
+const undone = [];
+const newestDelivery = async () => (await call("GET", "deliveries?limit=1")).deliveries[0]?.id ?? 0;
+const timeNote = row => undone.some(([after, last]) => row.id > after && row.id <= last) ? "Undone"
+  : state.clock && Date.parse(row.at) > now() + 1000 ? "Ran ahead" : "";
+const jobWithID = id => state.jobs.some(job => job.id === String(id)) ? `#${id} ${jobName(id)}` : `#${id}`;
 
 function drawList() {
   const list = $("list"), focused = document.activeElement?.dataset?.key;
@@ -77,11 +81,11 @@ const change = (method, path, body) => call(method, path, body).then(() => load(
 function listDeliveries() {
   const { deliveries, only, totals } = state;
   if (!deliveries.length) return nothing(only === "failed" ? "No delivery failed." : only ? "Nothing of this job is on record."
-    : state.jobs.some(job => job.last) ? "No webhook is on record. Simulated runs send none, and jobs of Flask-APScheduler call functions."
+    : state.jobs.some(job => job.last) ? "No webhook is on record. The log is kept in memory, so it is empty after a restart, and it lists only runs that sent a webhook."
     : "Nothing was sent yet. Move the clock to the next run, and its webhook shows up here.");
   return deliveries.map((row, i) => line(`delivery-${row.id}`, ...stamp(row, deliveries[i - 1]), dot(row.outcome),
-    cell(row.jobIds.map(jobName).join(", ") || "A test"), cell(narrow() && isUndone(row) ? "Undone" : row.reason ?? row.status, row.reason ? "bad" : ""),
-    cell(`${Math.round(row.milliseconds)} ms`, "soft right"), cell(isUndone(row) ? "Undone" : row.attempt > 1 ? `Attempt ${row.attempt}` : "", "soft"),
+    cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : row.reason ?? row.status, row.reason ? "bad" : ""),
+    cell(`${Math.round(row.milliseconds)} ms`, "soft right"), cell(timeNote(row) || (row.attempt > 1 ? `Attempt ${row.attempt}` : ""), "soft"),
     h("span", { class: "cut soft" }, row.fault ? h("span", { class: "odd" }, `Fault ${row.fault}  `) : "", row.url)))
     .concat(older(deliveries, only ? totals.matching : totals.deliveries));
 }

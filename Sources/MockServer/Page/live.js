@@ -154,7 +154,7 @@ function hear(event, data) {
   } else if (event === "clock") {
     if (state.moving && !state.moving.isOurs) state.moving = null;
     takeClock(data); drawSay(); loadSoon("clock", "jobs", "timeline", "journal");
-  } else if (event === "missed") { state.undo = null; everything(); }
+  } else if (event === "missed") { state.undo = null; undone.length = 0; everything(); }
   else if (event === "job") loadSoon("clock", "jobs", "timeline");
   else if (event === "task") loadSoon("jobs", "journal");
   else loadSoon("journal");

@@ -14,17 +14,20 @@ struct Standard: Sendable {
     /// The file descriptor.
     var number: Int32 { descriptor }
 
-    func write(_ text: String) { write(Array(text.utf8)) }
+    @discardableResult
+    func write(_ text: String) -> Bool { write(Array(text.utf8)) }
 
-    /// Writes all of it; gives up when nobody reads any more.
-    func write(_ bytes: [UInt8]) {
+    /// Writes all of it; returns false when that fails, as it does when nobody reads any more.
+    @discardableResult
+    func write(_ bytes: [UInt8]) -> Bool {
         var rest = bytes[...]
         while !rest.isEmpty {
             let count = rest.withUnsafeBytes { Self.systemWrite(descriptor, $0.baseAddress, $0.count) }
             if count < 0, errno == EINTR { continue }
-            guard count > 0 else { return }
+            guard count > 0 else { return false }
             rest = rest.dropFirst(count)
         }
+        return true
     }
 
     #if canImport(Glibc)

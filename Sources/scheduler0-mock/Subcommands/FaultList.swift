@@ -7,7 +7,8 @@ struct FaultList: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "faults",
         abstract: "Print the catalogue of faults: edge cases that a running server has on demand.",
-        discussion: "Switch one on with PUT /__admin/faults/<name>.")
+        discussion: "Switch one on with 'faults on NAME', or with PUT /__admin/faults/<name>.",
+        subcommands: [FaultsOn.self, FaultsOff.self])
 
     @Flag(help: "Print docs/faults.md.")
     var markdown = false

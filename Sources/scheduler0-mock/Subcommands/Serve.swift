@@ -1,6 +1,8 @@
 import ArgumentParser
+import MockCore
 import MockServer
 import Sockets
+import UserInput
 
 /// `serve`, the default: runs the server until SIGTERM or SIGINT.
 struct Serve: ParsableCommand {
@@ -24,6 +26,9 @@ struct Serve: ParsableCommand {
     @Option(
         help: ArgumentHelp("Exit when the parent process with this ID exits.", valueName: "id"))
     var parent: Int32?
+
+    @Option(help: ArgumentHelp("Send all webhooks to this origin, keeping their path and query.", valueName: "url"))
+    var forwardTo: String?
 
     @Flag(help: "Switch the control API under /__admin off.")
     var noAdmin = false
@@ -75,6 +80,14 @@ struct Serve: ParsableCommand {
         if let value = try environment.value(host, "host") { options.host = value }
         if let value = try environment.value(port, "port") { options.port = value.number }
         options.caFile = try trust.path(environment)
+        if let url = try environment.value(forwardTo, "forward-to") {
+            guard options.world.deliveries == .live else {
+                throw .cannotStart("--forward-to has no effect with --deliveries simulated")
+            }
+            let base: BaseURL
+            do { base = try BaseURL(url) } catch { throw .cannotStart("--forward-to: \(error)") }
+            options.world.forwardTo = base.origin + base.path
+        }
         options.unixSocketPath = try environment.value(unixSocket, "unix-socket")
         options.databasePath = try environment.value(database, "database")
         guard options.databasePath != "" else { throw .cannotStart("--database: the path is empty") }

@@ -1,3 +1,4 @@
+import CivilTime
 import WireJSON
 
 /// How a webhook executor is called. Observed: server-behaviour 6.5 (method, headers, no signature).
@@ -8,6 +9,7 @@ struct WebhookCall {
     /// POST when no method is stored; the body is sent with every method.
     func delivery(id: Int64, body: JSON) -> Delivery {
         var headers: [(name: String, value: String)] = [("Content-Type", "application/json")]
+        headers.append((Delivery.timeHeader, api.engine.clock.now.rfc3339()))
         if let secret = executor.webhookSecret, !secret.isEmpty {
             headers.append(("X-Webhook-Secret", secret))
         }
@@ -16,7 +18,7 @@ struct WebhookCall {
         headers.append(("User-Agent", "Go-http-client/1.1"))
         if method != "HEAD" { headers.append(("Accept-Encoding", "gzip")) }
         return Delivery(
-            id: id, method: method, url: api.engine.absolute(executor.webhookURL), headers: headers,
+            id: id, method: method, url: api.webhookDestination(executor.webhookURL), headers: headers,
             body: body.serialized(), cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))
     }
 }

@@ -128,12 +128,30 @@ struct JobRules {
     private func check(start: Instant?, end: Instant?, _ said: Said) throws {
         let now = api.engine.clock.now
         if said.isNew, let start, start < now {
-            try api.refuse(.pastDatesRefused, .jobStartPast, at: "\(said.place)/startDate")
+            try refusePast(start, .jobStartPast, at: "\(said.place)/startDate")
         }
         if said.isNew, let end, end < now {
-            try api.refuse(.pastDatesRefused, .jobEndPast, at: "\(said.place)/endDate")
+            try refusePast(end, .jobEndPast, at: "\(said.place)/endDate")
         }
         if let start, let end, end < start { throw Problem.jobEndBeforeStart }
+    }
+
+    /// A date that is past only because the world's clock is ahead was probably computed from the wall clock.
+    private func refusePast(_ date: Instant, _ problem: Problem, at pointer: String) throws {
+        let clock = api.engine.clock, quirk = Quirk.pastDatesRefused
+        guard date >= clock.wall else { return try api.refuse(quirk, problem, at: pointer) }
+        let cause = "the two clocks differ: the date is past for the world but not for the wall clock"
+        let advice =
+            "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
+            + "or sync_time=True in pytest."
+        api.hints.append("\(cause). \(advice)")
+        if api.quirks.contains(quirk) { throw problem }
+        api.differences.note(quirk.name, .status(problem.status)) {
+            Difference(
+                name: quirk.name, pointer: pointer,
+                sentence: "\(cause) (\(date); the world is at \(clock.now)), and the real server rejects past dates",
+                instead: advice)
+        }
     }
 
     // MARK: Retries and status

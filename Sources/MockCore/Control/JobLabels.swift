@@ -1,0 +1,42 @@
+import WireJSON
+
+/// Short names for jobs. Where `data` is a JSON object, the label has the fields that tell the job from similar ones.
+enum JobLabels {
+    private typealias Field = (path: String, value: String)
+    private static let longest = 200
+
+    /// The rows of `GET jobs`, each with a `label`.
+    static func added(to rows: [JSON]) -> [JSON] {
+        let texts = rows.map { $0["data"]?.stringValue ?? "" }
+        let fields = texts.map { text in (try? JSON.parse(text))?.objectValue.map { leaves($0, under: "") } ?? [] }
+        var labels = texts
+        for group in Dictionary(grouping: rows.indices, by: { Set(fields[$0].map(\.path)) }).values {
+            let values = Dictionary(grouping: group.flatMap { fields[$0] }, by: \.path).mapValues {
+                Set($0.map(\.value))
+            }
+            let shared = values.mapValues { zip($0.min() ?? "", $0.max() ?? "").prefix { $0 == $1 }.count }
+            func variety(_ field: Field) -> Int { values[field.path]?.count ?? 0 }
+            for job in group where !fields[job].isEmpty {
+                let differing = fields[job].filter { variety($0) > 1 }.sorted { variety($0) > variety($1) }
+                labels[job] = (differing.isEmpty ? fields[job] : differing).map { field in
+                    let skipped = differing.isEmpty ? 0 : shared[field.path, default: 0] - 6
+                    let name = field.path.split(separator: ".").last ?? ""
+                    return "\(name): " + (skipped > 6 ? "…" + field.value.dropFirst(skipped) : field.value)
+                }.joined(separator: ", ")
+            }
+        }
+        return zip(rows, labels).map { row, label in
+            var row = row.objectValue ?? [:]
+            row.append("label", .string(label.count > longest ? label.prefix(longest - 1) + "…" : label))
+            return .object(row)
+        }
+    }
+
+    private static func leaves(_ object: JSONObject, under path: String) -> [Field] {
+        object.members.flatMap { key, value in
+            value.objectValue.map { leaves($0, under: "\(path)\(key).") } ?? [
+                (path + key, value.stringValue ?? value.text)
+            ]
+        }
+    }
+}

@@ -1,0 +1,12 @@
+extension Scheduler0 {
+    /// Where a webhook for an executor's URL goes: to that URL, or with its path and query to `--forward-to`.
+    func webhookDestination(_ stored: String) -> String {
+        let url = engine.absolute(stored), sinks = engine.absolute("/__sink/")
+        guard let base = options.forwardTo else { return url }
+        // An exported executor keeps its original path and query after the name of its sink.
+        let original = url.hasPrefix(sinks) ? url.dropFirst(sinks.count).drop { $0 != "/" && $0 != "?" } : ""
+        if original.hasPrefix("/") { return base + original }
+        let afterScheme = url.drop { $0 != "/" }.dropFirst(2)
+        return base + afterScheme.drop { $0 != "/" && $0 != "?" }
+    }
+}

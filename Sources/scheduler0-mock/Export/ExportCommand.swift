@@ -1,0 +1,30 @@
+import ArgumentParser
+import ContractReport
+import WireJSON
+
+/// `export`: copies an account of any Scheduler0 server into a seed.
+struct ExportCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "export", abstract: "Print a seed with the projects, executors and jobs of a cluster's account.",
+        discussion: """
+            Sends GET requests only and copies no credential. In the copy, api-key / api-secret authenticates, \
+            and webhooks go to built-in sinks unless the server runs with --forward-to.
+            """)
+
+    @OptionGroup var source: ContractTargetFlags
+
+    func run() throws {
+        let reader = try AccountReader(source.target(.ofProcess))
+        let seed = try waitFor {
+            // Jobs first: whatever they refer to was created before them, so the later lists have it.
+            let jobs = try await reader.all("jobs")
+            return try await ExportedSeed(
+                account: reader.account, projects: reader.all("projects"), executors: reader.all("executors"),
+                jobs: jobs)
+        }
+        for note in seed.notes { Standard.error.write("note: \(PlainText.oneLine(note))\n") }
+        guard Standard.output.write(seed.json.prettyPrinted() + "\n") else {
+            throw CommandFailure.cannotStart("the seed could not be written to standard output")
+        }
+    }
+}

@@ -1,0 +1,87 @@
+import ArgumentParser
+import CivilTime
+import ContractReport
+import WireJSON
+
+/// `advance`: moves the clock of a running server and prints what ran.
+struct AdvanceCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "advance", abstract: "Move the clock forward and run every job that falls due.",
+        usage: "scheduler0-mock advance (<duration> | --next | --to <date>) [options]",
+        discussion: "A running clock is frozen first. Ctrl-C stops the advance at the time it has reached.")
+
+    @Argument(help: "How far to advance, such as 90s, 1h30m or 7d.")
+    var duration: String?
+
+    @Flag(help: "Advance to the next run of any job.")
+    var next = false
+
+    @Option(help: ArgumentHelp("Advance to this date, such as 2026-01-01T09:00:00Z.", valueName: "date"))
+    var to: String?
+
+    @OptionGroup var remote: RemoteFlags
+
+    func run() throws {
+        let target: JSONObject
+        switch (duration, next, to) {
+        case (let duration?, false, nil): target = ["by": .string(duration)]
+        case (nil, true, nil): target = ["next": 1]
+        case (nil, false, let date?): target = ["to": .string(date)]
+        default: throw CommandFailure.cannotStart("advance takes one of: a duration such as 1h, --next, --to DATE")
+        }
+        let client = try remote.connect()
+        if try client.call("GET", "clock")["mode"] != "frozen" {
+            // The dry run rejects a wrong target while the clock is still untouched.
+            try client.call("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
+            let now = try client.call("PUT", "clock", ["mode": "frozen"]).shown("now")
+            Standard.error.write("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.\n")
+        }
+        let before = try client.newestID(in: "deliveries")
+        let result = try waitFor {
+            let progress = Task { try await Self.showProgress(client) }
+            defer { progress.cancel() }
+            return try await client.send("POST", "clock/advance", .object(target), timeout: .seconds(1_000_000))
+        }
+        let summary =
+            "Advanced to \(result.shown("to")): \(PlainText.count(Int(result.number("fired")), "run", "runs")), "
+            + "\(result.number("succeeded")) succeeded, \(result.number("failed")) failed."
+        let stopped = result.rows("stopped").map { "Job \($0.shown("jobId")) has no next run: \($0.shown("reason"))." }
+        try client.print(result, or: Self.runs(of: result, client, afterDelivery: before) + stopped + [summary])
+    }
+
+    private static func showProgress(_ client: ControlClient) async throws {
+        while true {
+            try await Task.sleep(for: .seconds(2))
+            Standard.error.write("Advancing: reached \(try await client.send("GET", "clock").shown("now"))\n")
+        }
+    }
+
+    /// A table with a row for each job that ran.
+    private static func runs(of result: JSON, _ client: ControlClient, afterDelivery id: Int64) throws -> [String] {
+        guard result.number("fired") > 0, let from = Instant(rfc3339: result.shown("from")),
+            let to = Instant(rfc3339: result.shown("to"))
+        else { return [] }
+        // Runs at the starting instant happened before this advance.
+        let tick = Span(milliseconds: 1), all = "limit=\(ControlClient.mostRows)"
+        let window = "from=\(min(from + tick, to - tick))&to=\(to)&step=\(Span.days(365).milliseconds)"
+        var labels: [JSON?: String] = [:], reasons: [JSON?: String] = [:]
+        for job in try client.call("GET", "jobs?\(all)").rows("jobs") { labels[job["id"]] = job.shown("label") }
+        for delivery in try client.call("GET", "deliveries?outcome=failed&since=\(id)&\(all)").rows("deliveries") {
+            for job in delivery.rows("jobIds") {
+                reasons[job] = "\(delivery.shown("url")): \(delivery.shown("reason"))"
+            }
+        }
+        let rows = try client.call("GET", "timeline?\(window)").rows("lanes").compactMap { lane -> [String]? in
+            let marks = lane.rows("marks").filter { $0["state"] != "planned" }, job = lane["jobId"]
+            guard !marks.isEmpty else { return nil }
+            let failed = marks.filter { $0["state"] == "failed" }.reduce(0) { $0 + $1.number("runs") }
+            let outcome = failed == 0 ? "success" : "\(failed) failed" + (reasons[job].map { " (\($0))" } ?? "")
+            return [
+                lane.shown("jobId"), PlainText.short(labels[job] ?? "", 40),
+                String(marks.reduce(0) { $0 + $1.number("runs") }), Colour(failed: failed > 0)(outcome),
+            ]
+        }
+        let lines = PlainText.table([["ID", "DATA", "RUNS", "OUTCOME"]] + rows)
+        return rows.isEmpty ? [] : [Colour.bold(lines[0])] + lines.dropFirst()
+    }
+}

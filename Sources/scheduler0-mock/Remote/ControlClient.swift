@@ -1,0 +1,65 @@
+import ContractReport
+import Sockets
+import WireJSON
+
+/// Calls the control API of one world. Every error ends the command with exit code 2.
+struct ControlClient: Sendable {
+    /// The largest `limit` that the lists of the control API accept.
+    static let mostRows = 100_000
+
+    var url: String
+    let token: String?
+    let printsJSON: Bool
+    let http = HTTPClient()
+
+    var notAMock: CommandFailure {
+        .cannotStart(
+            "\(SecretMask.shown(url: url)) has no control API: it is not a scheduler0-mock, or it runs with --no-admin")
+    }
+
+    @discardableResult
+    func call(_ method: String, _ path: String, _ body: JSON? = .none) throws -> JSON {
+        try waitFor { try await send(method, path, body) }
+    }
+
+    func send(
+        _ method: String, _ path: String, _ body: JSON? = .none, timeout: Duration = .seconds(120)
+    ) async throws -> JSON {
+        var request = HTTPClient.Request(method, "\(url)/__admin/\(path)", body: body?.serialized() ?? [])
+        if let token { request.headers.append(("Authorization", "Bearer \(token)")) }
+        let response: HTTPClient.Answer
+        do { response = try await http.send(request, within: timeout) } catch {
+            throw CommandFailure.cannotStart(
+                "no server at \(SecretMask.shown(url: url)) (\(error)). Start one with 'scheduler0-mock serve', "
+                    + "or give its address with --url.")
+        }
+        if response.status == 204 { return [:] }
+        guard let json = try? JSON.parse(response.body) else { throw notAMock }
+        if response.status < 300 { return json }
+        guard json["error"] != .none else { throw notAMock }
+        let hint = response.status == 401 ? "give the server's token with --admin-token" : json.shown("hint")
+        throw CommandFailure.cannotStart(json.shown("error") + (hint.isEmpty ? "" : "; \(hint)"))
+    }
+
+    /// The ID of the newest row of `requests` or `deliveries`; 0 when there is none.
+    func newestID(in log: String) throws -> Int64 {
+        try call("GET", "\(log)?limit=1").rows(log).last?.number("id") ?? 0
+    }
+
+    /// Prints the result as JSON with `--json`, and otherwise as lines for people.
+    func print(_ json: JSON, or lines: @autoclosure () throws -> [String]) rethrows {
+        Standard.output.write((printsJSON ? [json.prettyPrinted()] : try lines()).map { $0 + "\n" }.joined())
+    }
+}
+
+extension JSON {
+    /// A field as one line that is safe to print on a terminal; empty when it is absent or null.
+    func shown(_ field: String) -> String {
+        guard let value = self[field], !value.isNull else { return "" }
+        return PlainText.oneLine(value.stringValue ?? value.text)
+    }
+
+    func number(_ field: String) -> Int64 { self[field]?.intValue ?? 0 }
+
+    func rows(_ field: String) -> [JSON] { self[field]?.arrayValue ?? [] }
+}

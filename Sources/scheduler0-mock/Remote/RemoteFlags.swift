@@ -1,0 +1,43 @@
+import ArgumentParser
+import OpenAPIContract
+import UserInput
+import WireJSON
+
+/// The options of the commands that control a running server.
+struct RemoteFlags: ParsableArguments {
+    @Option(
+        help: ArgumentHelp(
+            "The server's base URL. (default: SCHEDULER0_BASE_URL, else http://127.0.0.1:7070)", valueName: "url"))
+    var url: String?
+
+    @Option(help: ArgumentHelp("The world to use. (default: the one in the URL)", valueName: "name"))
+    var world: String?
+
+    @Option(help: ArgumentHelp("The token that the server was started with.", valueName: "token"))
+    var adminToken: String?
+
+    @Flag(help: "Print JSON.")
+    var json = false
+
+    /// A client for the chosen world, once the server has responded.
+    func connect(_ environment: Environment = .ofProcess) throws -> ControlClient {
+        let exported = environment.variables["SCHEDULER0_BASE_URL"].flatMap { $0.isEmpty ? nil : $0 }
+        let text = try environment.value(url, "url") ?? exported ?? "http://127.0.0.1:7070"
+        let base: String
+        do { base = try BaseURL(text).root } catch { throw CommandFailure.cannotStart("--url: \(error)") }
+        let parts = base.split(separator: "/worlds/", maxSplits: 1).map(String.init)
+        var client = ControlClient(
+            url: parts[0], token: try environment.value(adminToken, "admin-token"),
+            printsJSON: try environment.isSet(json, "json"))
+        guard let worlds = try client.call("GET", "worlds")["worlds"]?.arrayValue else { throw client.notAMock }
+        let segment = try environment.value(world, "world").map(PercentEncoding.segment) ?? parts.dropFirst().first
+        guard let segment, segment != "default" else { return client }
+        client.url += "/worlds/\(segment)"
+        let name = PercentEncoding.decoded(segment[...])
+        if !worlds.contains(where: { $0.shown("name") == name }) {
+            try client.call("GET", "clock")
+            Standard.error.write("World '\(name)' did not exist; created it from the seed.\n")
+        }
+        return client
+    }
+}

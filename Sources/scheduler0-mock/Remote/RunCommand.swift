@@ -1,0 +1,37 @@
+import ArgumentParser
+import ContractReport
+import OpenAPIContract
+import WireJSON
+
+/// `run`: runs one job of a running server now.
+struct RunCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "run", abstract: "Run a job now and print the receiver's response.",
+        discussion: "The job's schedule does not change. Exits 1 when the run fails.")
+
+    @Argument(help: "The job's ID, as 'scheduler0-mock jobs' lists it.")
+    var job: String
+
+    @OptionGroup var remote: RemoteFlags
+
+    func run() throws {
+        let client = try remote.connect()
+        let result = try client.call("POST", "jobs/\(PercentEncoding.segment(job))/run")
+        let webhooks = try result.rows("deliveries").map { try client.call("GET", "deliveries/\($0.text)") }
+        let failed = result["state"] != "success"
+        let outcome = Colour(failed: failed)(failed ? "failed: \(result.shown("reason"))" : "succeeded")
+        var whole = result.objectValue ?? [:]
+        whole.append("webhooks", .array(webhooks))
+        client.print(
+            .object(whole),
+            or: ["Job \(result.shown("jobId")) \(outcome)"]
+                + (webhooks.isEmpty ? ["No webhook was sent."] : webhooks.flatMap(Self.lines)))
+        if failed { throw CommandFailure.exit(1) }
+    }
+
+    private static func lines(_ webhook: JSON) -> [String] {
+        guard let body = webhook["answer"]?["body"] else { return ["No response from \(webhook.shown("url"))"] }
+        return ["\(webhook.shown("status")) from \(webhook.shown("url")) in \(webhook.shown("milliseconds")) ms"]
+            + (body.isNull ? [] : [PlainText.block(body.stringValue ?? body.prettyPrinted())])
+    }
+}

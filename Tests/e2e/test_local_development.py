@@ -1,0 +1,204 @@
+"""The terminal commands, `export`, `--forward-to` and the application's clock."""
+
+import json
+import os
+import re
+import subprocess
+import threading
+import time
+from datetime import datetime, timedelta, timezone
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+
+import pytest
+import requests
+
+from scheduler0_mock import Server
+
+GUIDE = (Path(__file__).parents[2] / "docs/local-development.md").read_text()
+KEY = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
+LOGIN = ["--api-key", "api-key", "--api-secret", "api-secret", "--account-id", "123"]
+
+
+def blocks(language):
+    return re.findall(rf"```{language}\n(.*?)```", GUIDE, re.S)
+
+
+@pytest.fixture
+def app():
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self):
+            body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+            server.calls.append((self.path, self.headers, body, datetime.now(timezone.utc)))
+            self.send_response(server.status)
+            self.end_headers()
+            self.wfile.write(b"thank you \x1b[2J")
+
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
+        server.calls, server.status, server.url = [], 200, f"http://127.0.0.1:{server.server_port}"
+        threading.Thread(target=server.serve_forever, args=(0.01,)).start()
+        yield server
+        server.shutdown()
+
+
+def create(world, path, body):
+    response = requests.post(f"{world.url}/api/v1/{path}", json=body, headers=KEY)
+    assert response.ok, response.text
+    return response.json()["data"]
+
+
+def add_jobs(world, url="https://app.invalid/hooks/remind?v=2", count=1, **fields):
+    executor = create(world, "executors", {
+        "name": "app", "type": "webhook_url", "webhookUrl": url, "webhookMethod": "POST", "createdBy": "me",
+        "webhookSecret": "hush-1"})
+    job = {"projectId": 123, "executorId": executor["id"], "timezone": "UTC", "createdBy": "me", "spec": "0 30 9 * * *"}
+    for start in range(0, count, 50):
+        create(world, "jobs", [
+            {**job, "data": json.dumps({"user": "ada@example.com", "n": n}), **fields}
+            for n in range(start, min(count, start + 50))])
+
+
+def test_the_guide(scheduler0_mock, app, tmp_path):
+    add_jobs(scheduler0_mock)
+    export, serve, commands = blocks("sh")
+    shell = {"cwd": tmp_path, "text": True, "env": {**os.environ, "KEY": "api-key", "SECRET": "api-secret"}}
+    subprocess.run(["sh", "-ec", export.replace("https://staging.example", scheduler0_mock.url)], check=True, **shell)
+    serve = serve.replace("http://localhost:3000", app.url).split() + ["--port", "0"]
+    with subprocess.Popen(serve, stdout=subprocess.PIPE, stderr=subprocess.PIPE, **shell) as server:
+        try:
+            shell["env"]["SCHEDULER0_BASE_URL"] = server.stdout.readline().split()[-1]
+            result = subprocess.run(["sh", "-ec", commands], capture_output=True, **shell)
+        finally:
+            server.terminate()
+        assert f"webhook POST {app.url}/hooks/remind" in server.stderr.read()
+    assert result.returncode == 0, result.stderr
+    assert result.stderr.count("now frozen") == 1
+    for words in ["at 09:30 every day", "thank you", "2 runs, 2 succeeded", "Fault on: status", "clock was set back"]:
+        assert words in result.stdout
+    assert "\x1b" not in result.stdout
+    assert [call[0] for call in app.calls[:4]] == ["/hooks/remind?v=2"] * 4
+
+
+def test_the_guides_webhook_is_the_one_sent(app):
+    with Server(now="2026-01-01", forward_to=app.url) as server:
+        add_jobs(server.world())
+        server.world().advance(days=1)
+    path, headers, body, _ = app.calls[0]
+    head, shown = blocks("http")[0].split("\n\n")
+    first, *lines = head.splitlines()
+    assert first == f"POST {path} HTTP/1.1"
+    assert dict(line.split(": ") for line in lines) == {**headers, "Host": "localhost:3000"}
+    assert json.loads(shown) == body
+
+
+@pytest.mark.parametrize("profile", ["documented", "server"])
+@pytest.mark.scheduler0_mock(profile="server", deliveries="simulated")
+def test_an_export_keeps_times_but_no_secret_or_address(scheduler0_mock, cli, app, tmp_path, profile):
+    source = scheduler0_mock
+    add_jobs(source, app.url.replace("//", "//me:hush-2@") + "/a%20b?api_key=hush-3&x=1", 120, spec="0 30 9 * *")
+    add_jobs(source, app.url, spec="@every 7h")
+    source.advance(hours=8)
+    source.fault("status", status=429, retry_after=1, after=1, times=1)
+    before = source.requests()[-1].id
+    result = cli("export", "--base-url", source.url + "/api/v1", *LOGIN)
+    assert result.returncode == 0, result.stderr
+    assert "jobs: 121 of 121" in result.stderr and "429" in result.stderr
+    assert {row.method for row in source.requests(since=before)} == {"GET"}
+    assert "hush" not in result.stdout + result.stderr and "127.0.0.1" not in result.stdout
+    (tmp_path / "seed.json").write_text(result.stdout)
+    with Server(seed_file=tmp_path / "seed.json", now="2026-01-01T08:00:00Z", profile=profile) as server:
+        copy = server.world()
+        assert [job.next for job in copy.jobs()] == [job.next for job in source.jobs()]
+        assert requests.get(f"{copy.url}/api/v1/jobs", headers=KEY).json()["data"]["total"] == 121
+        assert copy.advance(hours=2).succeeded == len(copy.sink("executor-457").received()) == 120
+    assert app.calls == []
+
+
+def test_a_failed_export_prints_no_seed(scheduler0_mock, cli):
+    scheduler0_mock.fault("status", status=500, where={"path": "/executors"})
+    result = cli("export", "--base-url", scheduler0_mock.url, *LOGIN)
+    assert (result.returncode, result.stdout) == (2, "")
+    assert "returned 500" in result.stderr
+
+
+def test_failures_are_named(scheduler0_mock, cli, app):
+    add_jobs(scheduler0_mock, app.url, 2)
+    app.status = 500
+    url = ["--url", scheduler0_mock.url]
+    assert cli("run", 1, *url).returncode == 1
+    assert re.search(r"2 +n: 1 +3 +3 failed .*500", cli("advance", "--to", "2026-01-04", *url).stdout)
+    assert "failed" in cli("jobs", *url).stdout
+
+
+def test_worlds_tokens_json_and_errors(cli):
+    with Server(admin_token="t") as server:
+        url = ["--url", server.url]
+        assert "--admin-token" in cli("jobs", *url).stderr
+        options = [*url, "--admin-token", "t", "--world", "a", "--json"]
+        assert "did not exist" in cli("jobs", *options).stderr
+        for command, words in [
+            ("advance soon", "soon"), ("advance 1h --next", "one of"), ("run 9", "job 9"),
+            ("faults on statu", "status"),
+            ("faults on status 503", "key=value"), ("faults on status times=1 times=2", "twice"),
+        ]:
+            result = cli(*command.split(), *options)
+            assert result.returncode == 2 and words in result.stderr, result.stderr
+        assert json.loads(cli("clock", *options).stdout)["mode"] == "real"
+        assert json.loads(cli("advance", "1h", *options).stdout)["fired"] == 0
+        assert (server.world("a").clock().mode, server.world().clock().mode) == ("frozen", "real")
+    result = cli("jobs", *url)
+    assert result.returncode == 2 and "scheduler0-mock serve" in result.stderr
+
+
+def test_tail(scheduler0_mock, program, app):
+    command = [program, "tail", "--url", scheduler0_mock.url]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as tail:
+        deadline = threading.Timer(30, tail.kill)
+        deadline.start()
+        assert "Following" in tail.stderr.readline()
+        add_jobs(scheduler0_mock, app.url, spec="0 9 * * *")
+        scheduler0_mock.advance(days=1)
+        wanted = {"POST /api/v1/jobs  202", "difference  cron-seconds-first", f"webhook  job 1  {app.url}  200"}
+        while wanted and (line := tail.stdout.readline()):
+            wanted = {words for words in wanted if words not in line}
+        deadline.cancel()
+        tail.kill()
+    assert not wanted
+
+
+def test_a_restart_names_a_frozen_clock_and_faults(program, tmp_path):
+    with Server(database=tmp_path / "db") as server:
+        server.world().freeze("2040-01-01")
+        server.world().fault("slow")
+    command = [program, "serve", "--port", "0", "--database", tmp_path / "db"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as again:
+        requests.get(again.stdout.readline().split()[-1] + "/__admin/clock")
+        again.terminate()
+        log = again.stderr.read()
+    assert "frozen at 2040-01-01" in log and "active faults: slow" in log
+
+
+@pytest.mark.parametrize("hours", [1, -1])
+@pytest.mark.scheduler0_mock(now="2090-01-01")
+def test_a_date_from_the_wall_clock_is_explained(scheduler0_mock, hours):
+    date = datetime.now(timezone.utc) + timedelta(hours=hours)
+    add_jobs(scheduler0_mock, scheduler0_mock.sink("a").url, spec="", startDate=date.isoformat())
+    (found,) = [row for row in scheduler0_mock.differences() if row.name == "past-dates-refused"]
+    assert ("two clocks differ" in found.sentence) == ("X-Mock-Now" in found.instead) == (hours > 0)
+
+
+@pytest.mark.scheduler0_mock(sync_time=True)
+def test_a_handler_sees_the_time_of_its_run(scheduler0_mock, app):
+    add_jobs(scheduler0_mock, app.url, 2)
+    scheduler0_mock.advance(days=2)
+    times = [f"2026-01-0{day}T09:30:00Z" for day in (1, 1, 2, 2)]
+    assert [f"{call[3]:%FT%TZ}" for call in app.calls] == [call[1]["X-Mock-Now"] for call in app.calls] == times
+    scheduler0_mock.reset()
+    assert time.time() == datetime(2026, 1, 1, tzinfo=timezone.utc).timestamp()
+
+
+def test_sync_time_ends_with_its_test_under_exec_and_xdist(cli, tmp_path):
+    after = f"\ndef test_after():\n    assert datetime.now().timestamp() >= {time.time()}\n"
+    (tmp_path / "test_it.py").write_text(blocks("python")[0] + after)
+    result = cli("exec", "--", "pytest", "-n1")
+    assert "2 passed" in result.stdout, result.stdout
