@@ -102,7 +102,7 @@ struct ContractTests {
         #expect(result.exitCode == 130)
         #expect(
             result.errorLines == [
-                "scheduler0-mock: interrupted: removing what was made (once more ends it at once)"
+                "scheduler0-mock: interrupted: removing test data (interrupt again to exit immediately)"
             ])
         let report = try JSONSerialization.jsonObject(with: Data(result.output.utf8)) as? [String: Any]
         #expect(report?["interrupted"] as? Bool == true && report?["passed"] as? Bool == false)

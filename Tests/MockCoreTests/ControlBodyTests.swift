@@ -59,7 +59,7 @@ import WireJSON
         ),
         (#"{"by":"P1M"}"#, "by \"P1M\" is not a duration"),
         (#"{"by":"-PT1H"}"#, "by \"-PT1H\" is not a duration"),
-        (#"{"by":"P9999999D"}"#, "the clock would stand beyond the year 9999"),
+        (#"{"by":"P9999999D"}"#, "the clock would move beyond the year 9999"),
         (#"{"by":"P99999999999999D"}"#, "by \"P99999999999999D\" is not a duration"),
         (#"{"by":"PT1S","until":1}"#, "unknown member \"until\""),
     ])

@@ -45,7 +45,7 @@ import WireJSON
         ("GET", "clok", "did you mean /__admin/clock? "), ("GET", "job/1/schedule", "/__admin/jobs/{id}/schedule? "),
         ("PUT", "snapshot/before", "/__admin/snapshots/{name}? "),
         ("POST", "advance", "/__admin/clock/advance? "),
-        ("GET", "frobnicate", "GET /__admin/openapi.json has all calls"),
+        ("GET", "frobnicate", "GET /__admin/openapi.json lists all routes"),
     ])
     func aMisspeltPathIsToldTheNearest(_ method: String, _ path: String, _ hint: String) throws {
         let reply = try TestWorld().control(method, path)

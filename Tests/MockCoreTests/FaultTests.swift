@@ -113,7 +113,10 @@ import WireJSON
         ("status", #"{"times":0}"#, "times 0 is not a number from 1 up", ""),
         ("status", #"{"chance":2}"#, "chance 2 is not a number from 0 to 1", ""),
         ("slow", #"{"delay":"2"}"#, #"delay "2" is not a duration"#, "write it as in 90s"),
-        ("status", #"{"where":{"job":7}}"#, "where.job does not go with status", "it goes by method, path, operation"),
+        (
+            "status", #"{"where":{"job":7}}"#, "where.job does not go with status",
+            "it can filter by method, path, operation"
+        ),
         ("status", #"{"where":{"path":"/job"}}"#, "where matches nothing: no API has /job", "did you mean"),
         (
             "status", #"{"where":{"method":"PATCH","path":"/jobs"}}"#,
@@ -129,11 +132,11 @@ import WireJSON
         ),
         (
             "no-leader", #"{"where":{"method":"GET"}}"#,
-            "where matches nothing: such a call never meets no-leader", ""
+            "where matches nothing: no-leader never applies to such a request", ""
         ),
         (
             "classifier-down", #"{"where":{"path":"/jobs"}}"#,
-            "where matches nothing: such a call never meets classifier-down", ""
+            "where matches nothing: classifier-down never applies to such a request", ""
         ),
         ("follower", #"{"leader":"elsewhere"}"#, #"leader "elsewhere" is not"#, ""),
     ])

@@ -89,7 +89,7 @@ struct RecordTests {
             #expect(whole?["nearest"]?[0] == #"GET /api/v1/jobs/{id}: "job" should be "jobs""#)
             #expect(whole?["operation"] == .null)
             let other = try await server.send("GET", "/__admin/requests/2").json
-            #expect(other?["hint"]?.stringValue?.contains(#"GET /api/v1/jobs: "v1" is too much"#) == true)
+            #expect(other?["hint"]?.stringValue?.contains(#"GET /api/v1/jobs: "v1" is an extra segment"#) == true)
         }
     }
 

@@ -25,7 +25,7 @@ enum ClockControl {
     private static func set(_ request: ControlRequest) throws -> Reply {
         let engine = request.engine
         guard !request.world.isAdvancing, !request.world.standsForDeliveries else {
-            throw ControlError(status: 409, error: "an advance is under way", hint: "wait for its answer")
+            throw ControlError(status: 409, error: "an advance is in progress", hint: "wait for it to finish")
         }
         let before = engine.clock.latest
         let mode = ClockState.mode(request.body, of: engine.clock)

@@ -17,7 +17,7 @@ enum SentenceControl {
         case .refused(let refusal):
             throw ControlError(
                 status: 422, error: refusal.explanation,
-                hint: "it can be said as \"every weekday at 9am\" or \"on the 1st of each month at noon\"")
+                hint: "try a phrase such as \"every weekday at 9am\" or \"on the 1st of each month at noon\"")
         case .jobs(let jobs):
             let plans = jobs.map { Plan($0, secondsFirst: api.quirks.contains(.cronSecondsFirst)) }
             let next = Set(plans.flatMap { $0.instants(from: now, count: 5, api.timetables) }).sorted().prefix(5)

@@ -48,7 +48,7 @@ struct SettingsControl {
         }
         for (id, spec) in specs where api.timetables.spec(spec) == nil {
             throw ControlError(
-                status: 409, error: "job \(id) has the spec \"\(spec)\", which means nothing under these settings",
+                status: 409, error: "job \(id) has the spec \"\(spec)\", which is invalid under these settings",
                 hint: "change the settings first, or delete the job")
         }
     }

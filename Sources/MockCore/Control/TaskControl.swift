@@ -26,13 +26,13 @@ enum TaskControl {
     private static func move(_ request: ControlRequest, _ db: Database) throws -> JSON {
         let requestID = request.parameters.text("requestId") ?? ""
         guard let task = try StoredTask.find(requestID, db) else {
-            throw ControlError.missing("task \"\(requestID)\"", hint: "the request id is the answer of POST /jobs")
+            throw ControlError.missing("task \"\(requestID)\"", hint: "use the request ID that POST /jobs returned")
         }
         let state = request.body.number("state").flatMap(TaskState.init(rawValue:)) ?? .notStarted
         guard !task.state.hasEnded, state.rawValue > task.state.rawValue else {
             throw ControlError(
                 status: 409, error: "the task is in state \(task.state.rawValue) and cannot go to \(state.rawValue)",
-                hint: "states only count up, and 2 and 3 are final")
+                hint: "the state can only increase, and 2 and 3 are final")
         }
         let queue = TaskQueue(api: request.scheduler0, db: db)
         switch state {

@@ -21,7 +21,7 @@ extension World {
     func beginAdvance(_ body: ControlValues) throws {
         guard engine.clock.isFrozen else {
             throw ControlError(
-                status: 409, error: "the clock runs by itself",
+                status: 409, error: "the clock is not frozen",
                 hint: "freeze it first: PUT /__admin/clock {\"mode\":\"frozen\"}")
         }
         let target = try target(body)
@@ -67,12 +67,12 @@ extension World {
         }
         guard target >= now else {
             throw ControlError(
-                status: 400, error: "the clock stands at \(now), later than \(target): an advance only goes forward",
+                status: 400, error: "the clock is at \(now), later than \(target): an advance only goes forward",
                 hint: "set it back with PUT /__admin/clock {\"mode\":\"frozen\",\"now\":\"…\"}")
         }
         guard target <= WorldClock.end else {
             throw ControlError.body(
-                "the clock would stand beyond the year 9999", hint: "it ends at 9999-12-31T23:59:59Z")
+                "the clock would move beyond the year 9999", hint: "it ends at 9999-12-31T23:59:59Z")
         }
         return target
     }
@@ -84,7 +84,9 @@ extension World {
         guard let last = instants.prefix(count).last else {
             throw ControlError(
                 status: 409, error: "no job has a next run",
-                hint: "make a job, or advance `by` a duration; GET /__admin/jobs/{id}/schedule tells why a job rests")
+                hint:
+                    "create a job, or advance `by` a duration; GET /__admin/jobs/{id}/schedule explains why a job has none"
+            )
         }
         return last
     }
@@ -120,7 +122,7 @@ extension World {
             return .finished(
                 ControlError(
                     status: 503, error: "the clock stands at \(engine.clock.latest): the store failed (\(error))",
-                    hint: "advance again when there is room and nobody holds the file: it goes on from there"
+                    hint: "free disk space or unlock the database file, then advance again to continue"
                 ).reply)
         }
         switch step {

@@ -63,7 +63,7 @@ extension Scheduler0 {
         let hint = "GET /api/v1/\(kind)s lists them; without \(kind)Id it is the world's first"
         guard let id else {
             return ControlError(
-                status: 409, error: "this world has no \(kind)", hint: "make one: POST /api/v1/\(kind)s")
+                status: 409, error: "this world has no \(kind)", hint: "create one: POST /api/v1/\(kind)s")
         }
         return .missing("\(kind) \(id)", hint: hint)
     }
@@ -98,8 +98,8 @@ extension Scheduler0 {
     func checkManualRun(of id: Int64, _ db: Database) throws {
         guard let job = try JobRuns(api: self, db: db).find(id)?.job, job.executorType == .local else { return }
         throw ControlError(
-            status: 409, error: "job \(id) belongs to a local executor, which fetches it by itself",
-            hint: "GET /api/v1/local-executors/\(job.executorID ?? 0)/jobs is how it does")
+            status: 409, error: "job \(id) belongs to a local executor, which pulls and runs its own jobs",
+            hint: "GET /api/v1/local-executors/\(job.executorID ?? 0)/jobs pulls them")
     }
 
     func failureReason(of job: Int64, _ db: Database) throws -> String {

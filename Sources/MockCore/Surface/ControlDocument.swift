@@ -93,7 +93,7 @@ public struct ControlDocument: Sendable {
     }
 
     private func unknownPath(_ call: Call) -> ControlError {
-        let all = "GET /__admin/openapi.json has all calls"
+        let all = "GET /__admin/openapi.json lists all routes"
         let similar = Lookalike.find(method: call.method, path: call.path, among: contract.operations)
         let paths = similar.map(\.operation.pathTemplate).reduce(into: [String]()) { paths, path in
             if !paths.contains(path) { paths.append(path) }

@@ -39,7 +39,7 @@ public struct ControlError: Error, Hashable, Sendable {
 
     /// A failure that is ours.
     public static func ours(_ error: any Error) -> ControlError {
-        ControlError(status: 500, error: "\(error)", hint: "this is a fault of the server")
+        ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
     }
 
     public var reply: Reply {

@@ -52,7 +52,7 @@ struct Lookalike {
             (Double(count), wanted.prefix(count).map { "\"\($0)\" is missing" })
         }
         for text in given {
-            let surplus = "\"\(text)\" is too much"
+            let surplus = "\"\(text)\" is an extra segment"
             var next: [Way] = [(last[0].cost + 1, last[0].differences + [surplus])]
             for (index, template) in wanted.enumerated() {
                 let swap = cost(of: text, for: template)

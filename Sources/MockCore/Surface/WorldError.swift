@@ -8,7 +8,7 @@ public enum WorldError: Error, Hashable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .noHandler(let operation): "the document has the operation \(operation), but nothing answers it"
+        case .noHandler(let operation): "the document has the operation \(operation), but it has no handler"
         case .database(let path, let reason): "cannot open the database \(path): \(reason)"
         case .seed(let file, let pointer, let reason):
             "\(file): at \(pointer.isEmpty ? "the top" : pointer): \(reason)"

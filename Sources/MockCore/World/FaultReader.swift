@@ -61,7 +61,7 @@ struct FaultReader {
         let guess = Spelling.nearest(to: name, among: FaultEntry.all.map(\.name)).map { "did you mean \($0)? " } ?? ""
         throw .body(
             "there is no fault \"\(name)\"",
-            hint: "\(guess)GET /__admin/faults/catalog has all; under another name, say which in `fault`")
+            hint: "\(guess)GET /__admin/faults/catalog lists them; with a custom name, set `fault` to one of them")
     }
 
     private func rule(
@@ -79,7 +79,7 @@ struct FaultReader {
             guard fault.conditions.contains(condition) else {
                 throw .body(
                     "where.\(condition.rawValue) does not go with \(fault.name)",
-                    hint: "it goes by \(fault.conditions.map(\.rawValue).joined(separator: ", "))")
+                    hint: "it can filter by \(fault.conditions.map(\.rawValue).joined(separator: ", "))")
             }
             rule.place[condition] = normal(value, condition)
         }
@@ -141,7 +141,7 @@ struct FaultReader {
         if let fault, let effect, !fitting.isEmpty {
             let canMeet = fitting.contains { world.document.routes.byID[$0.id].map(effect.canMeet) ?? false }
             guard !canMeet else { return }
-            throw .body("where matches nothing: such a call never meets \(fault.name)", hint: fault.sees)
+            throw .body("where matches nothing: \(fault.name) never applies to such a request", hint: fault.sees)
         }
         guard fitting.isEmpty, !isOld(path) else { return }
         let call = [method, path, place[.operation]?.stringValue].compactMap(\.self).joined(separator: " ")

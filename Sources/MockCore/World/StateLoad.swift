@@ -86,6 +86,6 @@ extension World {
 
     func mustNotAdvance() throws(ControlError) {
         guard isAdvancing else { return }
-        throw ControlError(status: 409, error: "an advance is under way", hint: "wait for its answer")
+        throw ControlError(status: 409, error: "an advance is in progress", hint: "wait for it to finish")
     }
 }

@@ -12,7 +12,7 @@ extension World {
                 try reload(db)
                 try resume(db)
                 if case .document(_, let name) = options.seed {
-                    scheduler0.hints.append("the seed \(name) has no effect: the database has contents of its own")
+                    scheduler0.hints.append("the seed \(name) has no effect: the database already has data")
                 }
             }
             return isNew

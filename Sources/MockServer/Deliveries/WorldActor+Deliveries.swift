@@ -75,8 +75,11 @@ extension WorldActor {
     func sendAgain(_ call: ControlCall) async -> Reply {
         let id = call.parameters.number("id") ?? 0
         guard let row = sent.find(id) else {
-            return ControlError(status: 404, error: "delivery \(id) does not exist", hint: "it may have made room")
-                .reply
+            return ControlError(
+                status: 404, error: "delivery \(id) does not exist",
+                hint: "old entries are evicted; GET /__admin/deliveries lists those remaining"
+            )
+            .reply
         }
         let delivery = world.again(row.delivery), start = clock.uptime
         let delivered: Delivered

@@ -42,22 +42,22 @@ enum AdminProblem {
     private var words: (error: String, hint: String) {
         switch self {
         case .noToken: ("the control API needs a token", "send Authorization: Bearer <the value of --admin-token>")
-        case .wrongToken: ("the token is not the right one", "send the value of --admin-token")
+        case .wrongToken: ("the admin token is incorrect", "send the value of --admin-token")
         case .unknownWorld(let name): ("there is no world \(name)", "GET /__admin/worlds lists the worlds")
-        case .badWorldName(let name): ("\"\(name)\" cannot be a world", WorldName.rule)
+        case .badWorldName(let name): ("\"\(name)\" is not a valid world name", WorldName.rule)
         case .defaultWorld: ("the default world cannot be dropped", "POST /__admin/reset puts it back to its seed")
-        case .noAdvance: ("no advance is under way", "POST /__admin/clock/advance begins one")
+        case .noAdvance: ("no advance is in progress", "POST /__admin/clock/advance begins one")
         case .foreignPage(let origin):
             (
-                "a page of \(origin) may not use this",
-                "only this server's own pages may; programs send no Origin, and a proxy has to pass Host on"
+                "requests from the origin \(origin) are not allowed",
+                "send no Origin header or this server's own; a proxy must forward the Host header"
             )
         case .foreignHost(let host):
             (
-                "this server is not known as \(host)",
+                "the Host \(host) is not allowed",
                 "use localhost or an address, or start it with --allowed-host \(host)"
             )
-        case .dropped: ("the world was dropped", "its next call makes it anew")
+        case .dropped: ("the world was dropped", "the next request to it creates it again")
         case .stopping: ("the server is stopping", "start it again")
         }
     }

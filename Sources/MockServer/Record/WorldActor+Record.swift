@@ -78,7 +78,10 @@ extension WorldActor {
         let id = parameters.number("id") ?? 0
         guard let row = record.find(id) else {
             return .reply(
-                ControlError(status: 404, error: "\(what) \(id) does not exist", hint: "it may have made room").reply)
+                ControlError(
+                    status: 404, error: "\(what) \(id) does not exist",
+                    hint: "old entries are evicted; the same path without the ID lists those remaining"
+                ).reply)
         }
         return .reply(ControlReply.json(json(row)))
     }

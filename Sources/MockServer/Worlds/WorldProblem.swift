@@ -18,7 +18,7 @@ enum WorldProblem: Error, Equatable {
 
     var error: String {
         switch self {
-        case .tooMany(let limit): "there are \(limit) worlds beside the default one, and no more are made"
+        case .tooMany(let limit): "the limit of \(limit) named worlds is reached"
         case .cannotMake(let name, let reason): "the world \(name) cannot be made: \(reason)"
         case .testEnded(let name): "the test that owned the world \(name) has ended"
         case .stopping: "the server is stopping"
@@ -27,7 +27,7 @@ enum WorldProblem: Error, Equatable {
 
     var hint: String {
         switch self {
-        case .tooMany: "drop those that are done with: DELETE /__admin/worlds/{name}"
+        case .tooMany: "delete unused worlds: DELETE /__admin/worlds/{name}"
         case .cannotMake: "see the server's log"
         case .testEnded: "stop the thread or fixture that still uses it before the test ends"
         case .stopping: "start it again"

@@ -1,6 +1,6 @@
 /// Where a schedule begins and ends: "starting next Monday", "until March 5", "for 4 weeks", "5 times".
 ///
-/// Documented: schedule-language 4, point 9.
+/// Documented: schedule-language 5, point 9.
 extension Reader {
     func bound(_ start: Int) throws(Refusal) -> KindsFound? {
         if let found = try dateRange(start) { return found }

@@ -1,6 +1,6 @@
 /// Single times of day in every common form.
 ///
-/// Documented: schedule-language 4, point 4.
+/// Documented: schedule-language 5, point 4.
 extension Reader {
     typealias ClockFound = (clock: WrittenClock, next: Int)
 

@@ -1,6 +1,6 @@
 /// What words around a phrase make of it: attributes, fillers, parts of the day.
 ///
-/// Documented: schedule-language 4, point 11 ("distractor numbers and names stay in the object").
+/// Documented: schedule-language 5, point 11 ("distractor numbers and names stay in the object").
 extension Reader {
     // MARK: Attributes
 

@@ -1,6 +1,6 @@
 /// Days of the week by name: lists, ranges, groups.
 ///
-/// Documented: schedule-language 4, point 5.
+/// Documented: schedule-language 5, point 5.
 extension Reader {
     typealias DaysFound = (names: DayNames, next: Int)
 

@@ -1,6 +1,6 @@
 /// What a schedule leaves out: "except Wednesdays", "but not on weekends", "none on Sundays", "excluding August", "except at noon".
 ///
-/// Documented: schedule-language 4, points 5, 7 and 11 (a negation that is an exception).
+/// Documented: schedule-language 5, points 5, 7 and 11 (a negation that is an exception).
 extension Reader {
     typealias ExceptFound = (exception: Exception, next: Int)
 

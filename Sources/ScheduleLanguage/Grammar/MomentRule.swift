@@ -1,6 +1,6 @@
 /// Days told from today, and amounts of time from now.
 ///
-/// Documented: schedule-language 4, point 8.
+/// Documented: schedule-language 5, point 8.
 extension Reader {
     typealias MomentFound = (day: DayReference, next: Int)
 

@@ -1,6 +1,6 @@
 /// Days of the month: "the 1st and 15th", "day 5", "last Friday of each month", "first business day".
 ///
-/// Documented: schedule-language 4, point 6.
+/// Documented: schedule-language 5, point 6.
 extension Reader {
     typealias MonthDaysFound = (days: MonthDays, next: Int)
 

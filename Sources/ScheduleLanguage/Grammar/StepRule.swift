@@ -1,6 +1,6 @@
 /// Intervals: "every 5 minutes", "every other day", "hourly", "each month", "every half hour", "twice a day".
 ///
-/// Documented: schedule-language 4, point 3.
+/// Documented: schedule-language 5, point 3.
 extension Reader {
     /// What "every" and its like introduce, when it is an interval or a part of the day; day names, days of the month
     /// and dates behind "every" have their own rules.

@@ -1,6 +1,6 @@
 /// Both ends of a schedule at once: "from March 1 to March 31", "this week", "in 2026".
 ///
-/// Documented: schedule-language 4, point 9.
+/// Documented: schedule-language 5, point 9.
 extension Reader {
     /// "this week", "all next month", "during this quarter"
     func wholePeriod(_ start: Int) -> KindsFound? {

@@ -1,6 +1,6 @@
 /// Stretches of the day: "between 9 and 5", "from 9am to 5pm", "during business hours", "after 6pm".
 ///
-/// Documented: schedule-language 4, point 7.
+/// Documented: schedule-language 5, point 7.
 extension Reader {
     typealias WindowFound = (window: Window, next: Int)
 

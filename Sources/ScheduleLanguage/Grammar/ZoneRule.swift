@@ -2,7 +2,7 @@ internal import CivilTime
 
 /// Time zones: "UTC", "UTC+2", "Pacific time", "EST", "London time", "Asia/Tokyo".
 ///
-/// Documented: schedule-language 4, point 10.
+/// Documented: schedule-language 5, point 10.
 extension Reader {
     typealias ZoneFound = (identifier: String, next: Int)
 

@@ -1,6 +1,6 @@
 /// Makes prompts comparable: compatibility forms, quotes, dashes, spaces, accents and emoji become plain ASCII.
 ///
-/// Documented: schedule-language 4, point 1. Works scalar by scalar in one pass; combining marks are dropped.
+/// Documented: schedule-language 5, point 1. Works scalar by scalar in one pass; combining marks are dropped.
 enum Normaliser {
     /// Longer text is cut: no rule needs more, and every step after this one is linear in it.
     static let maximumBytes = 4096

@@ -1,6 +1,6 @@
 /// Repairs slips in the words that schedules are made of, and in no others.
 ///
-/// Documented: schedule-language 4, point 1. A word is replaced only when it is not a known word itself, starts with
+/// Documented: schedule-language 5, point 1. A word is replaced only when it is not a known word itself, starts with
 /// the same letter (or has its first two swapped) and is close enough for its length.
 enum SpellingRepair {
     static func repaired(_ tokens: [Token]) -> [Token] {

@@ -40,7 +40,7 @@ enum Interruptible {
     private static func interrupt<Value>(_ task: Task<Value, any Error>) {
         if task.isCancelled { exit(exitCode) }
         task.cancel()
-        Standard.error.write("scheduler0-mock: interrupted: removing what was made (once more ends it at once)\n")
+        Standard.error.write("scheduler0-mock: interrupted: removing test data (interrupt again to exit immediately)\n")
     }
 }
 

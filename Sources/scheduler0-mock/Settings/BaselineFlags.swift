@@ -27,7 +27,7 @@ struct BaselineFlags: ParsableArguments {
         }
         guard !isWritten else { return nil }
         guard FileManager.default.fileExists(atPath: path) else {
-            throw .cannotStart("--baseline: \(path) cannot be read; --write-baseline makes it")
+            throw .cannotStart("--baseline: \(path) cannot be read; --write-baseline creates it")
         }
         do {
             return try Baseline(InputFile(path: path, kind: .baseline))

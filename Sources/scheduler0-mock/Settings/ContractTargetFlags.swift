@@ -7,18 +7,19 @@ import Sockets
 struct ContractTargetFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The server's base URL. With --har: check only what was asked of this server.", valueName: "url"))
+            "The server's base URL. With --har: check only requests to this server.", valueName: "url"))
     var baseURL: String?
 
     @Option(help: ArgumentHelp("An API key.", valueName: "key"))
     var apiKey: String?
 
-    @Option(help: ArgumentHelp("The secret of the key.", valueName: "secret"))
+    @Option(help: ArgumentHelp("The API key's secret.", valueName: "secret"))
     var apiSecret: String?
 
     @Option(
         help: ArgumentHelp(
-            "The account of the key. Given here, also an operator's run stays in this account.", valueName: "number"))
+            "The API key's account ID. With an operator login, this option limits the run to that account.",
+            valueName: "number"))
     var accountID: Int64?
 
     @Option(help: ArgumentHelp("The operator's user name.", valueName: "name"))

@@ -29,7 +29,7 @@ struct WorldFlags: ParsableArguments {
         help: ArgumentHelp("Turn one deviation off, even with --profile server. Repeatable.", valueName: "name"))
     var noQuirk: [String] = []
 
-    @Option(help: "Run with the wall clock (real), or stand still until advanced (frozen). (default: real)")
+    @Option(help: "Run with the wall clock (real), or stop the clock until it is advanced (frozen). (default: real)")
     var clock: ClockMode?
 
     @Option(help: ArgumentHelp("Freeze the clock at this date, by default in UTC.", valueName: "date"))
@@ -58,7 +58,7 @@ struct WorldFlags: ParsableArguments {
     var leaseTTL: Period?
 
     @Option(
-        help: ArgumentHelp("The most events one advance of the clock may run. (default: 10000000)", valueName: "number")
+        help: ArgumentHelp("Maximum number of events in one clock advance. (default: 10000000)", valueName: "number")
     )
     var maxEvents: Count?
 

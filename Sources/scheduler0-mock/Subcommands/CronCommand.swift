@@ -9,12 +9,12 @@ import UserInput
 /// Documented: product 2 (the command), 6 (impossible spec).
 struct CronCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "cron", abstract: "Ask a cron spec when it runs.", subcommands: [Next.self])
+        commandName: "cron", abstract: "Show when a cron spec runs.", subcommands: [Next.self])
 
     struct Next: ParsableCommand {
         static let configuration = CommandConfiguration(
             commandName: "next",
-            abstract: "Print the next runs of a cron spec, one RFC 3339 instant a line, or never.",
+            abstract: "Print the next runs of a cron spec, one RFC 3339 time per line, or 'never'.",
             discussion: """
                 With - as SPEC, questions are read from standard input, one a line: spec, timezone, from and count,
                 separated by tabs. Each answer ends with an empty line; a question that is wrong is answered with a
@@ -24,10 +24,10 @@ struct CronCommand: ParsableCommand {
         @Argument(help: "5 fields (minute first), 6 fields (second first), or a descriptor such as @daily.")
         var spec: String
 
-        @Option(help: "The IANA name of the zone whose clocks count.")
+        @Option(help: "The IANA time zone in which the spec is evaluated.")
         var timezone = "UTC"
 
-        @Option(help: "The runs after this instant: RFC 3339, or a local time of the timezone. Now, if left out.")
+        @Option(help: "List runs after this time: RFC 3339, or a local time in --timezone. (default: now)")
         var from: String?
 
         @Option(help: "How many runs, 1 to 100000.")

@@ -5,7 +5,7 @@ import MockCore
 struct DifferenceList: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "differences",
-        abstract: "Print where the real server departs from its documents, and what to write instead.",
+        abstract: "List the real server's known deviations from its documentation, with workarounds.",
         discussion: "The names are those of --quirk, --no-quirk and the header X-Mock-Differs.")
 
     @Flag(help: "Print docs/differences.md.")

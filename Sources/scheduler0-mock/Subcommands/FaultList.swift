@@ -6,7 +6,7 @@ import WireJSON
 struct FaultList: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "faults",
-        abstract: "Print the catalogue of faults: edge cases that a running server has on demand.",
+        abstract: "List the faults: named failures that you can switch on in a running server.",
         discussion: "Switch one on with 'faults on NAME', or with PUT /__admin/faults/<name>.",
         subcommands: [FaultsOn.self, FaultsOff.self])
 

@@ -19,14 +19,14 @@ struct Prompt: ParsableCommand {
     @Argument(help: "The sentence.")
     var text: String
 
-    @Option(help: "The IANA name of the zone the sentence is read in.")
+    @Option(help: "The IANA time zone for times in the sentence.")
     var timezone = "UTC"
 
     @Option(
         help: ArgumentHelp("The current time, by default in --timezone. (default: the wall clock)", valueName: "date"))
     var now: String?
 
-    @Flag(help: "Say in metadata which words were read as what.")
+    @Flag(help: "Show in metadata how each phrase was interpreted.")
     var explain = false
 
     func run() throws {

@@ -39,11 +39,14 @@ struct Proxy: ParsableCommand {
     var timeout: Seconds?
 
     @Option(
-        help: ArgumentHelp("Findings kept with their exchange; more are counted. (default: 200)", valueName: "number"))
+        help: ArgumentHelp(
+            "How many findings keep their request and response; the rest are only counted. (default: 200)",
+            valueName: "number"))
     var keep: Count?
 
     @Option(
-        help: ArgumentHelp("Exit 1 when fewer of the documented statuses were seen.", valueName: "percent"))
+        help: ArgumentHelp(
+            "Exit 1 if less than this percentage of the documented statuses was seen.", valueName: "percent"))
     var minCoverage: Percentage?
 
     @Option(

@@ -5,7 +5,7 @@ import MockServer
 struct Wait: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "wait",
-        abstract: "Wait until the server is healthy; exit 1 when it is not in time.")
+        abstract: "Wait until the server is healthy; exit 1 on timeout.")
 
     @OptionGroup var target: TargetFlags
 
