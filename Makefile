@@ -181,4 +181,4 @@ packages:
 	@bash .ci/packages headers
 
 test-packages:
-	@bash .ci/packages headers python gateways browser node go curl
+	@bash .ci/packages headers python gateways browser node go curl patch

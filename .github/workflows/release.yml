@@ -19,6 +19,8 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - run: apt-get -qq update && apt-get -qq install --yes make python3-venv
+      - uses: actions/setup-node@v4
+        with: { node-version: "20" }
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" && bash .ci/run
 
   linux:
