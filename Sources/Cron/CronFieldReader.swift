@@ -1,6 +1,7 @@
 /// Reads one field of a spec: a list of `*`, `?`, numbers, names, ranges and steps.
 struct CronFieldReader {
     let field: CronField
+    let usesLibrarySyntax: Bool
 
     /// The numbers a field allows, and whether it restricts anything.
     struct Values {
@@ -12,6 +13,7 @@ struct CronFieldReader {
     func values(of text: Substring) throws(CronError) -> Values {
         var values = Values()
         for item in text.parts(separatedBy: ",") {
+            if item.isEmpty, usesLibrarySyntax { continue }
             guard !item.isEmpty else {
                 throw error(text, "an item of the list is empty", "leave out the extra comma")
             }
@@ -23,7 +25,9 @@ struct CronFieldReader {
     private func add(_ item: Substring, to values: inout Values) throws(CronError) {
         let parts = item.parts(separatedBy: "/", maximum: 2)
         let step = parts.count == 2 ? try self.step(parts[1], in: item) : 1
-        let isStar = parts[0] == "*" || parts[0] == "?"
+        // The library ignores the end of a range that begins with a star.
+        let start = usesLibrarySyntax ? parts[0].parts(separatedBy: "-")[0] : parts[0]
+        let isStar = start == "*" || start == "?"
         var range = field.range
         if !isStar { range = try self.range(parts[0], hasStep: parts.count == 2, in: item) }
         for value in stride(from: range.lowerBound, through: range.upperBound, by: step) {
@@ -73,6 +77,7 @@ struct CronFieldReader {
                 "a step is a number, as in */5")
         }
         guard step > 0 else { throw error(item, "a step of 0 never moves on", "a step is 1 or more") }
+        if usesLibrarySyntax, Int(text) != nil { return min(step, Self.maximumStep) }
         guard step <= Self.maximumStep else {
             throw error(
                 item, "the step \(CronError.excerpt(text)) is too large", "a step is at most \(Self.maximumStep)")
@@ -82,6 +87,7 @@ struct CronFieldReader {
 
     /// A number of digits alone; one beyond all fields reads as `Int.max`.
     private func number(_ text: Substring) -> Int? {
+        let text = usesLibrarySyntax && text.first == "+" ? text.dropFirst() : text
         guard !text.isEmpty, text.utf8.allSatisfy({ $0 &- UInt8(ascii: "0") < 10 }) else { return nil }
         return Int(text) ?? .max
     }

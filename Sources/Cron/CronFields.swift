@@ -27,7 +27,10 @@ struct CronFields: Hashable, Sendable {
 
     /// Whether no day of any year matches, as 30 February.
     var isImpossible: Bool {
-        if matchesEitherDay { return false }
+        // In the library's syntax a field can be an empty list.
+        if seconds == 0 || minutes == 0 || hours == 0 || months == 0 { return true }
+        if matchesEitherDay, weekdays != 0 { return false }
+        if !matchesEitherDay, weekdays == 0 { return true }
         var monthsLeft = months
         while monthsLeft != 0 {
             let month = monthsLeft.trailingZeroBitCount

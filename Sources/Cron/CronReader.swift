@@ -3,15 +3,24 @@ internal import CivilTime
 /// Reads a whole spec.
 struct CronReader {
     let dialect: CronSpec.Dialect
+    var usesLibrarySyntax = false
 
     func rule(of text: String) throws(CronError) -> CronSpec.Rule {
         try check(text)
-        let words = text.utf8.split(whereSeparator: Self.isBlank).map(Substring.init)
+        let words: [Substring] =
+            usesLibrarySyntax
+            ? text.unicodeScalars.split { $0.properties.isWhitespace }.map { Substring($0) }
+            : text.utf8.split(whereSeparator: Self.isBlank).map { Substring($0) }
         guard let first = words.first else {
             throw CronError(found: text, reason: "it is empty", hint: Self.fieldsNeeded(dialect))
         }
-        if first.hasPrefix("@") { return try descriptor(first, words.dropFirst()) }
-        return .fields(try fields(words, of: text))
+        guard first.hasPrefix("@") else { return .fields(try fields(words, of: text)) }
+        if usesLibrarySyntax, text != words.joined(separator: " ") {
+            throw CronError(
+                found: text, reason: "the real server rejects extra whitespace in a descriptor",
+                hint: "write it exactly as in \"@daily\" or \"@every 1h\"")
+        }
+        return try descriptor(first, words.dropFirst())
     }
 
     private func check(_ text: String) throws(CronError) {
@@ -19,7 +28,7 @@ struct CronReader {
             let reason = "it is \(text.utf8.count) bytes long"
             throw CronError(found: text.prefix(100), reason: reason, hint: "at most \(Self.maximumByteCount) are read")
         }
-        guard let foreign = text.unicodeScalars.first(where: { !$0.isASCII }) else { return }
+        guard !usesLibrarySyntax, let foreign = text.unicodeScalars.first(where: { !$0.isASCII }) else { return }
         throw CronError(
             found: text, reason: "the character \"\(foreign.escaped)\" has no place in it",
             hint: "use ASCII letters, digits and * ? , - / @")
@@ -35,7 +44,9 @@ struct CronReader {
             throw CronError(found: text, reason: "it has \(count)", hint: Self.fieldsNeeded(dialect))
         }
         var values: [CronField: CronFieldReader.Values] = [:]
-        for (field, word) in zip(layout, words) { values[field] = try CronFieldReader(field: field).values(of: word) }
+        for (field, word) in zip(layout, words) {
+            values[field] = try CronFieldReader(field: field, usesLibrarySyntax: usesLibrarySyntax).values(of: word)
+        }
         // The fields left out: second 0, any day of the week.
         let second = values[.second]?.bits ?? 1
         let dayOfMonth = values[.dayOfMonth] ?? CronFieldReader.Values()
@@ -67,7 +78,7 @@ struct CronReader {
         guard let span = Span(goDuration: String(word)) else {
             throw CronError(found: "@every \(word)", reason: "it is no duration", hint: Self.everyExample)
         }
-        guard span >= .zero, !word.hasPrefix("-") else {
+        guard usesLibrarySyntax || !word.hasPrefix("-") else {
             throw CronError(found: "@every \(word)", reason: "the duration is negative", hint: Self.everyExample)
         }
         return .seconds(max(1, span.milliseconds / 1000))

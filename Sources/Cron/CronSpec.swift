@@ -17,6 +17,9 @@ public struct CronSpec: Hashable, Sendable {
         case documented
         /// 5 fields: second, minute, hour, day of month, month. 6: the same before a field for the day of week.
         ///
+        /// This is the real server's dialect. It also follows that server's cron library in the spellings it accepts,
+        /// in running twice in a repeated hour, and in searching only five years ahead.
+        ///
         /// Observed: server-behaviour 6.1.
         case secondsFirst
 
@@ -40,10 +43,17 @@ public struct CronSpec: Hashable, Sendable {
     /// The spec as it was written.
     public let text: String
     let rule: Rule
+    let library: CronLibraryRules
 
     /// Reads a spec of at most 1000 bytes; fields are separated by blanks, blanks around them do not matter.
     public init(parsing text: String, dialect: Dialect = .documented) throws(CronError) {
-        rule = try CronReader(dialect: dialect).rule(of: text)
+        try self.init(parsing: text, dialect: dialect, library: dialect == .secondsFirst ? .all : [])
+    }
+
+    /// Reads a spec with the field order of `dialect` and only the given rules of the real server's library.
+    package init(parsing text: String, dialect: Dialect, library: CronLibraryRules) throws(CronError) {
+        rule = try CronReader(dialect: dialect, usesLibrarySyntax: library.contains(.syntax)).rule(of: text)
+        self.library = library
         self.text = text
     }
 

@@ -33,7 +33,7 @@ struct CronCommand: ParsableCommand {
         @Option(help: "How many runs, 1 to 100000.")
         var count = 5
 
-        @Flag(help: "Read specs as the real server does: 5 fields are second to month, 6 add the day of week.")
+        @Flag(help: "Follow the real server's cron library: 5 fields are second to month, 6 add the day of week.")
         var secondsFirst = false
 
         private var dialect: CronSpec.Dialect { secondsFirst ? .secondsFirst : .documented }
