@@ -2,7 +2,8 @@
 
 The scheduler does not run in a thread of its own: it looks for due jobs after each request that woke it and at each
 instant of an advance at which it would have woken, so that the same requests give the same answers in every run.
-Beside the API, `POST /__reset` makes everything new and `POST /__advance` with a number of seconds moves the clock.
+Beside the API, `POST /__reset` makes everything new (its body may hold `flaskTimezone` and `flaskAuth`) and
+`POST /__advance` with a number of seconds moves the clock.
 `GET /__calls` has the calls of the functions in `tasks.py`.
 
 Usage: app.py, which prints its address.
@@ -17,6 +18,7 @@ import time_machine
 from apscheduler.schedulers.base import BaseScheduler
 from flask import Flask
 from flask_apscheduler import APScheduler
+from flask_apscheduler.auth import HTTPBasicAuth
 from werkzeug.serving import WSGIRequestHandler, make_server
 from werkzeug.wrappers import Request, Response
 
@@ -57,9 +59,9 @@ class SteppedScheduler(BaseScheduler):
 class App:
     def __init__(self):
         self.traveller = None
-        self.reset()
+        self.reset({})
 
-    def reset(self):
+    def reset(self, settings):
         if self.traveller:
             self.scheduler.remove_all_jobs()
             self.advance(3600)  # lets sleeping functions end
@@ -68,9 +70,12 @@ class App:
         self.clock = self.traveller.start()
         tasks.calls.clear()
         app = Flask(__name__)
-        app.config.update(SCHEDULER_API_ENABLED=True, SCHEDULER_TIMEZONE="Etc/UTC")
+        app.config.update(SCHEDULER_API_ENABLED=True, SCHEDULER_TIMEZONE=settings.get("flaskTimezone", "Etc/UTC"))
+        if "flaskAuth" in settings:
+            app.config.update(SCHEDULER_AUTH=HTTPBasicAuth())
         self.scheduler = SteppedScheduler()
         front = APScheduler(scheduler=self.scheduler, app=app)
+        front.authenticate(lambda login: f"{login['username']}:{login['password']}" == settings["flaskAuth"])
         front.start()
         self.scheduler.step()
         self.app = app
@@ -97,7 +102,7 @@ class App:
     def __call__(self, environ, start_response):
         request = Request(environ)
         if request.path == "/__reset":
-            self.reset()
+            self.reset(json.loads(request.get_data() or "{}"))
             return Response(status=204)(environ, start_response)
         if request.path == "/__advance":
             self.advance(float(request.get_data()))

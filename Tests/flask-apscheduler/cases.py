@@ -5,6 +5,7 @@ line below it, `= STATUS body`, is what the real Flask-APScheduler answered. A b
 on the wire but that text, as `text/html`. The other lines:
 
     POST /__advance SECONDS     moves the clock, which begins at 2031-01-01T00:00:00Z and moves no other way
+    PUT /__settings JSON        as the first line of a case, sets `flaskTimezone` or `flaskAuth`
     GET /__calls                the functions that were called meanwhile
     ! REASON                    the mock is expected to differ on the next request; it is a failure if it does not
 
@@ -61,6 +62,9 @@ class Real(Server):
     def begin(self, case):
         self.send("POST", "/__reset")
 
+    def configure(self, settings):
+        self.send("POST", "/__reset", body=settings)
+
     def advance(self, seconds):
         self.send("POST", "/__advance", body=seconds)
 
@@ -83,6 +87,9 @@ class Mock(Server):
         self.base = f"/worlds/{case}"
         for name, behaviour in self.FUNCTIONS.items():
             self.control("PUT", f"functions/{name}", behaviour)
+
+    def configure(self, settings):
+        self.control("PUT", "settings", json.loads(settings))
 
     def control(self, method, path, body=None):
         answer, content = self.send(method, f"/__admin/{path}", body=body and json.dumps(body))
@@ -109,6 +116,8 @@ def shown(method, answer, content):
             if name == "Location":
                 value = re.sub(r"^http://[^/]+(/worlds/[^/]+)?", "", value)
             words.append(f"{name}:{','.join(sorted(value.replace(' ', '').split(',')))}")
+    if challenge := answer.headers.get("WWW-Authenticate"):
+        words.append(f"WWW-Authenticate:{challenge.replace(' ', '%20')}")
     if method == "HEAD":
         words.append(f"Content-Type:{answer.headers['Content-Type'].replace(' ', '')}")
     if answer.headers["Content-Type"] == "application/json":
@@ -125,12 +134,15 @@ def ask(server, line):
     if path == "/__advance":
         server.advance(rest)
         return "204"
+    if path == "/__settings":
+        server.configure(rest)
+        return "204"
     if path == "/__calls":
         calls = sorted(server.calls(), key=lambda call: (call["at"], call["func"], json.dumps(call, sort_keys=True)))
         return "200 " + json.dumps(calls)
     headers = {}
     while header := re.match(r"([A-Z][A-Za-z-]+):(\S+) ?", rest):
-        headers[header[1]] = header[2]
+        headers[header[1]] = header[2].replace("%20", " ")
         rest = rest[header.end():]
     body = ast.literal_eval(rest) if rest.startswith("b'") and rest.endswith("'") else rest.encode()
     path = path.replace("http://server", "")

@@ -13,6 +13,10 @@ final class FlaskAPScheduler {
 
     let engine: Engine
     var quirks: Set<Quirk>
+    /// The zone of new triggers that name none.
+    var zone = Zone.utc
+    /// The `user:password` that requests must send; empty for no authentication.
+    var login = ""
     let identifiers: Identifiers
     private(set) var state = State.running
     /// Whether the scheduler was stopped once: the real one then calls no function any more, but by hand.
@@ -113,6 +117,9 @@ final class FlaskAPScheduler {
                 // A slash in an id parts the path, escaped or not.
                 guard !id.contains("/"), let handler = Self.handlers[operation.id] else {
                     return FlaskProblem.unknownPath.reply
+                }
+                guard login.isEmpty || FlaskLogin.matches(call.header("Authorization"), login) else {
+                    throw FlaskProblem.accessDenied
                 }
                 var reply = try engine.store.access { db in
                     try engine.transaction(db) {

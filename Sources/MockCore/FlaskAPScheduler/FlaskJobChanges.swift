@@ -19,6 +19,7 @@ struct FlaskJobChanges {
         var rest = body
         let jobStore = rest["jobstore"] ?? .null
         rest["jobstore"] = nil
+        FlaskJobOptions.flattenTrigger(&rest)
         let trigger = try takeTrigger(from: &rest)
         var job = try request.job()
         guard jobStore.isNull || jobStore.pythonText == FlaskJob.onlyJobStore || job.state != .taken else {
@@ -33,12 +34,12 @@ struct FlaskJobChanges {
     }
 
     private func takeTrigger(from rest: inout JSONObject) throws -> JSONObject? {
-        guard let named = body["trigger"] else { return nil }
+        guard let named = rest["trigger"] else { return nil }
         guard let kind = named.stringValue.flatMap(TriggerParameters.Kind.init(rawValue:)) else {
             throw FlaskProblem.unsupportedTrigger(named.pythonText)
         }
         rest["trigger"] = nil
-        return try trigger(kind, [:], from: &rest)
+        return try trigger(kind, [:], in: request.api.zone, from: &rest)
     }
 
     /// Documented: "Update job (change interval)", PATCH with `{"seconds": 60}`. The parameters of the job's own trigger
@@ -57,7 +58,8 @@ struct FlaskJobChanges {
             old["seconds"] = nil
             old["start_date"] = nil
         }
-        return try trigger(kind, old, from: &rest)
+        // A stored trigger names its zone unless that is UTC.
+        return try trigger(kind, old, in: .utc, from: &rest)
     }
 
     private func isRefused(_ rest: JSONObject, _ kind: TriggerParameters.Kind) -> Bool {
@@ -69,7 +71,7 @@ struct FlaskJobChanges {
 
     /// Takes the trigger's parameters out of `rest`; all but jitter, which PATCH does not know.
     private func trigger(
-        _ kind: TriggerParameters.Kind, _ old: JSONObject, from rest: inout JSONObject
+        _ kind: TriggerParameters.Kind, _ old: JSONObject, in zone: Zone, from rest: inout JSONObject
     ) throws(FlaskProblem) -> JSONObject {
         var values = old
         for name in kind.parameters where name != "jitter" {
@@ -77,7 +79,8 @@ struct FlaskJobChanges {
             values[name] = value
             rest[name] = nil
         }
-        do { return try TriggerParameters(kind: kind, values: values).canonical(now: request.nowMicroseconds) } catch {
+        let parameters = TriggerParameters(kind: kind, values: values).defaulting(to: zone)
+        do { return try parameters.canonical(now: request.nowMicroseconds) } catch {
             throw .trigger(error)
         }
     }
@@ -89,6 +92,8 @@ struct FlaskJobChanges {
             defer { rest[name] = nil }
             return rest[name]
         }
+        guard take("jobstore") == nil else { throw FlaskProblem.jobStoreInTrigger }
+        guard take("id") == nil else { throw FlaskProblem.idInTrigger }
         if let value = take("func") { changed.function = try FlaskJobOptions.function(value, request.api) }
         if let value = take("args") {
             guard value.arrayValue != nil || value.objectValue != nil else { throw FlaskProblem.argsNotIterable }
@@ -106,7 +111,7 @@ struct FlaskJobChanges {
         if let value = take("max_instances") { changed.maxInstances = try FlaskJobOptions.maxInstances(value) }
         if let value = take("executor") { changed.executor = try FlaskJobOptions.executor(value) }
         let next = take("next_run_time")
-        let nextRun = try next.map(FlaskJobOptions.nextRun)
+        let nextRun = try next.map { try FlaskJobOptions.nextRun($0, in: request.api.zone) }
         guard rest.isEmpty else { throw FlaskProblem.notModifiable(rest.keys) }
         if let nextRun { try request.set(nextRun: nextRun, of: &changed) } else { try changed.save(request.db) }
         job = changed

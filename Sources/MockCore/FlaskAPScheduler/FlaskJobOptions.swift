@@ -34,10 +34,17 @@ enum FlaskJobOptions {
     }
 
     /// Null leaves a job paused.
-    static func nextRun(_ value: JSON) throws(FlaskProblem) -> String? {
-        do { return try TriggerParameters.date(value, name: "next_run_time", .zone(.utc)).map { "\($0)" } } catch {
+    static func nextRun(_ value: JSON, in zone: Zone) throws(FlaskProblem) -> String? {
+        do { return try TriggerParameters.date(value, name: "next_run_time", .zone(zone)).map { "\($0)" } } catch {
             throw .trigger(error)
         }
+    }
+
+    /// Moves the fields of `"trigger": {"type": "interval", "seconds": 30}` into the body, replacing those there.
+    static func flattenTrigger(_ body: inout JSONObject) {
+        guard let trigger = body["trigger"]?.objectValue else { return }
+        body["trigger"] = trigger["type"] ?? "date"
+        for member in trigger where member.key != "type" { body[member.key] = member.value }
     }
 
     /// Dates of a trigger may be written as people do; they are put into the library's own form before anything else.
@@ -68,11 +75,7 @@ struct NewFlaskJob {
         guard missing.isEmpty else { throw .missingArguments(missing) }
         body = try FlaskJobOptions.readDates(body, today: Zone.utc.civil(at: request.now).date)
         if body["name"]?.isTruthy != true { body["name"] = body["id"] }
-        if let old = body["trigger"]?.objectValue {
-            // The old way to write a trigger: its members stand for those of the body.
-            body["trigger"] = old["type"] ?? "date"
-            for member in old where member.key != "type" { body[member.key] = member.value }
-        }
+        FlaskJobOptions.flattenTrigger(&body)
     }
 
     func job() throws(FlaskProblem) -> FlaskJob {
@@ -91,7 +94,7 @@ struct NewFlaskJob {
             jobStore: (body["jobstore"] ?? "default").pythonText,
             replaces: body["replace_existing"]?.isTruthy ?? false, state: .pending)
         if let next = body["next_run_time"] {
-            job.nextRun = try FlaskJobOptions.nextRun(next)
+            job.nextRun = try FlaskJobOptions.nextRun(next, in: request.api.zone)
             job.state = .planned
         } else if let jitter = trigger["jitter"], jitter.doubleValue == nil, jitter.boolValue == nil,
             jitter.isTruthy || trigger["type"] == "interval"
@@ -113,7 +116,8 @@ struct NewFlaskJob {
         }
         let parameters = JSONObject(body.members.filter { !Self.options.contains($0.key) })
         do {
-            return try TriggerParameters(kind: kind, values: parameters).canonical(now: request.nowMicroseconds)
+            return try TriggerParameters(kind: kind, values: parameters)
+                .defaulting(to: request.api.zone).canonical(now: request.nowMicroseconds)
         } catch { throw .trigger(error) }
     }
 

@@ -67,7 +67,9 @@ struct FlaskPlanner {
     /// Jobs of a seed that say no next run: their triggers are put into the canonical form, and count from now.
     func planMissing() throws {
         for var job in try jobs() where try schedules.find(job: job.number) == nil {
-            let trigger = try TriggerParameters(seed: try JSON.parse(job.trigger)).canonical(now: now)
+            // A job that is already planned keeps the zone it was planned in.
+            let trigger = try TriggerParameters(seed: try JSON.parse(job.trigger))
+                .defaulting(to: job.nextRun == nil ? api.zone : .utc).canonical(now: now)
             job.trigger = JSON.object(trigger).text
             if job.state == .taken, job.nextRun == nil { job.nextRun = firstRun(of: job) }
             try job.save(db)

@@ -46,6 +46,15 @@ extension FlaskProblem {
 // MARK: The scheduler and its jobs
 
 extension FlaskProblem {
+    private static let realm = "Authentication Required"
+    static let accessDenied = FlaskProblem(
+        "Access Denied", plainly: "send the login of --flask-auth with HTTP Basic authentication",
+        Reply(
+            status: 401,
+            headers: [
+                ("Content-Type", "text/html; charset=utf-8"),
+                ("WWW-Authenticate", "Basic realm=\"\(realm)\""),
+            ], body: .text("Access Denied")))
     static let alreadyRunning = FlaskProblem("Scheduler is already running", status: 400)
     static func notRunning(status: Int) -> FlaskProblem { FlaskProblem("Scheduler is not running", status: status) }
     static func shutdownBody(type: String) -> FlaskProblem {
@@ -83,6 +92,10 @@ extension FlaskProblem {
     static let idInBody = FlaskProblem(
         "APScheduler.modify_job() got multiple values for argument 'id'",
         plainly: "the id of a job cannot be changed: leave it out of the body")
+    static let idInTrigger = FlaskProblem("The job ID may not be changed")
+    static let jobStoreInTrigger = FlaskProblem(
+        "BaseScheduler.modify_job() got multiple values for argument 'jobstore'",
+        plainly: "jobstore is not a parameter of a trigger")
     static func notModifiable(_ names: [String]) -> FlaskProblem {
         let names = names.joined(separator: ", ")
         return FlaskProblem(

@@ -38,6 +38,14 @@ struct TriggerParameters {
         self.values = values
     }
 
+    /// With the scheduler's time zone unless the parameters have a `timezone`.
+    func defaulting(to zone: Zone) -> TriggerParameters {
+        guard zone != .utc, !values.keys.contains("timezone") else { return self }
+        var values = values
+        values["timezone"] = .string(zone.identifier)
+        return TriggerParameters(kind: kind, values: values)
+    }
+
     /// - Parameter now: Microseconds since the epoch.
     func canonical(now: Int64) throws(TriggerProblem) -> JSONObject {
         let known = kind.parameters
@@ -92,7 +100,7 @@ struct TriggerParameters {
         return fields
     }
 
-    /// The zone of the scheduler unless another is named.
+    /// The named zone. For a null or empty name the library uses the host's zone, which is UTC here.
     private func clock() throws(TriggerProblem) -> ZonedTime.Clock {
         let value = values["timezone"] ?? .null
         if !value.isTruthy, kind != .date || value.isNull { return .zone(.utc) }

@@ -52,6 +52,10 @@ public struct WorldOptions: Sendable {
     public var strictContract = false
     public var clock = ClockSetting.real
     public var deliveries = Deliveries.live
+    /// The time zone of the Flask-APScheduler scheduler.
+    public var flaskTimezone = Zone.utc
+    /// The `user:password` that the Flask-APScheduler API requires; empty for no authentication.
+    public var flaskAuth = ""
     /// Host and port of this server, for the health check.
     public var address = "127.0.0.1:7070"
     /// Base URL of this world, for the built-in sinks: `http://127.0.0.1:7070`.
@@ -82,6 +86,17 @@ extension WorldOptions {
         options.apiLevel = settings.text("apiLevel").flatMap(APILevel.init(rawValue:)) ?? apiLevel
         options.profile = settings.text("profile").flatMap(Profile.init(rawValue:)) ?? profile
         options.deliveries = settings.text("deliveries").flatMap(Deliveries.init(rawValue:)) ?? deliveries
+        if let name = settings.text("flaskTimezone") {
+            guard let zone = Zone(identifier: name) else {
+                throw ControlError.body(
+                    "flaskTimezone \"\(name)\" is not a time zone", hint: "use an IANA name such as Asia/Shanghai")
+            }
+            options.flaskTimezone = zone
+        }
+        options.flaskAuth = settings.text("flaskAuth") ?? flaskAuth
+        guard options.flaskAuth.isEmpty || options.flaskAuth.contains(":") else {
+            throw ControlError.body("flaskAuth has no colon", hint: "use USER:PASSWORD, or \"\" for no authentication")
+        }
         guard let switches = settings.json["quirks"] else { return options }
         guard let object = switches.objectValue else { throw ControlError.body("quirks is not an object") }
         for (name, value) in object {

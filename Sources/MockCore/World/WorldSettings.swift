@@ -52,6 +52,7 @@ extension World {
         scheduler0.use(options)
         scheduler0.differences.switches = options.quirks
         flask.quirks = scheduler0.quirks
+        (flask.zone, flask.login) = (options.flaskTimezone, options.flaskAuth)
     }
 
     /// The options of the world with the settings of its store.

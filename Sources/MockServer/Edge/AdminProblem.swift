@@ -51,6 +51,7 @@ enum AdminProblem {
             (
                 "requests from the origin \(origin) are not allowed",
                 "send no Origin header or this server's own; a proxy must forward the Host header"
+                    + ". For the Flask-APScheduler API, use --allowed-origin"
             )
         case .foreignHost(let host):
             (

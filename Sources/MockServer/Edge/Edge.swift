@@ -36,9 +36,13 @@ struct Edge: Sendable {
         switch Destination(path: request.path[...], flaskPrefix: flaskPrefix) {
         case .api(let name, let path): return await callAPI(request.routed(to: path), world: name)
         case .flask(let name, let path):
-            // This API requires no key, so foreign web pages are kept out.
-            if let refusal = refuseForeignPage(request) { return refusal }
-            return await callAPI(request.routed(to: path), world: name)
+            // This API requires no key, so web pages are kept out unless their origin is allowed.
+            let cors = admin.pages.corsHeaders(for: request)
+            let origin = cors.isEmpty ? request.header("Origin") : nil
+            if let problem = admin.pages.problem(host: request.header("Host"), origin: origin) { return problem.reply }
+            var reply = await callAPI(request.routed(to: path), world: name)
+            reply.headers += cors
+            return reply
         case .admin(let name, let path):
             let call = request.routed(to: path)
             guard let reply = await admin.answer(call, world: name) else { return .pageNotFound }

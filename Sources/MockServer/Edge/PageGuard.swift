@@ -1,3 +1,5 @@
+import MockCore
+
 /// Keeps web pages away from what asks for no key: any page a developer has open could otherwise wipe the mock that runs
 /// beside the browser, or read it under a name that its owner lets point to this machine.
 ///
@@ -6,6 +8,22 @@
 struct PageGuard: Sendable {
     /// Names with a dot under which this server may be called.
     var allowedHosts: Set<String> = []
+    /// Origins whose pages may call the Flask-APScheduler API.
+    var allowedOrigins: Set<String> = []
+
+    /// The CORS response headers for a request from an allowed origin; empty for any other request.
+    func corsHeaders(for call: Call) -> [(name: String, value: String)] {
+        guard let origin = call.header("Origin"), allowedOrigins.contains(origin.lowercased()) else { return [] }
+        var headers: [(name: String, value: String)] = [
+            ("Access-Control-Allow-Origin", origin), ("Access-Control-Allow-Credentials", "true"), ("Vary", "Origin"),
+        ]
+        guard call.method == "OPTIONS" else { return headers }
+        headers.append(("Access-Control-Allow-Methods", "GET, HEAD, POST, PATCH, DELETE"))
+        if let names = call.header("Access-Control-Request-Headers") {
+            headers.append(("Access-Control-Allow-Headers", names))
+        }
+        return headers
+    }
 
     /// What keeps a call out; nil when it may pass.
     func problem(host: String?, origin: String?) -> AdminProblem? {

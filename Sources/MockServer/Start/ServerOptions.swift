@@ -16,6 +16,8 @@ public struct ServerOptions: Sendable {
     public var admin = AdminAccess.everyone
     /// Names with a dot, in lower case, under which the control API may be called. (Others may be a stranger's page.)
     public var allowedHosts: Set<String> = []
+    /// Origins, such as `http://localhost:5173`, whose web pages may call the Flask-APScheduler API.
+    public var allowedOrigins: Set<String> = []
     /// Where each world answers as Flask-APScheduler.
     public var flaskPrefix = "/scheduler"
     /// A PEM file with certificate authorities that receivers of webhooks may be signed by, besides the system's.

@@ -65,6 +65,8 @@ struct WorldFlags: ParsableArguments {
     @Flag(help: "Return 500 instead of a response that violates the OpenAPI document.")
     var strictContract = false
 
+    @OptionGroup var flask: FlaskFlags
+
     /// The options for the core, from the flags, the environment and the defaults.
     func options(_ environment: Environment) throws(CommandFailure) -> WorldOptions {
         var options = try profileFile.read(environment)?.options ?? WorldOptions()
@@ -78,6 +80,7 @@ struct WorldFlags: ParsableArguments {
         if let value = try environment.value(leaseTTL, "lease-ttl") { options.leaseTTL = value.span }
         if let value = try environment.value(maxEvents, "max-events") { options.maxEvents = value.number }
         options.strictContract = try environment.isSet(strictContract, "strict-contract")
+        try flask.apply(to: &options, environment)
         return options
     }
 

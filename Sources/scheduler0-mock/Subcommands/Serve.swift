@@ -45,6 +45,8 @@ struct Serve: ParsableCommand {
         help: ArgumentHelp("The path prefix of the Flask-APScheduler API. (default: /scheduler)", valueName: "path"))
     var flaskPrefix: String?
 
+    @OptionGroup var cors: OriginFlags
+
     @OptionGroup var trust: TrustFlags
 
     @OptionGroup(title: "Worlds")
@@ -93,6 +95,7 @@ struct Serve: ParsableCommand {
         guard options.databasePath != "" else { throw .cannotStart("--database: the path is empty") }
         let hosts = try environment.value(nil as String?, "allowed-host")?.split(separator: ",").map(String.init) ?? []
         options.allowedHosts = Set((allowedHost.isEmpty ? hosts : allowedHost).map { $0.lowercased() })
+        options.allowedOrigins = try cors.origins(environment)
         if let prefix: String = try environment.value(flaskPrefix, "flask-prefix") {
             guard prefix.hasPrefix("/"), prefix.count > 1, !prefix.hasSuffix("/") else {
                 throw .cannotStart(
