@@ -54,6 +54,8 @@ struct Proxy: ParsableCommand {
             "Fail on the real server's known deviations (documented) or only list them (server). (default: documented)")
     var profile: Profile?
 
+    @OptionGroup var profileFile: ProfileFileFlags
+
     @OptionGroup var connection: ConnectionFlags
 
     @OptionGroup var document: DocumentFlags
@@ -108,8 +110,9 @@ struct Proxy: ParsableCommand {
         options.answersErrors = try environment.isSet(errors, "errors")
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
         options.failsOnIgnored = try ignored.fails(environment)
-        let profile = try environment.value(profile, "profile")
-        options.knownDeviations = Habit.ofExchanges { _ in profile == .server }
+        let file = try profileFile.read(environment)
+        let profile = try environment.value(profile, "profile") ?? file?.profile
+        options.knownDeviations = Habit.ofExchanges { file?.quirks[$0] ?? (profile == .server) }
         return options
     }
 }

@@ -11,9 +11,7 @@ import zlib
 
 import pytest
 from scheduler0_mock import Server
-from scheduler0_mock.binary import find_program
 
-PROGRAM = find_program(None)
 LOGIN = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 JSON = {"Content-Type": "application/json"}
 ERROR = b'{"data":"request body required","success":false}'
@@ -47,7 +45,7 @@ def start():
     with contextlib.ExitStack() as stack:
 
         def start(url, *options):
-            command = [PROGRAM, "proxy", "--target", url, "--listen", "127.0.0.1:0", *options]
+            command = ["scheduler0-mock", "proxy", "--target", url, "--listen", "127.0.0.1:0", *options]
             process = stack.enter_context(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))
             stack.callback(process.kill)
             return Proxy(process)
@@ -125,6 +123,24 @@ def test_only_readable_codings_are_offered(start, target):
         assert target.received[0]["Accept-Encoding"] == forwarded
 
 
+def test_a_preflight_passes_but_other_options_requests_do_not(start, target):
+    target.response = 204, {"Access-Control-Allow-Methods": "POST"}, b""
+    for headers, status, exit_code in [({"Access-Control-Request-Method": "POST"}, 204, 0), ({}, 502, 1)]:
+        proxy = start(target.url, "--errors", "--strict-requests")
+        response, _ = proxy.send("OPTIONS", "/api/v1/jobs", headers={"Origin": "http://localhost:5173", **headers})
+        assert (response.status, proxy.exit_code()) == (status, exit_code)
+
+
+@pytest.mark.parametrize(("quirks", "exit_code"), [({}, 0), ({"double-body": False}, 1)])
+def test_a_profile_file_selects_the_known_deviations(start, target, tmp_path, quirks, exit_code):
+    file = tmp_path / "profile.json"
+    file.write_text(json.dumps({"profile": "server", "quirks": quirks}))
+    proxy = start(target.url, "--profile-file", str(file))
+    target.response = 400, {}, ERROR * 2
+    proxy.send("PUT", "/api/v1/jobs/1", b"")
+    assert proxy.exit_code() == exit_code
+
+
 DEVIATIONS = {
     "double-body": ("PUT", "/api/v1/jobs/1", b"", 400),
     "followers-answer-twice": ("POST", "/worlds/follower/api/v1/projects", b"{}", 302),
@@ -136,7 +152,7 @@ DEVIATIONS = {
 @pytest.mark.parametrize("quirk", DEVIATIONS)
 def test_known_deviations_pass_only_with_the_profile(start, quirk):
     *request, status = DEVIATIONS[quirk]
-    with Server(binary=PROGRAM, profile="server") as server:
+    with Server(profile="server") as server:
         server.world("follower").call("PUT", "faults/follower", {})
         for options, exit_code in [([], 1), (["--profile", "server", "--errors"], 0)]:
             proxy = start(server.url, *options)
