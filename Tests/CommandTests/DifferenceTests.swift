@@ -16,7 +16,7 @@ struct DifferenceTests {
                 "scheduler0-mock exec: 1 requests served, 0 contract violations",
                 "scheduler0-mock exec: the real server would have done otherwise:",
                 "  unknown-executor-is-zero (1): the real server answers 200: an executor with id 0 and empty values",
-                "    Look at the id of the answer.",
+                "    Treat an executor with id 0 as not found.",
             ])
         #expect(result.exitCode == 0)
         let strict = try await Program.run("exec", "--fail-on-differences", "--", "sh", "-c", Self.script)

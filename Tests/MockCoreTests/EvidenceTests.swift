@@ -24,7 +24,7 @@ import WireJSON
             "projectId": 123, "executorId": 456, "timezone": "UTC", "spec": "0 0 9 * * *", "createdBy": "t",
         ]
         let request = test.call("POST", "/jobs", [job]).data.text.dropFirst().dropLast()
-        _ = test.call("GET", "/async-tasks/\(request)")
+        for _ in 1...2 { test.call("GET", "/async-tasks/\(request)") }
         let output = test.call("GET", "/async-tasks/\(request)").data["output"]?.stringValue ?? ""
         let made = try JSON.parse(output)[0]
         #expect(made?["lastExecutionDate"] == "2026-01-01T00:00:00Z")

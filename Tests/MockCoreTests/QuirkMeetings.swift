@@ -102,6 +102,14 @@ extension TestWorld {
             let job = soundJob(["executorId": localExecutor()])
             try advance(by: "P1D")
             return "\(log(job))"
+        case .cronLibrarySyntax: return accepts(["spec": "0 0 9, * * *"])
+        case .repeatedHourRunsTwice:
+            let job = soundJob(["spec": "0 30 2 * * *", "timezone": "CET", "startDate": "2027-10-30T02:30:00+02:00"])
+            return explain(job).text
+        case .cronSearchFiveYears:
+            return explain(soundJob(["spec": "0 0 0 29 2 */7", "startDate": "2032-02-29T00:00:00Z"])).text
+        case .strictJobDecoding: return accepts(["endDate": ""])
+        case .localJobsLogFirstRun: return "\(log(soundJob(["executorId": localExecutor()])))"
         case .lastExecutionUnset:
             let job = soundJob()
             try advance(by: "P1D")
@@ -247,7 +255,7 @@ extension TestWorld {
         case .errorObjects: return call("GET", "/accounts/99", as: Self.theOperator).text
         case .doubleBody: return call("PUT", "/jobs/1").text
         case .zeroDates: return call("GET", "/jobs/\(soundJob())").text
-        case .patchNeedsTrigger, .schedulerNeverRecovers: return ""
+        case .patchNeedsTrigger, .schedulerNeverRecovers, .endlessCronSearch, .unusualClockChanges: return ""
         case .noAllowHeader: return "\(call("PATCH", "/jobs").headers.count)"
         }
     }

@@ -12,8 +12,8 @@ import WireJSON
         }
     }
 
-    /// Those of the second API have tests beside its own.
-    @Test(arguments: Quirk.allCases.filter { !$0.facts.rows.isEmpty })
+    /// Flask quirks are tested with that API, and those that only warn in `Tests/e2e/test_observed.py`.
+    @Test(arguments: Quirk.allCases.filter { $0.facts.evidence != .flask && !$0.isWarningOnly })
     func changesTheOutcomeAndIsToldWhereItIsOff(_ quirk: Quirk) throws {
         let documented = try world(quirk, isOn: false)
         let real = try world(quirk, isOn: true)
@@ -46,7 +46,7 @@ import WireJSON
         _ = test.call("GET", "/executors/98")
         let told = test.control("GET", "differences").json["differences"]
         #expect(told?[0]?["count"] == 2)
-        #expect(told?[0]?["instead"] == "Look at the id of the answer.")
+        #expect(told?[0]?["instead"] == "Treat an executor with id 0 as not found.")
     }
 
     @Test func theSpecOfFiveFieldsIsExplained() throws {

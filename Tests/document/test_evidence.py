@@ -6,7 +6,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 EVIDENCE = ROOT / "docs/evidence"
-NUMBERED = ["server-behaviour", "sdk-behaviour", "schedule-language", "flask-apscheduler"]
+NUMBERED = ["server-behaviour", "sdk-behaviour", "schedule-language", "flask-apscheduler", "observed"]
 
 
 def sections(text):

@@ -1,4 +1,4 @@
-"""Whether a green run foretells what would be red on the real server, and nothing else.
+"""Whether the reported differences predict the failures under `--profile server`. Both sides are the mock.
 
 The tests of a small service run against the documented profile, then against `--profile server`. Then each test runs
 again with those quirks alone that it was told of: it must end as it did under the whole profile, so the list was complete.
@@ -47,9 +47,9 @@ def check(arguments):
     for name, test in server.items():
         if explained[name]["passed"] != test["passed"]:
             there = "green" if test["passed"] else f"red ({test['error']})"
-            faults.append(f"{name}: {there} on the real server, but not by {told[name] or 'anything told'}")
+            faults.append(f"{name}: {there} under --profile server, but not by {told[name] or 'anything told'}")
         if test["told"]:
-            faults.append(f"{name}: told under the real server's own profile: {test['told']}")
+            faults.append(f"{name}: told under --profile server: {test['told']}")
 
     for number in range(max(map(len, told.values()))):
         alone = {name: [quirks[number]] for name, quirks in told.items() if number < len(quirks)}
@@ -61,7 +61,7 @@ def check(arguments):
     red = [name for name, test in server.items() if not test["passed"]]
     for name in server:
         print(f"  {'red  ' if name in red else 'green'} {name}: {', '.join(told[name]) or '-'}")
-    print(f"{len(server)} tests, {len(red)} of them red on the real server; {len(faults)} faults in what was foretold")
+    print(f"{len(server)} tests, {len(red)} of them fail under the mock's --profile server; {len(faults)} wrong predictions")
     return faults
 
 

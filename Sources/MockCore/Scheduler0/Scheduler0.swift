@@ -1,4 +1,5 @@
 import CivilTime
+import Scheduler0API
 import WireJSON
 
 /// The Scheduler0 API of one world: what it keeps beside the store, and how the engine learns of its jobs.
@@ -17,8 +18,10 @@ final class Scheduler0 {
     let credentials = CredentialCache()
     var quotaCounts = AIQuotaCounts()
     var fewerExecutions = FewerExecutions()
-    /// Tasks that nobody has asked for yet, where the first answer is another: see `Quirk.taskEventsFirst`.
-    var unseenTasks: Set<Int64> = []
+    /// Accounts that have paid for a prompt with a token: see `Quirk.promptsCostNoToken`.
+    var tokenSpenders: Set<Int64> = []
+    /// For each task, the state change to return next in place of the task: see `Quirk.taskEventsFirst`.
+    var taskEvents: [Int64: TaskState] = [:]
     var taskPace = TaskPace.immediate
     var prompts = PromptScript.none
     /// Whether any executor has a script; asking the store at every run would cost too much.
@@ -58,7 +61,8 @@ final class Scheduler0 {
         quotaCounts = AIQuotaCounts()
         pastRuns = PastRuns()
         fewerExecutions = FewerExecutions()
-        unseenTasks = []
+        tokenSpenders = []
+        taskEvents = [:]
         taskPace = try engine.value("task_pace", db).map { TaskPace(ControlValues(try JSON.parse($0))) } ?? .immediate
         prompts = try engine.value("prompts", db).map { PromptScript(ControlValues(try JSON.parse($0))) } ?? .none
         hasScripts = try db.count("SELECT COUNT(*) FROM outcome_scripts") > 0

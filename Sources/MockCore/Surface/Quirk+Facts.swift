@@ -1,27 +1,31 @@
-/// What a quirk is about. `docs/differences.md` and `scheduler0-mock differences` are made from this.
+/// Describes a quirk. `docs/differences.md` and `scheduler0-mock differences` are generated from this.
 public struct QuirkFacts: Sendable {
-    /// Rows of server-behaviour 13.2; none for what other parts of it tell.
+    /// Rows of server-behaviour 13.2; empty for quirks that are described elsewhere.
     public let rows: [Int]
-    /// What the documents say, or lead to expect.
+    /// What the API documentation says or implies.
     public let documents: String
     /// What the real server does.
     public let server: String
-    /// What to write so that both do the same.
+    /// How to write a client that works with both.
     public let instead: String
-    /// Whether a request that meets it is told. What differs only in form, or only by chance, is not.
+    /// Whether the mock reports a difference when the quirk would have changed an outcome.
     public let isTold: Bool
-    /// The oldest server that was seen to do it.
-    public let since: String
+    /// How the behaviour is known.
+    package let evidence: QuirkEvidence
+
+    /// The year of the oldest version known to have the quirk.
+    public var since: String { evidence.oldestVersion }
 
     fileprivate init(
-        _ rows: [Int], _ documents: String, server: String, instead: String, isTold: Bool = true, since: String = "2026"
+        _ rows: [Int], _ documents: String, server: String, instead: String, isTold: Bool = true,
+        evidence: QuirkEvidence = .source
     ) {
         self.rows = rows
         self.documents = documents
         self.server = server
         self.instead = instead
         self.isTold = isTold
-        self.since = since
+        self.evidence = evidence
     }
 }
 
@@ -30,330 +34,427 @@ extension Quirk {
         switch self {
         case .cronSecondsFirst:
             QuirkFacts(
-                [18, 19], "Five cron fields begin with the minute, six with the second.",
-                server: "The first field is always the second; with five fields the day of the week is missing.",
-                instead: "Write six fields: `0 0 9 * * *` for 09:00 each day.")
+                [18, 19], "A five-field cron spec starts with the minute, a six-field spec with the second.",
+                server: "The first field is always the second. A five-field spec has no day of the week.",
+                instead: "Write six fields: `0 0 9 * * *` for 09:00 each day.",
+                evidence: .run)
         case .firstRunAtOnce:
             QuirkFacts(
-                [74, 76], "A recurring job without startDate runs first at the next time of its spec.",
-                server: "It runs at once, and then by its spec; startDate reads as the time of creation.",
-                instead: "Send a startDate that is a time of the spec.")
+                [74, 76], "A recurring job without startDate first runs at the next time that matches its spec.",
+                server: "The job runs immediately and then follows its spec. startDate is set to the creation time.",
+                instead: "Send a startDate that matches the spec.",
+                evidence: .sourceUnlike2024("the first run follows the spec"))
         case .firstRunAtStartDate:
             QuirkFacts(
-                [75], "A recurring job runs by its spec from startDate on.",
-                server: "The first run is at startDate itself, whether the spec names it or not.",
-                instead: "Send a startDate that is a time of the spec.")
+                [75], "A recurring job follows its spec from startDate on.",
+                server: "The first run is at startDate, even if that time does not match the spec.",
+                instead: "Send a startDate that matches the spec.",
+                evidence: .sourceUnlike2024("it ignores startDate and endDate"))
         case .zuluDatesAreLocal:
             QuirkFacts(
-                [73], "A date that ends in Z is an instant.",
-                server:
-                    "In a job with another timezone its clock time counts as local time of that zone, at each PUT again.",
-                instead: "Write the offset of the zone: `2026-01-01T09:00:00-05:00`.")
+                [73], "A date that ends in Z is in UTC.",
+                server: "The date is read as local time in the job's time zone, and shifted again by every PUT.",
+                instead: "Send dates with the offset of the job's time zone: `2026-01-01T09:00:00-05:00`.")
         case .plannedRunStays:
             QuirkFacts(
-                [77], "New dates and a new timezone take effect at once.",
-                server: "The run already planned stays; they count only after it.",
-                instead: "Delete the job and create it anew.")
+                [77], "Changing a job's dates or time zone takes effect immediately.",
+                server: "The run that is already scheduled does not move. The change applies to later runs.",
+                instead: "To reschedule a job, delete it and create a new one.")
         case .idleJobsStayIdle:
             QuirkFacts(
-                [78], "A job that is set active again runs again.",
-                server: "Once its turn came while it was inactive, it has left the queue and does not come back.",
-                instead: "Delete the job and create it anew.")
+                [78], "A reactivated job runs again.",
+                server: "A job that became due while it was inactive never runs again.",
+                instead: "Create a new job instead of reactivating an inactive one.")
         case .retriesOfRetries:
             QuirkFacts(
-                [82, 83], "A failed run is tried again up to retryMax times.",
-                server:
-                    "A webhook is called retryMax + 1 times in each of retryMax + 1 attempts; a one-time job has one attempt.",
-                instead: "Let the receiver bear repeated calls, and keep retryMax small.")
+                [82, 83], "A failed run is retried up to retryMax times, and every attempt is logged.",
+                server: "A run has up to retryMax + 1 attempts (one for a one-time job). Each makes up to "
+                    + "retryMax + 1 webhook calls and logs one execution.",
+                instead: "Make the receiver idempotent, keep retryMax small, and do not count calls by failed executions.",
+                evidence: .sourceUnlike2024("it has no retryMax and does not retry a 500"))
         case .attemptsArePaid:
             QuirkFacts(
-                [84], "The execution count goes down by one for each execution.",
-                server: "It goes down for each attempt, retries included.",
-                instead: "Keep executions in reserve for retries.")
+                [84], "Each run counts once against the account's execution quota.",
+                server: "Each attempt counts, including retries.",
+                instead: "Leave room in the execution quota for retries.")
         case .executionsNeverRenewed:
             QuirkFacts(
-                [86], "The execution count is a monthly one, given anew at nextResetDate.",
-                server: "Nothing gives it anew: at 0 all jobs of the account stay inactive.",
-                instead: "Add executions with PUT /accounts/{id}/execution-count in time.")
+                [86], "The execution quota is renewed every month, at nextResetDate.",
+                server: "The quota is never renewed. At 0, all jobs of the account stay inactive.",
+                instead: "Add executions with PUT /accounts/{id}/execution-count before the quota runs out.")
         case .noLeases:
             QuirkFacts(
-                [92], "A local executor holds a lease that each pull renews; a run nobody pulled has failed.",
-                server: "There is no lease, and a run nobody pulled leaves no row.",
-                instead: "Watch the executor itself; the log does not show that it is gone.")
+                [92], "A local executor renews a lease with each pull. A run that no executor pulled fails.",
+                server: "There are no leases. A run that no executor pulled is not logged.",
+                instead: "Monitor the local executor directly: the execution log does not show that it has stopped.")
         case .lastExecutionUnset:
             QuirkFacts(
-                [79], "lastExecutionDate is the last run of a job.",
-                server: "It reads year 1, however often the job has run.",
-                instead: "Ask GET /executions for the last run.", isTold: false)
-
+                [79], "lastExecutionDate is the time of a job's last run.",
+                server: "lastExecutionDate is always `0001-01-01T00:00:00Z`.",
+                instead: "Read the last run from GET /executions.", isTold: false,
+                evidence: .run)
         case .executorRequired:
             QuirkFacts(
-                [7], "executorId is optional.", server: "A job without it is refused (400).",
+                [7], "executorId is optional.",
+                server: "A job without executorId is rejected with 400.",
                 instead: "Send executorId with each job.")
         case .jobCreatorRequired:
             QuirkFacts(
-                [43], "createdBy is optional.", server: "A job without it is refused (400).",
+                [43], "createdBy is optional.",
+                server: "A job without createdBy is rejected with 400.",
                 instead: "Send createdBy with each job.")
         case .pastDatesRefused:
             QuirkFacts(
-                [43], "startDate and endDate may lie in the past.",
-                server: "A new job with such a date is refused (400).", instead: "Send dates to come.")
+                [43], "startDate and endDate may be in the past.",
+                server: "A new job with a past date is rejected with 400.",
+                instead: "Send a startDate and endDate in the future.",
+                evidence: .sourceUnlike2024("it accepts past dates"))
         case .datesNeedOffset:
             QuirkFacts(
-                [72], "Dates without an offset, or without a time, are not mentioned.",
-                server: "They are refused (422).", instead: "Write the whole date: `2026-01-01T09:00:00+01:00`.")
+                [72], "Dates without a UTC offset or a time are not mentioned.",
+                server: "Such dates are rejected with 422.",
+                instead: "Send full RFC 3339 dates: `2026-01-01T09:00:00+01:00`.",
+                evidence: .run)
         case .retryMaxThree:
             QuirkFacts(
-                [43], "retryMax goes up to 15.",
-                server: "More than 3 is refused (400), unless the account has feature 1.",
-                instead: "Send at most 3, or add feature 1 to the account.")
+                [43], "retryMax can be up to 15.",
+                server: "A value above 3 is rejected with 400 unless the account has feature 1.",
+                instead: "Send a retryMax of at most 3, or add feature 1 to the account.")
         case .specImmutable:
             QuirkFacts(
-                [43], "PUT changes the spec of a job.", server: "Another spec is refused (400).",
-                instead: "Delete the job and create it anew.")
+                [43], "PUT can change a job's spec.",
+                server: "A different spec is rejected with 400.",
+                instead: "To change the spec, delete the job and create a new one.",
+                evidence: .partlyRun("it keeps the spec but returns 200"))
         case .updateNeedsProject:
             QuirkFacts(
-                [22], "PUT of a job needs modifiedBy only, and can move it to another project.",
-                server: "Without projectId it is refused (404); the project never changes.",
-                instead: "Send the job's own projectId with each PUT.")
+                [22], "PUT /jobs/{id} requires only modifiedBy and can move the job to another project.",
+                server: "A request without projectId is rejected with 404. The project never changes.",
+                instead: "Send the job's current projectId with each PUT.",
+                evidence: .partlyRun("it keeps the project but does not require projectId"))
         case .deletedJobsReadable:
             QuirkFacts(
-                [69], "A deleted job is gone.", server: "GET still answers it, with deletedBy; DELETE again is a 204.",
-                instead: "Take a job with deletedBy for gone.")
+                [69], "A deleted job returns 404.",
+                server: "GET still returns the job, with deletedBy set. A second DELETE returns 204.",
+                instead: "Treat a job that has deletedBy as deleted.",
+                evidence: .sourceUnlike2024("it returns 404"))
         case .deletedJobsComeBack:
             QuirkFacts(
-                [70], "A deleted job cannot be changed.", server: "PUT brings it back.",
-                instead: "Do not send PUT for a job that may have been deleted.")
+                [70], "A deleted job cannot be updated.",
+                server: "PUT restores the deleted job.",
+                instead: "Do not send PUT for a job that may have been deleted.",
+                evidence: .sourceUnlike2024("it returns 404"))
         case .deletedOwnersAccepted:
             QuirkFacts(
-                [71], "Jobs cannot name a deleted project or executor.", server: "They can.",
-                instead: "Make sure that both exist before you create the job.")
+                [71], "A job cannot refer to a deleted project or executor.",
+                server: "Such a job is accepted.",
+                instead: "Check that the project and the executor exist before creating a job.",
+                evidence: .sourceUnlike2024("it rejects a deleted project"))
         case .systemAccountUnchecked:
             QuirkFacts(
-                [94], "The rules for jobs hold in every account.", server: "The System account (1) skips them.",
-                instead: "Work in an account of your own.")
+                [94], "Jobs are validated in every account.",
+                server: "Jobs of the System account (ID 1) are not validated.",
+                instead: "Use an account other than the System account.")
         case .taskEventsFirst:
             QuirkFacts(
-                [28], "GET /async-tasks/{id} waits until the task has ended, and answers it whole.",
-                server: "The first GET may answer state 1, without output and with year 1 for a date.",
-                instead: "Ask again until the state is 2 or 3.", isTold: false)
-
+                [28], "GET /async-tasks/{id} waits for the task to finish and returns it with its output.",
+                server: "A GET that had to wait returns state 1 or state 2 with empty output and a dateCreated in year 1.",
+                instead: "Poll until the state is 3, or the state is 2 and the output is not empty.", isTold: false,
+                evidence: .run)
         case .unknownExecutorIsZero:
             QuirkFacts(
-                [24], "GET of an unknown executor is a 404.",
-                server: "It is a 200 with id 0 and empty values; a deleted one is answered in full.",
-                instead: "Look at the id of the answer.")
+                [24], "GET returns 404 for an unknown executor.",
+                server: "GET returns 200 with id 0 and empty fields. A deleted executor is returned in full.",
+                instead: "Treat an executor with id 0 as not found.")
         case .unknownExecutorDeleteIsBadRequest:
             QuirkFacts(
-                [47], "DELETE of an unknown executor is a 404.", server: "It is a 400 about the account.",
-                instead: "Take both for gone.")
+                [47], "DELETE returns 404 for an unknown executor.",
+                server: "DELETE returns 400 with a message about the account.",
+                instead: "Treat both 400 and 404 as not found.")
         case .deletedExecutorsWork:
             QuirkFacts(
-                [91], "A deleted executor is gone, and its jobs fail.",
-                server:
-                    "It leaves the lists only: it can be changed, tried out and pulled, and its jobs are delivered.",
-                instead: "Delete the jobs of an executor before the executor.")
+                [91], "A deleted executor no longer exists, and its jobs fail.",
+                server: "The executor is only hidden from lists. It can be updated, test-invoked and pulled, and "
+                    + "its jobs still run.",
+                instead: "Delete an executor's jobs before deleting the executor.")
         case .executorUpdateNeedsType:
             QuirkFacts(
-                [88], "PUT of an executor can name one member only.", server: "Without type it is refused (400).",
-                instead: "Send name, type and all members of that type each time.")
+                [88], "PUT /executors/{id} accepts a single field.",
+                server: "A request without type is rejected with 400.",
+                instead: "Send name, type and all fields of that type with each PUT.")
         case .executorUpdateClears:
             QuirkFacts(
-                [89], "PUT of an executor keeps what it does not name.",
-                server: "name, description, tags, command, workingDir and payloadAggregation are cleared.",
-                instead: "Send name, type and all members of that type each time.")
+                [89], "PUT /executors/{id} keeps an omitted name or command.",
+                server: "An omitted name is cleared, like description, tags, workingDir and payloadAggregation. A "
+                    + "local executor without command is rejected.",
+                instead: "Send all of the executor's fields with each PUT.")
         case .executorUpdateAnswersFirst:
             QuirkFacts(
-                [23], "PUT of an executor answers that executor.",
-                server: "It answers executor 1, whichever was changed.",
+                [23], "PUT /executors/{id} returns the updated executor.",
+                server: "The response contains executor 1, whichever executor was updated.",
                 instead: "Read the executor again after PUT.")
         case .anyExecutorType:
             QuirkFacts(
-                [90], "The type of an executor is one of three words.",
-                server: "Any text that contains one of them is accepted.",
-                instead: "Write `webhook_url`, `cloud_function` or `local`.")
+                [90], "An executor's type is one of three values.",
+                server: "Any string that contains one of the three values is accepted.",
+                instead: "Set type to `webhook_url`, `cloud_function` or `local`.")
         case .pullListsInactiveJobs:
             QuirkFacts(
-                [21], "A local executor pulls active jobs only.", server: "It gets the inactive and ended ones, too.",
+                [21], "A local executor pulls only active jobs.",
+                server: "The response also contains inactive and ended jobs.",
                 instead: "Skip jobs whose status is not active or whose endDate has passed.")
         case .anyReportState:
             QuirkFacts(
-                [93], "The state of a reported run is 0, 1 or 2.", server: "Any number is accepted.",
-                instead: "Report 0, 1 or 2.")
-
+                [93], "The state of a reported run is 0, 1 or 2.",
+                server: "Any number is accepted.",
+                instead: "Report only the states 0, 1 and 2.")
         case .archivedAuthenticates:
             QuirkFacts(
-                [26], "An archived credential is disabled.", server: "It still authenticates.",
-                instead: "Delete a credential that must no longer work.")
+                [26], "An archived credential is disabled.",
+                server: "An archived credential still authenticates.",
+                instead: "To revoke a credential, delete it.",
+                evidence: .run)
         case .accountHeaderEverywhere:
             QuirkFacts(
-                [17], "Accounts and features need no X-Account-ID, and an admin key may name any account.",
-                server: "An API key works only with the X-Account-ID of its own account (401).",
-                instead: "Send X-Account-ID always; use the operator's login for other accounts.")
+                [17], "Account and feature endpoints need no X-Account-ID, and an admin key can act for any account.",
+                server: "An API key is rejected with 401 unless X-Account-ID is its own account.",
+                instead: "Always send X-Account-ID. Use the operator login for other accounts.")
         case .missingAccountIsServerError:
             QuirkFacts(
-                [55], "A missing X-Account-ID is a 400 everywhere.",
-                server: "To an operator it is a 500 at /ai/settings, /ai/prompt-requests and /local-executors.",
-                instead: "Send X-Account-ID always.")
+                [55], "A missing X-Account-ID returns 400.",
+                server: "An operator gets 500 from /ai/settings, /ai/prompt-requests and /local-executors.",
+                instead: "Always send X-Account-ID.")
         case .scopesRequired:
             QuirkFacts(
-                [4], "A credential can be created without scopes.", server: "It is refused (400).",
+                [4], "A credential can be created without scopes.",
+                server: "A credential without scopes is rejected with 400.",
                 instead: "Send scopes, such as `[\"read\", \"write\", \"execute\"]`.")
         case .plaintextSecretOnly:
             QuirkFacts(
-                [3], "A new credential has its secret in apiSecret.", server: "It stands in plaintextSecret only.",
-                instead: "Read plaintextSecret.", isTold: false)
+                [3], "A new credential's secret is in apiSecret.",
+                server: "The secret is only in plaintextSecret.",
+                instead: "Read the secret from plaintextSecret.", isTold: false,
+                evidence: .sourceUnlike2024("it returns apiSecret on every read"))
         case .unknownCredentialIsBadRequest:
             QuirkFacts(
-                [46], "An unknown credential is a 404.",
-                server: "GET and DELETE answer 400 with `code: 404` in the text.",
-                instead: "Take both for gone.")
+                [46], "An unknown credential returns 404.",
+                server: "GET and DELETE return 400 with `code: 404` in the message.",
+                instead: "Treat both 400 and 404 as not found.",
+                evidence: .partlyRun("GET returns 400 but DELETE returns 204"))
         case .bodyIdWins:
             QuirkFacts(
-                [66], "The path names the credential or executor that PUT changes.",
-                server: "An id in the body wins over that of the path.", instead: "Send no id in the body.")
+                [66], "PUT updates the credential or executor whose ID is in the path.",
+                server: "An id in the body overrides the ID in the path.",
+                instead: "Do not send id in the body.",
+                evidence: .partlyRun("credentials only, as it has no executors"))
         case .projectSyntaxIsBadRequest:
             QuirkFacts(
-                [56], "Malformed JSON is a 422.", server: "At POST and PUT of projects it is a 400.",
-                instead: "Take both for a fault of the request.")
+                [56], "Malformed JSON or a field of the wrong type returns 422.",
+                server: "Creating or updating a project returns 400 instead.",
+                instead: "Treat both 400 and 422 as an invalid request.",
+                evidence: .run)
         case .nullBreaksOff:
             QuirkFacts(
-                [57], "A body of `null` is one without members.",
-                server: "At PUT of a job, POST and PUT of projects the connection is closed without an answer.",
-                instead: "Send an object.")
-
+                [57], "A body of `null` is read as an empty object.",
+                server: "Updating a job, or creating or updating a project, closes the connection without a response.",
+                instead: "Send a JSON object as the body.",
+                evidence: .sourceUnlike2024("it responds normally"))
         case .orderByModifiedByFails:
             QuirkFacts(
-                [29], "Lists can be ordered by modified_by.", server: "That fails (500, for credentials 404).",
+                [29], "Lists can be ordered by modified_by.",
+                server: "The request fails with 500 (404 for credentials).",
                 instead: "Order by date_modified.")
         case .executorListErrorsAreServerErrors:
             QuirkFacts(
-                [59], "A wrong query of the list of executors is a 400 or 429.", server: "It is a 500.",
-                instead: "Keep limit between 1 and 100, and to the columns that are allowed.")
+                [59], "GET /executors returns 400 or 429 for an invalid query.",
+                server: "An invalid query returns 500.",
+                instead: "Keep limit between 1 and 100, and order only by documented columns.")
         case .emptyListUnchecked:
             QuirkFacts(
-                [60], "A wrong limit or order is refused.",
-                server: "While there are no rows, the lists of credentials and executors do not look at it.",
-                instead: "Test the query with at least one row.")
+                [60], "An invalid limit or order is rejected.",
+                server: "The credential and executor lists do not validate the query while they are empty.",
+                instead: "Test list queries with at least one row.")
         case .emptyExecutorListIsShort:
             QuirkFacts(
-                [61], "An empty list of executors has all four members.", server: "It has limit only.",
-                instead: "Take a missing list for an empty one.", isTold: false)
+                [61], "An empty executor list has total, offset, limit and executors.",
+                server: "The response has only limit.",
+                instead: "Treat a missing list as empty.", isTold: false)
         case .emptyPageIsNull:
             QuirkFacts(
-                [62, 63], "A list without rows is empty.", server: "The lists of executions and features are null.",
-                instead: "Take null for an empty list.", isTold: false)
+                [62, 63], "A list without rows is `[]`.",
+                server: "Empty lists of executions and features are `null`.",
+                instead: "Treat null as an empty list.", isTold: false)
         case .fiftyExecutionsAPage:
             QuirkFacts(
-                [15], "GET /executions answers 10 rows unless limit says otherwise.", server: "It answers 50.",
-                instead: "Send a limit.")
+                [15], "GET /executions returns 10 rows by default.",
+                server: "The default is 50 rows.",
+                instead: "Send a limit with GET /executions.")
         case .orderDirectionIgnored:
             QuirkFacts(
-                [64], "orderDirection of GET /executions stands on its own, in any case.",
-                server: "It counts only beside orderBy, and only as `ASC`.", instead: "Send orderBy, and `ASC`.")
+                [64], "orderDirection of GET /executions is case-insensitive and works without orderBy.",
+                server: "orderDirection applies only together with orderBy, and only as upper-case `ASC`.",
+                instead: "Send orderBy with orderDirection, and write `ASC` in upper case.")
         case .hourlyAnalytics:
             QuirkFacts(
-                [20], "Analytics have a point for each minute.", server: "They have 13 points, one for each hour.",
-                instead: "Add up the points by hour.")
+                [20], "Execution analytics have one point per minute.",
+                server: "There are 13 points, one per hour.",
+                instead: "Sum the points by hour.")
         case .monthsOfThirtyDays:
             QuirkFacts(
-                [67], "retentionMonths counts months.", server: "It counts 30 days for each.",
-                instead: "Allow for a few days.")
+                [67], "retentionMonths counts calendar months.",
+                server: "Each month counts as 30 days.",
+                instead: "Allow the retention cut-off to differ by a few days.")
         case .cleanupRetiresJobs:
             QuirkFacts(
-                [68], "The clean-up of logs deletes logs.",
-                server: "In an account with more executions left than a month gives it also sets all jobs inactive.",
-                instead: "Look at the jobs after a clean-up.")
+                [68], "Cleaning up old logs only deletes logs.",
+                server: "If the account has more executions left than its monthly quota, all its jobs are also "
+                    + "deactivated.",
+                instead: "Check the status of your jobs after a log clean-up.")
         case .negativeLimitBreaksOff:
             QuirkFacts(
-                [65], "A negative limit of GET /executions is refused.",
-                server: "The connection is closed without an answer.", instead: "Send a limit from 0 on.")
-
+                [65], "GET /executions rejects a negative limit.",
+                server: "The connection is closed without a response.",
+                instead: "Send a limit of 0 or more.")
         case .promptLimitsAreServerErrors:
             QuirkFacts(
-                [38], "A prompt beyond the limits is a 400.", server: "It is a 500.",
-                instead: "Keep to 160 bytes, 5 items a list and 36 bytes an item.")
+                [38], "A prompt that exceeds the size limits returns 400.",
+                server: "Such a prompt returns 500.",
+                instead: "Limit a prompt to 160 bytes, each list to 5 items and each item to 36 bytes.")
         case .promptLimitsInBytes:
             QuirkFacts(
-                [95], "The limits of a prompt count characters.", server: "They count bytes, blanks around it apart.",
-                instead: "Keep to 160 bytes, 5 items a list and 36 bytes an item.")
+                [95], "Prompt size limits count characters.",
+                server: "The limits count bytes, without surrounding whitespace.",
+                instead: "Limit a prompt to 160 bytes, each list to 5 items and each item to 36 bytes.")
         case .promptSizesLast:
             QuirkFacts(
-                [96], "A prompt beyond the limits is refused before anything else.",
-                server: "Quota and credits are looked at first.", instead: "Keep to the limits.")
+                [96], "A prompt's size is validated first.",
+                server: "Quota and credits are checked before the size.",
+                instead: "Validate a prompt's size before sending it.")
         case .blankPromptsPass:
             QuirkFacts(
-                [97], "A prompt of blanks only is a 400.",
-                server: "It is a 500 at /ai/prompt, and the classifier takes it.", instead: "Send words.")
+                [97], "A prompt of only whitespace returns 400.",
+                server: "/ai/prompt returns 500, and the classifier accepts the prompt.",
+                instead: "Do not send blank prompts.")
         case .promptsCostNoToken:
             QuirkFacts(
-                [39], "A prompt costs one token of the account.", server: "Tokens do not count: a monthly quota does.",
-                instead: "Watch the quota, not the tokens.")
+                [39], "A prompt costs the account one token.",
+                server: "Prompts cost no tokens. They count against a monthly quota.",
+                instead: "Monitor the monthly AI quota instead of the token balance.")
         case .platformModelsCost:
             QuirkFacts(
-                [39], "A prompt is paid with tokens only.",
-                server: "The platform's own models are paid from a balance in dollars; at 0 prompts are refused (402).",
-                instead: "Set a model and a key of your own with PUT /ai/settings, or have the balance filled up.")
+                [39], "Prompts cost only tokens.",
+                server: "The platform's own models are charged to a dollar balance. At 0, prompts are rejected with 402.",
+                instead: "Set your own model and key with PUT /ai/settings, or have the balance topped up.")
         case .failedSchedulesCount:
             QuirkFacts(
-                [98], "A failed POST /ai/schedule leaves nothing behind.",
-                server: "After a 404 or 409 the prompt has been counted, and a new project may stay.",
-                instead: "Name a project and an executor that exist.")
+                [98], "A failed POST /ai/schedule has no side effects.",
+                server: "After a 404 or 409 the prompt still counts against the quota, and a new project may remain.",
+                instead: "Refer to a project and an executor that exist.")
         case .snakeCaseSettingsOnly:
             QuirkFacts(
-                [37], "AI settings are sent in camelCase by the Python client.",
-                server: "Names in camelCase are ignored without a word.",
-                instead: "Send snake_case: `openai_api_key`, `active_models`.")
+                [37], "The Python client sends AI settings in camelCase.",
+                server: "Fields in camelCase are silently ignored.",
+                instead: "Send AI settings in snake_case: `openai_api_key`, `active_models`.")
         case .settingsWithoutModel:
             QuirkFacts(
-                [100], "AI settings have provider and model at the top.", server: "They are in active_models only.",
-                instead: "Read the first of active_models.", isTold: false)
-
+                [100], "AI settings have top-level provider and model fields.",
+                server: "Provider and model are only in active_models.",
+                instead: "Read the first item of active_models.", isTold: false)
         case .clusterFaultsAreServerErrors:
             QuirkFacts(
-                [101, 102], "An unknown node, or a rebuild of another than the seed, is refused.",
-                server: "It is a 500.",
-                instead: "Ask /cluster/list-nodes first.")
+                [101, 102], "An unknown node, or a rebuild on a node other than the seed node, is a client error.",
+                server: "The request returns 500.",
+                instead: "Look up the node with /cluster/list-nodes first.")
         case .unknownNodesRemoved:
             QuirkFacts(
-                [101], "Removing an unknown node is an error.", server: "It is a 200.",
-                instead: "Ask /cluster/list-nodes afterwards.")
+                [101], "Removing an unknown node is an error.",
+                server: "The request returns 200.",
+                instead: "Confirm the removal with /cluster/list-nodes.")
         case .followersAnswerTwice:
             QuirkFacts(
-                [33], "A follower sends a write on to the leader.",
-                server: "It answers 302 and lets its own answer follow in the same body.",
-                instead: "Follow Location with the same method, and read no body of a redirect.", isTold: false)
-
+                [33], "A follower redirects writes to the leader.",
+                server: "The body of the 302 also contains the follower's own response, as a second JSON document.",
+                instead: "Follow Location with the same method, and ignore the body of a redirect.", isTold: false,
+                evidence: .sourceUnlike2024("it sends an operator 301 with an empty body"))
         case .errorObjects:
             QuirkFacts(
-                [1, 51], "`data` of a refusal is a text.",
-                server: "At accounts, projects and AI settings it is an object.",
-                instead: "Look at the status first.", isTold: false)
+                [1, 51], "`data` in an error response is a string.",
+                server: "For accounts, projects and AI settings, `data` can be an object.",
+                instead: "Check the status first, and accept a string or an object as the error.", isTold: false,
+                evidence: .run)
         case .doubleBody:
             QuirkFacts(
-                [54], "An empty body is answered with one error.",
-                server: "Seven endpoints answer with two JSON documents, one after the other.",
-                instead: "Send a body.", isTold: false)
+                [54], "An empty request body gets one error response.",
+                server: "Seven endpoints return two concatenated JSON documents.",
+                instead: "Always send a body where one is required.", isTold: false,
+                evidence: .run)
         case .zeroDates:
             QuirkFacts(
-                [30, 80], "An unset date is null or left out.",
-                server: "It is `0001-01-01T00:00:00Z`, and empty values are left out.",
-                instead: "Take year 1 for no date, and a missing member for an empty one.", isTold: false)
+                [30, 80], "An unset date is null or omitted.",
+                server: "An unset date is `0001-01-01T00:00:00Z`, and empty fields are omitted.",
+                instead: "Treat a date in year 1 as unset, and a missing field as empty.", isTold: false,
+                evidence: .run)
         case .noAllowHeader:
             QuirkFacts(
-                [58], "405 names the methods that work in Allow.", server: "It does not.",
-                instead: "Do without Allow.", isTold: false, since: "2024")
-
+                [58], "A 405 response lists the supported methods in Allow.",
+                server: "The response has no Allow header.",
+                instead: "Do not rely on the Allow header.", isTold: false,
+                evidence: .run)
         case .patchNeedsTrigger:
             QuirkFacts(
-                [], "PATCH of a job in Flask-APScheduler changes parameters of its trigger.",
-                server: "It refuses them (500) unless `trigger` stands beside them.",
-                instead: "Send `trigger` with its parameters.")
+                [], "In Flask-APScheduler, PATCH changes the parameters of a job's trigger.",
+                server: "Trigger parameters are rejected with 500 unless the body also has `trigger`.",
+                instead: "Send `trigger` with its parameters.",
+                evidence: .flask)
         case .schedulerNeverRecovers:
             QuirkFacts(
-                [], "A Flask-APScheduler that was shut down can be started again.",
-                server: "It starts, and due jobs call their functions no more.",
-                instead: "Pause and resume it.")
+                [], "Flask-APScheduler can be started again after a shutdown.",
+                server: "The scheduler starts, but due jobs no longer call their functions.",
+                instead: "Pause and resume the scheduler instead of shutting it down.",
+                evidence: .flask)
+        case .cronLibrarySyntax:
+            QuirkFacts(
+                [], "Whitespace around a spec is ignored, and a malformed field is rejected.",
+                server: "Extra whitespace in a descriptor is rejected with 400. Spellings such as `9,`, `+1`, "
+                    + "`*-5` and `@every -5s` are accepted.",
+                instead: "Use standard cron syntax, with single spaces and no whitespace around the spec.",
+                evidence: .cronLibrary)
+        case .repeatedHourRunsTwice:
+            QuirkFacts(
+                [], "A daily job runs once a day.",
+                server: "A job runs twice when the clocks go back and its local time occurs twice.",
+                instead: "Schedule the job outside the repeated hour or in UTC, or deduplicate runs in the receiver.",
+                evidence: .run)
+        case .cronSearchFiveYears:
+            QuirkFacts(
+                [], "A job runs at every time that matches its spec.",
+                server: "A job stops running if its next run is more than five calendar years away.",
+                instead: "Use one-time jobs for runs that are years apart.",
+                evidence: .cronLibrary)
+        case .endlessCronSearch:
+            QuirkFacts(
+                [], "A spec that never matches, such as 30 February, is harmless.",
+                server: "The job is accepted, and the search for its next run keeps a CPU core busy.",
+                instead: "Do not send a spec that has no next run. To disable a job, delete it.",
+                evidence: .run)
+        case .unusualClockChanges:
+            QuirkFacts(
+                [], "A job follows its spec in every time zone.",
+                server: "Runs can be lost or added where clocks change at midnight, off the hour, or not by one hour.",
+                instead: "Schedule the job in UTC, or check its runs around each clock change.",
+                evidence: .cronLibrary)
+        case .strictJobDecoding:
+            QuirkFacts(
+                [], "An empty date is unset, and a job's read-only fields are ignored.",
+                server: "An empty date, a lower-case `t` or `z` in a date, or a read-only field of the wrong type "
+                    + "is rejected with 422.",
+                instead: "Omit unset dates and read-only fields, and write dates as `2026-01-01T09:00:00+01:00`.",
+                evidence: .run)
+        case .localJobsLogFirstRun:
+            QuirkFacts(
+                [], "A local executor's runs are logged when it reports them.",
+                server: "A new job of a local executor also gets one execution in state 0 (scheduled).",
+                instead: "Filter executions by state when counting a local executor's runs.")
         }
     }
 }

@@ -92,6 +92,18 @@ public enum Quirk: Int, CaseIterable, Sendable {
     case patchNeedsTrigger
     case schedulerNeverRecovers
 
+    // Cron and jobs, continued: new cases go last so that raw values stay the same
+    case cronLibrarySyntax
+    case repeatedHourRunsTwice
+    case cronSearchFiveYears
+    case endlessCronSearch
+    case unusualClockChanges
+    case strictJobDecoding
+    case localJobsLogFirstRun
+
+    /// Whether the mock never reproduces the quirk, and so warns about it under both profiles.
+    package var isWarningOnly: Bool { self == .endlessCronSearch || self == .unusualClockChanges }
+
     static let all = Set(allCases)
 
     /// As options, headers and lists write it: `cron-seconds-first`.
@@ -108,8 +120,21 @@ public enum Quirk: Int, CaseIterable, Sendable {
 }
 
 extension Set<Quirk> {
-    /// How cron specs of jobs are read.
-    var cronDialect: CronSpec.Dialect { contains(.cronSecondsFirst) ? .secondsFirst : .documented }
+    /// Parses the cron spec of a request as a server with these quirks does.
+    func cronSpec(_ text: String) throws(CronError) -> CronSpec {
+        var library: CronLibraryRules = []
+        if contains(.cronLibrarySyntax) { library.insert(.syntax) }
+        if contains(.repeatedHourRunsTwice) { library.insert(.repeatedTimes) }
+        if contains(.cronSearchFiveYears) { library.insert(.fiveYearSearch) }
+        let dialect: CronSpec.Dialect = contains(.cronSecondsFirst) ? .secondsFirst : .documented
+        return try CronSpec(parsing: text, dialect: dialect, library: library)
+    }
+
+    /// Parses the spec of a stored job, which may have been accepted without `cronLibrarySyntax`.
+    func storedCronSpec(_ text: String) throws(CronError) -> CronSpec {
+        if let spec = try? cronSpec(text) { return spec }
+        return try subtracting([.cronLibrarySyntax]).cronSpec(text)
+    }
 }
 
 extension WorldOptions {

@@ -49,7 +49,7 @@ struct StateDocument {
     }
 
     private func rules(_ reader: StateReader) -> StateRules {
-        StateRules(reader: reader, db: db, dialect: scheduler0.quirks.cronDialect)
+        StateRules(reader: reader, db: db, quirks: scheduler0.quirks)
     }
 
     /// The members that are no tables.

@@ -7,7 +7,7 @@ import WireJSON
 struct StateRules {
     let reader: StateReader
     let db: Database
-    let dialect: CronSpec.Dialect
+    let quirks: Set<Quirk>
 
     func check(_ row: JSONObject, of table: StateTable, pointer: String) throws {
         switch table.name {
@@ -81,7 +81,7 @@ struct StateRules {
         try check(row["status"], at: "\(pointer)/status", among: JobStatus.allCases.map(\.rawValue))
         if let spec = row["spec"]?.stringValue, !spec.isEmpty {
             do {
-                _ = try CronSpec(parsing: spec, dialect: dialect)
+                _ = try quirks.storedCronSpec(spec)
             } catch { throw reader.fail("\(pointer)/spec", error.description) }
         } else if StateReader.isNoDate(row["startDate"] ?? "") {
             throw reader.fail(pointer, "a job needs a spec or a startDate")

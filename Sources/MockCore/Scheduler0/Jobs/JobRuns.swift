@@ -97,23 +97,22 @@ final class JobRuns: JobSource {
         let made = run.attempt + 1
         if api.quirks.contains(.retriesOfRetries) {
             guard made < real.calls else { return nil }
-            if real.isLastOfRound(made), api.quirks.contains(.attemptsArePaid) {
-                _ = try ledger.take(account: run.job.accountID)
-            }
+            if real.isLastOfRound(made) { try chargeRetry(account: run.job.accountID) }
             return real.isLastOfRound(made) ? .zero : Self.retryPause
         }
-        if made == min(real.calls, retryMax + 1), real.calls != retryMax + 1 {
-            let words =
-                "the real server would call the executor \(real.calls) times for one failed run, not \(retryMax + 1)"
-            _ = api.follows(.retriesOfRetries, words)
-        }
         guard made <= retryMax else { return nil }
-        if api.quirks.contains(.attemptsArePaid) {
-            _ = try ledger.take(account: run.job.accountID)
-        } else {
-            api.fewerExecutions.add(1, account: run.job.accountID, because: .attemptsArePaid)
-        }
+        // Already the first retry differs, in its time or in what is logged.
+        if made == 1 { _ = api.follows(.retriesOfRetries, real.difference(retryMax: retryMax)) }
+        try chargeRetry(account: run.job.accountID)
         return Self.retryPause
+    }
+
+    private func chargeRetry(account: Int64) throws {
+        if api.quirks.contains(.attemptsArePaid) {
+            _ = try ledger.take(account: account)
+        } else {
+            api.fewerExecutions.add(1, account: account, because: .attemptsArePaid)
+        }
     }
 
     /// Observed: server-behaviour 6.4 (`JobExecutionRetryDelay`).
@@ -212,6 +211,14 @@ private struct RealRetries {
     init(_ job: JobRuns.Job, retryMax: Int64) {
         round = job.executorType == .webhookURL ? retryMax + 1 : 1
         calls = job.spec.isEmpty ? round : round * (retryMax + 1)
+    }
+
+    func difference(retryMax: Int64) -> String {
+        guard round > 1 else {
+            return "the real server " + (calls == 1 ? "does not retry a one-time job" : "retries without a pause")
+        }
+        let log = "the real server logs a failure only after \(round) failed calls"
+        return calls == round ? log : "\(log), and calls the executor up to \(calls) times, not \(retryMax + 1)"
     }
 
     func isLastOfRound(_ call: Int64) -> Bool { call % round == 0 }

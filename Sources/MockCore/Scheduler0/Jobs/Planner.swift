@@ -27,14 +27,15 @@ struct Planner {
     /// Plans anew after a request changed the job. The real server leaves alone what is queued, and what has left the
     /// queue. Observed: server-behaviour 4.4, PUT.
     func planChanged(job id: Int64) throws {
-        guard let old = try schedules.find(job: id), !old.hasBegun,
-            let job = try StoredJob.find(id, in: db, evenDeleted: true)
-        else { return try plan(job: id) }
+        guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
+        let next = firstRun(of: job)
+        reportDifferences(of: job, next: next)
+        guard let old = try schedules.find(job: id), !old.hasBegun else { return try plan(job: id) }
         guard job.status == .active else {
             // The instant stays: back before it, the job has missed nothing anywhere.
             return api.quirks.contains(.idleJobsStayIdle) ? () : try unplan(job: id)
         }
-        if let next = firstRun(of: job), next != old.dueAt {
+        if let next, next != old.dueAt {
             if let planned = old.dueAt {
                 let words = "at the real server the next run stays at \(planned); here it is at \(next)"
                 if api.follows(.plannedRunStays, words) { return }
@@ -49,18 +50,29 @@ struct Planner {
     /// Plans a job that has no schedule yet; answers it with the status it has now.
     func plan(new job: StoredJob) throws -> StoredJob {
         let next = firstRun(of: job)
-        if job.status == .active, let next, let (quirk, there) = firstRunThere(of: job), there != next {
-            _ = api.follows(quirk, "the real server runs the job first at \(there), here it first runs at \(next)")
+        reportDifferences(of: job, next: next)
+        if job.startDate == nil, job.lastRun == nil, job.status != .active || next == now {
+            _ = api.follows(.firstRunAtOnce, "the real server sets startDate to the creation time and runs the job then")
         }
         try schedules.add(job: job.id, next: next)
         guard let next else { return try endIfOver(job) }
-        try note(job, next: next, version: 1)
+        try note(job, next: next, version: 1, evenLocal: api.quirks.contains(.localJobsLogFirstRun))
         return job
     }
 
+    /// Reports how the real server would schedule a new or changed job differently.
+    private func reportDifferences(of job: StoredJob, next: Instant?) {
+        guard job.status == .active else { return }
+        if let (quirk, there) = firstRunThere(of: job), there != next {
+            var here: String { next.map { "it first runs at \($0)" } ?? "it never runs" }
+            _ = api.follows(quirk, "the real server runs the job first at \(there), here \(here)")
+        }
+        ScheduleWarnings(api: api).report(timetable(of: job), now: now)
+    }
+
     /// The row of a planned run in the log; a local executor's runs come with its reports.
-    private func note(_ job: StoredJob, next: Instant?, version: Int64) throws {
-        guard let next, try !isLocal(executor: job.executorID) else { return }
+    private func note(_ job: StoredJob, next: Instant?, version: Int64, evenLocal: Bool = false) throws {
+        guard let next, try evenLocal || !isLocal(executor: job.executorID) else { return }
         try ExecutionLog(db: db).scheduled(
             job: job.id, project: job.projectID, account: job.accountID, due: next, previous: job.lastRun,
             version: version, at: now)
@@ -125,7 +137,7 @@ struct Planner {
         }
     }
 
-    private func isLocal(executor: Int64?) throws -> Bool {
+    func isLocal(executor: Int64?) throws -> Bool {
         guard let executor else { return false }
         return try db.count("SELECT COUNT(*) FROM executors WHERE id = ? AND type = 'local'", [executor]) > 0
     }

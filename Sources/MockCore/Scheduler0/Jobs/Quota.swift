@@ -86,6 +86,12 @@ struct FewerExecutions {
         counts[account] = ((counts[account]?.count ?? 0) + count, quirk)
     }
 
+    /// Reports that a response shows another execution count than the real server's would.
+    func reportCount(_ api: Scheduler0, account: Int64) {
+        guard let fewer = counts[account], fewer.count != 0 else { return }
+        _ = api.follows(fewer.because, "the real server has a different execution count for account \(account)")
+    }
+
     func tell(_ api: Scheduler0, account: Int64, left: Int64) {
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
         let words = "account \(account) would have no executions left at the real server, and its jobs would not run"

@@ -58,12 +58,13 @@ struct Timetable {
 
 /// Parsed specs and zones by their texts; a world's jobs share few of them.
 final class TimetableCache {
-    private let dialect: CronSpec.Dialect
+    private let quirks: Set<Quirk>
     private var specs: [String: CronSpec] = [:]
+    private var portable: Set<String> = []
     private var zones: [String: Zone] = [:]
     private static let mostEntries = 10_000
 
-    init(quirks: Set<Quirk>) { dialect = quirks.cronDialect }
+    init(quirks: Set<Quirk>) { self.quirks = quirks }
 
     /// The timetable of a stored job; texts were checked when it was stored.
     func timetable(spec: String, timezone: String, start: Instant?, end: Instant?) -> Timetable {
@@ -73,10 +74,21 @@ final class TimetableCache {
     /// nil when the text is no spec.
     func spec(_ text: String) -> CronSpec? {
         if let known = specs[text] { return known }
-        guard let spec = try? CronSpec(parsing: text, dialect: dialect) else { return nil }
+        guard let spec = try? quirks.storedCronSpec(text) else { return nil }
         if specs.count >= Self.mostEntries { specs.removeAll() }
         specs[text] = spec
         return spec
+    }
+
+    /// Whether the text is a spec that no quirk would reject or read differently.
+    func isPortable(_ text: String) -> Bool {
+        if portable.contains(text) { return true }
+        guard let documented = try? CronSpec(parsing: text), (try? Quirk.all.cronSpec(text)) != nil,
+            documented == (try? Set([Quirk.cronSecondsFirst]).cronSpec(text))
+        else { return false }
+        if portable.count >= Self.mostEntries { portable.removeAll() }
+        portable.insert(text)
+        return true
     }
 
     private func zone(_ name: String) -> Zone {

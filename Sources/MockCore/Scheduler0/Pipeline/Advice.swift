@@ -22,7 +22,7 @@ extension Scheduler0 {
 
     private func specHint(_ spec: String) -> String? {
         do {
-            _ = try CronSpec(parsing: spec, dialect: quirks.cronDialect)
+            _ = try quirks.cronSpec(spec)
             return nil
         } catch { return "\(error)" }
     }

@@ -91,6 +91,8 @@ enum Accounts {
     /// The count is what remains. Observed: server-behaviour 9.3.
     private static func executionCount(_ request: Request) throws -> Reply {
         let id = try pathAccount(request)
+        request.api.fewerExecutions.reportCount(request.api, account: id)
+        reportSpentTokens(id, request)
         let json = try request.db.first(
             "SELECT execution_count, tokens, date_created, count_modified, next_reset_date FROM accounts WHERE id = ?",
             [id]
@@ -109,11 +111,13 @@ enum Accounts {
         let id = try pathID(request)
         let count = try accountFields(request).uint("count") ?? 0
         try mustExist(id, request)
+        request.api.fewerExecutions.reportCount(request.api, account: id)
         return .success(["newExecutionCount": .int(try add(count, to: "execution_count", of: id, request))])
     }
 
     private static func tokens(_ request: Request) throws -> Reply {
         let id = try pathAccount(request)
+        reportSpentTokens(id, request)
         return .success(["tokens": .int(try request.db.count("SELECT tokens FROM accounts WHERE id = ?", [id]))])
     }
 
@@ -123,7 +127,13 @@ enum Accounts {
             throw Problem.amountNotPositive
         }
         try mustExist(id, request)
+        reportSpentTokens(id, request)
         return .success(["newBalance": .int(try add(amount, to: "tokens", of: id, request))])
+    }
+
+    private static func reportSpentTokens(_ account: Int64, _ request: Request) {
+        guard request.api.tokenSpenders.contains(account) else { return }
+        _ = request.api.follows(.promptsCostNoToken, "the real server shows more tokens, because prompts cost none")
     }
 
     /// Adds; a sum beyond 2^63 - 1 is refused. Answers the sum.

@@ -16,8 +16,11 @@ enum AsyncTasks {
         guard let task = try StoredTask.find(request.parameters["requestId"] ?? "", request.db),
             try mayRead(task, request)
         else { throw Problem.taskUnknown }
-        // Observed: server-behaviour 5, Long-poll: an event in place of the row, once.
-        if request.api.unseenTasks.remove(task.id) != nil { return Reply.success(task.event) }
+        // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
+        if let state = request.api.taskEvents[task.id], state == .inProgress || state == task.state {
+            request.api.taskEvents[task.id] = state == .inProgress ? .success : nil
+            return Reply.success(task.event(state))
+        }
         let reply = Reply.success(task.json)
         return task.state.hasEnded ? reply : Answer.wait(Wait(bound: try bound(task, request), meanwhile: reply))
     }
@@ -55,7 +58,7 @@ enum AsyncTasks {
                 (isDone ? TaskState.success : .notStarted).rawValue, request.now, isDone ? request.now : nil,
             ])
         try request.db.prune("tasks", newest: id, keeping: 10_000, where: "state > 1")
-        if service == createJob, request.has(.taskEventsFirst) { api.unseenTasks.insert(id) }
+        if service == createJob, request.has(.taskEventsFirst) { api.taskEvents[id] = .inProgress }
         if !isDone { try TaskQueue(api: api, db: request.db).setDue(id, api.taskPace.due(from: request.now)) }
         return requestID
     }
@@ -104,9 +107,9 @@ struct StoredTask {
     }
 
     /// What the real server tells who waits for a task: that it has moved, and nothing of the row but what it was.
-    var event: JSON {
+    func event(_ state: TaskState) -> JSON {
         var members = json.objectValue ?? [:]
-        members["state"] = .int(TaskState.inProgress.rawValue)
+        members["state"] = JSON.int(state.rawValue)
         members["output"] = ""
         members["dateCreated"] = "0001-01-01T00:00:00Z"
         return .object(members)

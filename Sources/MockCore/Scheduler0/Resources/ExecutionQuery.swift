@@ -36,7 +36,7 @@ struct ExecutionQuery {
         let direction = request.has(.orderDirectionIgnored) ? there : here
         orderClause = "\(column) \(direction), id \(direction)"
         differences = [
-            limit == nil ? (.fiftyExecutionsAPage, offset + 10, "the real server answers 50 rows, not 10") : nil,
+            limit == nil ? (.fiftyExecutionsAPage, -1, "the real server's default limit is 50, not 10") : nil,
             here == there ? nil : (.orderDirectionIgnored, 1, "the real server answers the newest first"),
         ].compactMap(\.self)
         add("date_created >= ?", start)

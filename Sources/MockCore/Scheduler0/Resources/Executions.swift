@@ -15,6 +15,7 @@ enum Executions {
         let total = try request.db.count(
             "SELECT COUNT(*) FROM executions WHERE \(condition)", SQLArguments(query.arguments))
         query.tellDifferences(total: total, request.api)
+        try reportLocalJobs(where: condition, query.arguments, request)
         let rows = try request.db.all(
             """
             SELECT \(StoredExecution.columns) FROM executions
@@ -28,8 +29,27 @@ enum Executions {
             ]))
     }
 
+    static let localJobDifference = "the real server logs a scheduled execution for each new job of a local executor"
+
+    /// Reports the difference if the first execution of a local executor's job would match `condition`.
+    private static func reportLocalJobs(
+        where condition: String, _ arguments: [any StoredValue], _ request: Request
+    ) throws {
+        let local = "SELECT id FROM executors WHERE type = 'local'"
+        guard !request.has(.localJobsLogFirstRun), try request.db.count("SELECT EXISTS (\(local))") > 0 else { return }
+        let matches = try request.db.count(
+            """
+            SELECT EXISTS (SELECT 1 FROM (
+                SELECT account_id, project_id, id AS job_id, 0 AS state, date_created FROM jobs
+                WHERE executor_id IN (\(local))
+            ) WHERE \(condition))
+            """, SQLArguments(arguments))
+        if matches > 0 { _ = request.api.follows(.localJobsLogFirstRun, localJobDifference) }
+    }
+
     private static func totals(_ request: Request) throws -> Reply {
         let account = try request.accountID
+        try reportLocalJobs(where: "account_id = ?", [account], request)
         try ListIndex.executionsOfState.make(request.db)
         func count(_ state: ExecutionState) throws -> JSON {
             .int(
@@ -51,9 +71,10 @@ enum Executions {
             WHERE account_id = ? AND date_created >= ? AND date_created < ? GROUP BY 1, 2
             """, [window.start, bucket, request.accountID, window.start, window.end]
         ) { (Int($0[0] as Int64), $0[1] as Int64, $0[2] as Int64) }
-        if rows.contains(where: { (window.start.milliseconds + Int64($0.0) * bucket) % 3_600_000 != 0 }) {
-            _ = request.api.follows(.hourlyAnalytics, "the real server counts by the hour: 13 points")
-        }
+        _ = request.api.follows(.hourlyAnalytics, "the real server counts by the hour: 13 points")
+        try reportLocalJobs(
+            where: "account_id = ? AND date_created >= ? AND date_created < ?",
+            [request.accountID, window.start, window.end], request)
         return .success(window.json(account: try request.accountID, counts: rows))
     }
 

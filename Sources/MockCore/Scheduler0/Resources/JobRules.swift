@@ -70,15 +70,25 @@ struct JobRules {
 
     /// Both readings are told when they are not the same. Observed: server-behaviour 6.1.
     private func check(spec text: String, _ said: Said, isActive: Bool) throws {
-        let spec = api.timetables.spec(text)
-        if said.body.spec != nil, isActive, !api.quirks.contains(.cronSecondsFirst) { try compare(text, spec, said) }
+        if api.timetables.isPortable(text) { return }
+        let isSent = said.body.spec != nil
+        let spec = isSent ? try? api.quirks.cronSpec(text) : api.timetables.spec(text)
+        let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).cronSpec(text)
+        let isAcceptedThere = (try? Quirk.all.cronSpec(text)) != nil
+        let place = "\(said.place)/spec"
+        if isSent, isAcceptedThere != (secondsFirst != nil) {
+            let words = "spec `\(text)`: the real server \(isAcceptedThere ? "accepts" : "rejects") this spelling"
+            let status = !isAcceptedThere ? 400 : said.isNew ? 202 : 200
+            _ = api.follows(.cronLibrarySyntax, when: .status(status), at: place, words)
+        } else if isSent || said.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
+            // For an inactive job it only matters whether the spec is accepted.
+            if isActive || spec == nil || secondsFirst == nil { try compare(text, spec, secondsFirst, at: place) }
+        }
         if spec == nil { throw Problem.jobSpecInvalid(text) }
     }
 
-    private func compare(_ text: String, _ spec: CronSpec?, _ said: Said) throws {
-        let there = try? CronSpec(parsing: text, dialect: .secondsFirst)
+    private func compare(_ text: String, _ spec: CronSpec?, _ there: CronSpec?, at place: String) throws {
         if there == spec { return }
-        let place = "\(said.place)/spec"
         guard let there else { return try api.refuse(.cronSecondsFirst, .jobSpecInvalid(text), at: place) }
         let fields = zip(CronField.allCases, text.split(separator: " ")).map { "\($0.rawValue) \($1)" }
         let reading = "spec `\(text)`: the real server reads seconds first (\(fields.joined(separator: ", ")))"

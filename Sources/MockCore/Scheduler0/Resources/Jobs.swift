@@ -76,7 +76,7 @@ enum Jobs {
             if json.isNull { return [] }
             throw Problem.wrongType(found: json.goKind, goType: "[]models.Job", field: "")
         }
-        return try elements.map { try JobBody($0, goType: "models.Job") }
+        return try elements.enumerated().map { try JobDecoding(api: request.api).body($1, at: "/\($0)") }
     }
 
     /// Adds a job and plans its first run; answers the row.
@@ -103,7 +103,7 @@ enum Jobs {
     private static func update(_ request: Request) throws -> Reply {
         let json = try request.json(emptySecond: "unexpected end of JSON input")
         if json.isNull { try request.api.breakOff(.nullBreaksOff) }
-        let body = try JobBody(json, goType: "models.Job")
+        let body = try JobDecoding(api: request.api).body(json)
         let id = try request.pathID()
         guard let modifiedBy = body.modifiedBy else { throw Problem.fieldRequired("modifiedBy") }
         let back = "the real server changes the deleted job, and it is there again"
@@ -116,7 +116,11 @@ enum Jobs {
         values.projectID = project
         if values.spec != stored.spec { try request.api.refuse(.specImmutable, .jobSpecImmutable, at: "/spec") }
         try store(values, modifiedBy: modifiedBy, id: id, request)
-        try Planner(api: request.api, db: request.db).planChanged(job: id)
+        let planner = Planner(api: request.api, db: request.db)
+        if values.executorID != stored.executorID, try planner.isLocal(executor: stored.executorID) {
+            _ = request.api.follows(.localJobsLogFirstRun, Executions.localJobDifference)
+        }
+        try planner.planChanged(job: id)
         return .success(try find(id, request).json(request.api.quirks))
     }
 

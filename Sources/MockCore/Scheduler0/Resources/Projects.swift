@@ -78,7 +78,11 @@ enum Projects {
         do {
             let json = try request.json()
             if json.isNull { try request.api.breakOff(.nullBreaksOff) }
-            return try Fields(json, structName: "Project")
+            let fields = try Fields(json, structName: "Project")
+            // A field of the wrong type is a decoding error, too. Measured: observed 1 (M6).
+            let names = request.call.method == "POST" ? ["name", "description", "createdBy"] : ["description", "modifiedBy"]
+            for name in names where fields.value(name)?.stringValue == nil { _ = try fields.string(name) }
+            return fields
         } catch let problem as Problem where problem != .noAnswer {
             let words = problem == .bodyRequired(second: nil) ? "unexpected end of JSON input" : problem.words
             try request.api.refuse(.projectSyntaxIsBadRequest, .projectBodyInvalid(words))

@@ -127,6 +127,7 @@ struct PromptDesk {
     }
 
     private func takeToken() throws {
+        request.api.tokenSpenders.insert(try request.accountID)
         try request.db.run(
             "UPDATE accounts SET tokens = tokens - 1 WHERE id = ? AND tokens > 0", [request.accountID])
     }

@@ -1,0 +1,42 @@
+import CivilTime
+import Cron
+
+/// Reports where the real server's cron library would run a job differently. Measured: observed 1 (M2, M4, M8).
+struct ScheduleWarnings {
+    let api: Scheduler0
+
+    /// Twelve years, in which a date falls on every weekday.
+    private static let horizon = Span.days(12 * 366)
+
+    func report(_ timetable: Timetable, now: Instant) {
+        let start = max(timetable.start ?? now, now)
+        let end = min(timetable.end ?? start + Self.horizon, start + Self.horizon)
+        guard let spec = timetable.spec, start <= end else { return }
+        let zone = timetable.zone
+        func local(_ instant: Instant) -> String { instant.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant)) }
+        let busy = "the real server keeps a CPU core busy searching for the next run"
+        if spec.isImpossible { return warn(.endlessCronSearch, "spec `\(spec)` never matches: \(busy)") }
+        if let run = spec.firstUnreachableRun(during: start...end, in: zone) {
+            let gap = "spec `\(spec)` has no match for over five years before \(local(run))"
+            warn(.endlessCronSearch, "\(gap): \(busy)")
+            if run <= timetable.end ?? run {
+                _ = api.follows(.cronSearchFiveYears, "\(gap): the real server never finds that run")
+            }
+        }
+        if let run = spec.firstRepeatedRun(during: start...end, in: zone) {
+            let words = "the real server also runs `\(spec)` at \(local(run)), after the clocks go back in \(zone)"
+            _ = api.follows(.repeatedHourRunsTwice, words)
+        }
+        if let change = spec.firstUnusualClockChange(during: start...end, in: zone) {
+            warn(
+                .unusualClockChanges,
+                "the real server may lose or add runs when the clocks change in \(zone), next at \(local(change))")
+        }
+    }
+
+    /// Reports a quirk that no profile reproduces, unless it was disabled by name.
+    private func warn(_ quirk: Quirk, _ message: String) {
+        guard api.options.quirks[quirk.name] != false else { return }
+        _ = api.differences.follows(quirk, of: [], when: .taken) { message }
+    }
+}

@@ -1,0 +1,129 @@
+"""Differential test: whatever `--profile server` does differently, the default profile has reported.
+
+Each seeded scenario first runs with only the quirks that never warn. Every quirk it reports is then enabled and the
+scenario runs again, until nothing new is reported. At that point all responses and webhooks must equal those under
+`--profile server`. This way one reported difference cannot hide another.
+"""
+
+import contextlib
+import http.client
+import json
+import os
+import pathlib
+import random
+import re
+
+import pytest
+from scheduler0_mock import Server
+
+PAGE = (pathlib.Path(__file__).parents[2] / "docs/differences.md").read_text(encoding="utf-8")
+NEVER_WARN = set(re.findall(r"^\| `([a-z-]+)`", PAGE.split("## Quirks that never warn")[1], re.MULTILINE))
+LOGIN = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
+AUTHOR = {"createdBy": "t", "modifiedBy": "t"}
+HOOK = {"name": "hook", "type": "webhook_url", "webhookUrl": "/__sink/hook", "webhookMethod": "POST", **AUTHOR}
+# The seed's executor is 456; `run` adds a webhook executor (457) and a local one (458).
+JOB = {"projectId": 123, "executorId": 457, "timezone": "UTC", "spec": "0 0 9 * * *", **AUTHOR}
+JOB["startDate"] = "2027-10-30T09:00:00+00:00"
+JOB_VARIANTS = {
+    "spec": [None, "0 30 2 * * *", "0 9 1 * *", "0 9 * * MON", "@daily", "@daily ", "@every 7h", "0 0 9, * * *"]
+    + ["0 0 0 30 2 *", "0 0 0 29 2 */7"],
+    "startDate": [None, "", "2020-01-01T00:00:00Z", "2027-10-31T03:00:00Z", "2027-11-01", "2027-11-01t09:00:00z"],
+    "endDate": ["", "2027-10-30T12:00:00Z", "2027-11-01T09:00:00+01:00"],
+    "timezone": ["Europe/Berlin", "Asia/Tokyo", "America/Santiago"],
+    "executorId": [None, 458, 458],
+    "retryMax": [1, 2, 4],
+    "status": ["inactive", "active"],
+}
+READS = [
+    "jobs",
+    "executors",
+    "executors/457",
+    "executors/99",
+    "credentials/99",
+    "executions",
+    "executions?limit=100&orderDirection=asc",
+    "executions/totals",
+    "executions/analytics?startDate=2027-10-30&startTime=09:00:00",
+    "accounts/123/execution-count",
+    "accounts/123/tokens",
+    "local-executors/458/jobs",
+]
+
+
+def scenario(rng):
+    """A list of (method, path, body)."""
+
+    def varied(body):
+        changes = {name: rng.choice(JOB_VARIANTS[name]) for name in rng.sample(list(JOB_VARIANTS), rng.randint(1, 2))}
+        return {name: value for name, value in {**body, **changes}.items() if value is not None}
+
+    def step():
+        job = f"api/v1/jobs/{rng.randint(1, 2)}"
+        weighted = [
+            (2, ("POST", "api/v1/jobs", [varied(JOB)])),
+            (5, ("PUT", job, varied({"projectId": 123, **AUTHOR}))),
+            (1, ("GET", job, None)),
+            (1, ("DELETE", rng.choice([job, job, "api/v1/executors/457", "api/v1/projects/123"]), {"deletedBy": "t"})),
+            (1, ("PUT", "api/v1/executors/457", rng.choice([HOOK, AUTHOR, {**HOOK, "tags": ["a"]}]))),
+            (1, ("POST", "api/v1/projects", {"name": rng.choice(["p", 1]), "description": "d", **AUTHOR})),
+            (1, ("POST", "api/v1/ai/prompt", {"prompt": rng.choice(["Remind me every Monday at 9", " "])})),
+            (5, ("GET", f"api/v1/{rng.choice(READS)}", None)),
+            (5, ("POST", "__admin/clock/advance", {"by": rng.choice(["PT6S", "PT9H", "P1D"])})),
+        ]
+        weights, steps = zip(*weighted)
+        return rng.choices(steps, weights)[0]
+
+    statuses = [{"status": rng.choice([200, 500])} for _ in range(4)]
+    start = [("PUT", "__admin/sinks/hook", {"answers": statuses}), ("POST", "api/v1/jobs", [varied(JOB)])]
+    return start + [step() for _ in range(10)]
+
+
+@pytest.fixture(scope="module")
+def server():
+    with Server(now="2027-10-30T00:00:00Z", api_level="1.2") as running:
+        yield running
+
+
+def run(server, steps, settings):
+    """Runs the steps in a new world. Returns the responses and webhooks, and the names of reported differences."""
+    server.drop("scenario")
+    with contextlib.closing(http.client.HTTPConnection(server.url[len("http://") :], timeout=60)) as connection:
+
+        def send(method, path, body=None):
+            connection.request(method, f"/worlds/scenario/{path}", body and json.dumps(body).encode(), LOGIN)
+            response = connection.getresponse()
+            content = json.loads(response.read() or "null")
+            assert response.status < 300 or path.startswith("api/"), content
+            return response.status, content
+
+        send("PUT", "__admin/settings", settings)
+        assert send("POST", "api/v1/executors", {**HOOK, "description": "d"})[1]["data"]["id"] == 457
+        assert send("POST", "api/v1/local-executors", {"name": "l", "command": "true", **AUTHOR})[0] == 201
+        seen = []
+        for step in [*steps, ("GET", "api/v1/executions?limit=1000"), ("GET", "api/v1/jobs")]:
+            status, content = send(*step)
+            # When both profiles reject a request with the same status, the message is not a difference.
+            seen.append((step, status, content if status < 400 and step[1].startswith("api/") else None))
+        webhooks = send("GET", "__admin/sinks/hook?limit=1000")[1]["received"]
+        seen.append(sorted(json.dumps([webhook["at"], webhook["body"]]) for webhook in webhooks))
+        return seen, {entry["name"] for entry in send("GET", "__admin/differences")[1]["differences"]}
+
+
+@pytest.mark.parametrize("seed", range(int(os.environ.get("PROFILE_SCENARIOS", "70"))))
+def test_every_difference_is_reported(server, seed):
+    steps = scenario(random.Random(seed))
+    enabled, reported = set(), NEVER_WARN
+    while not reported <= enabled:
+        enabled |= reported
+        seen, reported = run(server, steps, {"quirks": dict.fromkeys(enabled, True)})
+    for ours, expected in zip(seen, run(server, steps, {"profile": "server"})[0]):
+        assert ours == expected, f"reported only {sorted(enabled - NEVER_WARN)} for {steps}"
+
+
+def test_retries_that_end_in_success_are_reported(server):
+    steps = [
+        ("PUT", "__admin/sinks/hook", {"answers": [{"status": status} for status in (500, 500, 200)]}),
+        ("POST", "api/v1/jobs", [{**JOB, "retryMax": 2}]),
+        ("POST", "__admin/clock/advance", {"by": "PT10H"}),
+    ]
+    assert run(server, steps, {"profile": "documented"})[1] == {"retries-of-retries"}
