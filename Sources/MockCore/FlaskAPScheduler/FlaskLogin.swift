@@ -9,6 +9,7 @@ enum FlaskLogin {
     /// Whether an `Authorization` header holds `login`, which has the form `user:password`.
     static func matches(_ header: String?, _ login: String) -> Bool {
         let parts = (header ?? "").split(whereSeparator: \.isWhitespace)
-        return parts.count == 2 && parts[0].lowercased() == "basic" && parts[1] == Data(login.utf8).base64EncodedString()
+        return parts.count == 2 && parts[0].lowercased() == "basic"
+            && parts[1] == Data(login.utf8).base64EncodedString()
     }
 }

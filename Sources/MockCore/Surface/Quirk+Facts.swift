@@ -70,7 +70,8 @@ extension Quirk {
                 [82, 83], "A failed run is retried up to retryMax times, and every attempt is logged.",
                 server: "A run has up to retryMax + 1 attempts (one for a one-time job). Each makes up to "
                     + "retryMax + 1 webhook calls and logs one execution.",
-                instead: "Make the receiver idempotent, keep retryMax small, and do not count calls by failed executions.",
+                instead:
+                    "Make the receiver idempotent, keep retryMax small, and do not count calls by failed executions.",
                 evidence: .sourceUnlike2024("it has no retryMax and does not retry a 500"))
         case .attemptsArePaid:
             QuirkFacts(
@@ -158,7 +159,8 @@ extension Quirk {
         case .taskEventsFirst:
             QuirkFacts(
                 [28], "GET /async-tasks/{id} waits for the task to finish and returns it with its output.",
-                server: "A GET that had to wait returns state 1 or state 2 with empty output and a dateCreated in year 1.",
+                server:
+                    "A GET that had to wait returns state 1 or state 2 with empty output and a dateCreated in year 1.",
                 instead: "Poll until the state is 3, or the state is 2 and the output is not empty.", isTold: false,
                 evidence: .run)
         case .unknownExecutorIsZero:
@@ -343,7 +345,8 @@ extension Quirk {
         case .platformModelsCost:
             QuirkFacts(
                 [39], "Prompts cost only tokens.",
-                server: "The platform's own models are charged to a dollar balance. At 0, prompts are rejected with 402.",
+                server:
+                    "The platform's own models are charged to a dollar balance. At 0, prompts are rejected with 402.",
                 instead: "Set your own model and key with PUT /ai/settings, or have the balance topped up.")
         case .failedSchedulesCount:
             QuirkFacts(

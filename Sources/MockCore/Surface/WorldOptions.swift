@@ -72,10 +72,13 @@ extension WorldOptions {
     /// The settings in effect, wherever they came from.
     var settingsJSON: JSON {
         let quirks = self.quirks.sorted { $0.key < $1.key }.map { (key: $0.key, value: JSON.bool($0.value)) }
-        return [
+        var settings: JSONObject = [
             "apiLevel": .string(apiLevel.rawValue), "profile": .string(profile.rawValue),
             "quirks": .object(JSONObject(quirks)), "deliveries": .string(deliveries.rawValue),
         ]
+        if flaskTimezone != .utc { settings["flaskTimezone"] = .string(flaskTimezone.identifier) }
+        if !flaskAuth.isEmpty { settings["flaskAuth"] = .string(flaskAuth) }
+        return .object(settings)
     }
 
     /// With what `PUT settings` says; what it leaves out stays.

@@ -41,7 +41,9 @@ struct Opened {
         edge = Edge(
             worlds: worlds,
             admin: Admin(
-                access: options.admin, pages: PageGuard(allowedHosts: options.allowedHosts, allowedOrigins: options.allowedOrigins), worlds: worlds,
+                access: options.admin,
+                pages: PageGuard(allowedHosts: options.allowedHosts, allowedOrigins: options.allowedOrigins),
+                worlds: worlds,
                 clock: clock),
             isStrict: options.world.strictContract,
             document: document, flaskPrefix: options.flaskPrefix, statistics: statistics, clock: clock,

@@ -1,25 +1,23 @@
 import ArgumentParser
-import CivilTime
 import MockCore
+import WireJSON
 
 /// The options that configure the Flask-APScheduler API.
 struct FlaskFlags: ParsableArguments {
     @Option(help: ArgumentHelp("The time zone of the Flask-APScheduler scheduler. (default: UTC)", valueName: "zone"))
     var flaskTimezone: String?
 
-    @Option(help: ArgumentHelp("Require this HTTP Basic login for the Flask-APScheduler API.", valueName: "user:password"))
+    @Option(
+        help: ArgumentHelp("Require this HTTP Basic login for the Flask-APScheduler API.", valueName: "user:password"))
     var flaskAuth: String?
 
     func apply(to options: inout WorldOptions, _ environment: Environment) throws(CommandFailure) {
-        if let name: String = try environment.value(flaskTimezone, "flask-timezone") {
-            guard let zone = Zone(identifier: name) else {
-                throw .cannotStart("--flask-timezone: '\(name)' is not an IANA time zone such as Asia/Shanghai")
+        let flags = [("flask-timezone", "flaskTimezone", flaskTimezone), ("flask-auth", "flaskAuth", flaskAuth)]
+        for (flag, setting, given) in flags {
+            guard let value: String = try environment.value(given, flag) else { continue }
+            do throws(ControlError) { try options.choose([setting: .string(value)]) } catch {
+                throw .cannotStart("--\(flag): \(error.error); \(error.hint)")
             }
-            options.flaskTimezone = zone
-        }
-        if let login: String = try environment.value(flaskAuth, "flask-auth") {
-            guard login.isEmpty || login.contains(":") else { throw .cannotStart("--flask-auth: expected USER:PASSWORD") }
-            options.flaskAuth = login
         }
     }
 }
@@ -27,7 +25,8 @@ struct FlaskFlags: ParsableArguments {
 /// The option that opens the Flask-APScheduler API to web pages.
 struct OriginFlags: ParsableArguments {
     @Option(
-        help: ArgumentHelp("Let web pages of this origin call the Flask-APScheduler API. Repeatable.", valueName: "url"))
+        help: ArgumentHelp("Let web pages of this origin call the Flask-APScheduler API. Repeatable.", valueName: "url")
+    )
     var allowedOrigin: [String] = []
 
     /// The origins as browsers send them: in lower case, without a trailing slash or a default port.

@@ -52,7 +52,8 @@ struct Planner {
         let next = firstRun(of: job)
         reportDifferences(of: job, next: next)
         if job.startDate == nil, job.lastRun == nil, job.status != .active || next == now {
-            _ = api.follows(.firstRunAtOnce, "the real server sets startDate to the creation time and runs the job then")
+            _ = api.follows(
+                .firstRunAtOnce, "the real server sets startDate to the creation time and runs the job then")
         }
         try schedules.add(job: job.id, next: next)
         guard let next else { return try endIfOver(job) }

@@ -36,7 +36,6 @@ struct ScheduleWarnings {
 
     /// Reports a quirk that no profile reproduces, unless it was disabled by name.
     private func warn(_ quirk: Quirk, _ message: String) {
-        guard api.options.quirks[quirk.name] != false else { return }
         _ = api.differences.follows(quirk, of: [], when: .taken) { message }
     }
 }

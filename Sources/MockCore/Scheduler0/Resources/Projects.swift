@@ -80,7 +80,8 @@ enum Projects {
             if json.isNull { try request.api.breakOff(.nullBreaksOff) }
             let fields = try Fields(json, structName: "Project")
             // A field of the wrong type is a decoding error, too. Measured: observed 1 (M6).
-            let names = request.call.method == "POST" ? ["name", "description", "createdBy"] : ["description", "modifiedBy"]
+            let names =
+                request.call.method == "POST" ? ["name", "description", "createdBy"] : ["description", "modifiedBy"]
             for name in names where fields.value(name)?.stringValue == nil { _ = try fields.string(name) }
             return fields
         } catch let problem as Problem where problem != .noAnswer {
