@@ -9,9 +9,9 @@ on the wire but that text, as `text/html`. The other lines:
     GET /__calls                the functions that were called meanwhile
     ! REASON                    the mock is expected to differ on the next request; it is a failure if it does not
 
-Usage:
+Usage, with PYTHONPATH=python:
     cases.py --real [--record]  asks the real thing (app.py); --record writes its answers into the files
-    cases.py --command CMD      asks a server that CMD starts; it gets the options it needs
+    cases.py --command FILE     asks the mock; FILE is its executable
 """
 
 import argparse
@@ -20,10 +20,11 @@ import http.client
 import json
 import pathlib
 import re
-import shlex
 import subprocess
 import sys
 import urllib.parse
+
+import scheduler0_mock
 
 HERE = pathlib.Path(__file__).parent
 # What a text says that differs from run to run, or from machine to machine.
@@ -37,9 +38,8 @@ CHANGING = [
 class Server:
     """A server and the way to give a case a fresh start in it."""
 
-    def __init__(self, command):
-        self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
-        self.url = urllib.parse.urlsplit(re.search(r"http://\S+", self.process.stdout.readline())[0])
+    def __init__(self, url):
+        self.url = urllib.parse.urlsplit(url)
         self.base = ""
 
     def send(self, method, path, headers=None, body=None):
@@ -50,14 +50,15 @@ class Server:
         connection.close()
         return answer, content
 
-    def stop(self):
-        self.process.terminate()
-        self.process.wait(10)
-
 
 class Real(Server):
     def __init__(self):
-        super().__init__([sys.executable, HERE / "app.py"])
+        self.process = subprocess.Popen([sys.executable, HERE / "app.py"], stdout=subprocess.PIPE, text=True)
+        super().__init__(re.search(r"http://\S+", self.process.stdout.readline())[0])
+
+    def stop(self):
+        self.process.terminate()
+        self.process.wait(10)
 
     def begin(self, case):
         self.send("POST", "/__reset")
@@ -80,8 +81,12 @@ class Mock(Server):
     }
 
     def __init__(self, command):
-        options = "serve --port 0 --profile server --clock frozen --now 2031-01-01T00:00:00Z --log-level error"
-        super().__init__([*shlex.split(command), *options.split()])
+        self.server = scheduler0_mock.Server(
+            binary=command, profile="server", clock="frozen", now="2031-01-01T00:00:00Z", log_level="error")
+        super().__init__(self.server.start().url)
+
+    def stop(self):
+        self.server.stop()
 
     def begin(self, case):
         self.base = f"/worlds/{case}"
