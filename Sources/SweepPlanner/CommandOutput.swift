@@ -5,13 +5,17 @@ extension TestFailure {
         let new = Self.lines(output).filter { line in
             !usual.contains(Self.withoutNumbers(line)) && !Self.noise.contains { line.hasPrefix($0) }
         }
-        let first =
-            new.firstIndex { line in Self.headings.contains { line.hasPrefix($0) } }
-            ?? new.lastIndex { $0.lowercased().contains("error") } ?? max(0, new.count - 3)
-        let excerpt = new[first...].prefix(12).prefix { !$0.hasPrefix("code:") && !$0.hasPrefix("stack:") }.prefix(6)
+        let heading = new.firstIndex { line in Self.headings.contains { line.hasPrefix($0) } }
+        let first = heading ?? new.lastIndex { $0.lowercased().contains("error") } ?? max(0, new.count - 3)
+        let block = Array(new[first...].prefix(12).prefix { !$0.hasPrefix("stack:") && !$0.hasPrefix("-----") })
+        let excerpt = block.prefix { !$0.hasPrefix("code:") }.prefix(6)
         let text = excerpt.map { Self.withoutDuration($0).prefix(200) }.joined(separator: "\n")
         self.init(kind: .command, message: text.isEmpty ? "exit code \(exitCode)" : text)
+        let words = block.joined(separator: " ").lowercased()
+        isException = heading != nil && !Self.assertionWords.contains { words.contains($0) }
     }
+
+    private static let assertionWords: [String] = ["assert", "expect", "want", "got ", "equal", "!="]
 
     /// How TAP, Node, Go, Jest and pytest begin to report a failure.
     private static let headings = ["not ok", "✖", "--- FAIL", "●", "E  "]

@@ -72,6 +72,7 @@ struct RequestEvidence {
                     && usuallyLater.contains { $0.operation == step.operation && $0.caller == step.caller }
             }
         }
+        if failure.isException == true { return false }
         // Calls after a failure may belong to the command's next test: trust only the very next one, and the world.
         guard !isSameWorld, let next = later.first(where: { Self.isCheck($0) || !$0.isControl }) else { return false }
         let expected = usuallyLater.first { Self.isCheck($0) || !next.isControl && $0.operation == "listJobs" }

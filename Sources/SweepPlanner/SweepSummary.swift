@@ -49,10 +49,9 @@ package struct SweepSummary: Encodable, Sendable {
             for result in Self.findings(of: test, catalogue) {
                 let isAccepted = test.accept.contains { $0 == result.variant || "\(result.cause):".hasPrefix("\($0):") }
                 if isAccepted { accepted.append((test.name, result)) } else { open.append((test.name, result)) }
-                let message = ([result.event ?? ""] + Self.details(result)).joined(separator: "\n")
                 findings.append(
                     Finding(
-                        cause: result.cause, test: test.name, message: message, advice: result.remedy ?? "",
+                        cause: result.cause, test: test.name, message: result.sentence, advice: result.advice,
                         isAccepted: isAccepted))
             }
         }
@@ -140,6 +139,19 @@ package struct SweepSummary: Encodable, Sendable {
             lines.append("  \(group[0].result.event ?? "") [\(group[0].result.cause)]: \(group[0].test)\(more)")
         }
     }
+}
+
+/// The shared reports show a finding in two lines.
+extension VariantResult {
+    fileprivate var sentence: String {
+        let lines: [Substring] = failure?.message.split(separator: "\n") ?? []
+        let parts: [String?] = [event, failure?.location, lines.joined(separator: " ")]
+        let world: String = (differences ?? []).joined(separator: "; ")
+        let text: String = parts.compactMap { $0 }.joined(separator: ": ")
+        return world.isEmpty ? text : "\(text) (\(world))"
+    }
+
+    fileprivate var advice: String { "\(remedy ?? "") Reproduce: \(command ?? variant)" }
 }
 
 extension VariantResult.Outcome {

@@ -35,6 +35,8 @@ package struct TestFailure: Codable, Sendable {
     let location: String?
     /// The exceptions that led to this one.
     let causes: [String]
+    /// Whether a command's test runner reported an error that is not a failed assertion.
+    var isException: Bool?
 
     package init(kind: Kind, message: String, location: String? = nil, causes: [String] = []) {
         self.kind = kind

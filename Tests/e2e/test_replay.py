@@ -114,6 +114,18 @@ def test_a_resumed_database_and_its_backups_replay(tmp_path, assert_replays):
             assert_replays(world)
 
 
+def test_server_options_replay(receiver, assert_replays):
+    options = {"flask_auth": "me:hunter", "flask_timezone": "Asia/Shanghai", "flask_prefix": "/api/cron"}
+    with Server(now="2026-01-01", forward_to=f"http://127.0.0.1:{receiver.server_port}", **options) as server:
+        world = server.world()
+        job = {"id": "a", "func": "app:tick", "trigger": "cron", "hour": 9}
+        assert api(world, "POST", "/api/cron/jobs", job, auth=("me", "hunter")).ok
+        api(world, "POST", "/api/v1/jobs", [JOB, {**JOB, "executorId": executor(world, f"{server.url}/hook")}])
+        world.advance(days=2)
+        assert receiver.calls
+        assert "hunter" not in json.dumps(assert_replays(world))
+
+
 def test_secrets_are_masked_and_logins_still_replay(assert_replays):
     with Server(password="hunter-operator", admin_token="hunter-admin", now="2026-01-01T00:00:00Z") as server:
         world = server.world("secrets")

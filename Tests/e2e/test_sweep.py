@@ -185,3 +185,25 @@ def test_sweep_all_keeps_its_budget_and_time_limit(sweep):
     assert "in 20 variants of 1 test" in result.stdout
     assert findings(result.stdout) == {("task-repeated:createJobs", "test_it"), ("stall:createJobs", "test_it")}
     assert "did not finish in time" in result.stdout
+
+
+def test_an_application_on_the_synchronised_clock_meets_the_dates(sweep):
+    result = sweep(
+        """
+        import datetime
+
+        def bill(world):
+            for _ in range(2):
+                try:
+                    spec = f"0 0 9 {datetime.datetime.now(datetime.timezone.utc).day} * *"
+                    return world.client().create_job(JobRequestBody(123, "UTC", 456, spec=spec, created_by="app"))
+                except OSError:
+                    continue
+
+        @pytest.mark.scheduler0_mock(sync_time=True, accept="task-repeated")
+        def test_it(scheduler0_mock):
+            bill(scheduler0_mock)
+            assert scheduler0_mock.advance(days=365).fired == 12
+        """
+    )
+    assert findings(result.stdout) == {("month-end", "test_it"), ("response-lost:createJobs", "test_it")}, result.stdout

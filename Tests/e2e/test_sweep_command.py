@@ -81,3 +81,14 @@ def test_each_use_of_a_world_is_judged_alone(cli, tmp_path, next_test, world):
 def test_a_sweep_that_cannot_work_says_why(cli, arguments, code, message):
     result = cli("sweep", *arguments)
     assert (result.returncode, message in result.stderr) == (code, True), result.stderr
+
+
+def test_an_exception_is_no_finding_when_later_tests_share_the_world(cli, tmp_path):
+    runner = """
+        create 2>/dev/null || { printf 'not ok 1 - create\\nerror: scheduler down\\n'; code=1; }
+        one_job || code=1
+        exit ${code:-0}
+        """
+    result = cli("sweep", "--budget", "3", "--report", "text=report.txt", "--", "sh", "-c", SHELL + runner)
+    assert causes(result) == ["task-repeated:createJobs"], result.stdout
+    assert "exists twice: exit code 1 (2 jobs instead of 1)" in (tmp_path / "report.txt").read_text()

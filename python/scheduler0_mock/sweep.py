@@ -7,7 +7,7 @@ from typing import Any, Optional
 
 import pytest
 
-from .options import marked
+from .options import EXEC, marked
 from .recordings import folder, save
 from .sweep_options import RUN, SweepOptions
 from .sweep_run import VariantRun
@@ -161,4 +161,6 @@ class _TestSweep:
         for previous, word in zip(["", *given], given):
             if previous in REPEATED or word.partition("=")[0] in REPEATED:
                 words.append(word)
+        if profile := config.stash[EXEC].get("settings", {}).get("profile"):
+            words.insert(words.index("pytest") + 1, f"--scheduler0-mock-profile={profile}")
         return shlex.join([*words, "--scheduler0-mock-variant", variant])

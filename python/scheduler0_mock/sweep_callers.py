@@ -1,5 +1,6 @@
 """Tells the server who makes each API call, so that a sweep spares the calls of the test itself."""
 
+import dis
 import http.client
 import inspect
 import os
@@ -35,6 +36,11 @@ def _is_helper_file(file: str) -> bool:
     path = Path(file)
     is_among_tests = path.parent.name in ("test", "tests") or "test" in path.stem
     return is_among_tests and HELPER_FILE.fullmatch(path.stem) is not None
+
+
+def _handles_errors(code: CodeType) -> bool:
+    """Whether it has an `except` clause with a type. The instruction was renamed in Python 3.11."""
+    return any(each.opname in ("CHECK_EXC_MATCH", "JUMP_IF_NOT_EXC_MATCH") for each in dis.get_instructions(code))
 
 
 class Callers:
@@ -83,7 +89,9 @@ class Callers:
             return self.is_test_code(frame.f_back)
         if "self" in frame.f_locals:
             return type(frame.f_locals["self"]) is getattr(self._item, "cls", None)
-        # A function among the tests is a helper, unless the application itself is written there.
+        # A function among the tests is a helper, unless it handles errors or the application is written there.
+        if _handles_errors(code):
+            return False
         arguments = [frame.f_locals.get(name) for name in code.co_varnames[: code.co_argcount]]
         return self._application_is_elsewhere or World in map(type, arguments)
 

@@ -38,6 +38,7 @@ extension Recording {
             $0.stringValue.flatMap { $0.split(separator: "/").count > 1 ? $0 : nil }
         }
         if start.json["frozenAt"] != nil { options.clock = .frozen(try start.instant("frozenAt")) }
+        options.forwardTo = start.json["forwardTo"]?.stringValue
         options.randomSeed = try start.read("randomSeed") { $0.stringValue.flatMap { UInt64($0) } }
         options.leaseTTL = try start.read("leaseTtl") { $0.stringValue.flatMap { Span(iso8601: $0) } }
         options.maxEvents = min(try start.number("maxEvents"), 1 << 40)

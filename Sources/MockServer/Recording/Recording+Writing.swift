@@ -32,6 +32,7 @@ extension Recording {
         object["settings"] = options.recordedSettings
         object["chosenSettings"] = options.chosenSettings
         for (name, path) in WorldOptions.recordedTexts { object[name] = .string(options[keyPath: path]) }
+        if let origin = options.forwardTo { object["forwardTo"] = .string(origin) }
         object["randomSeed"] = .string(String(options.randomSeed))
         object["leaseTtl"] = .string(options.leaseTTL.iso8601)
         object["maxEvents"] = .int(Int64(options.maxEvents))
