@@ -23,12 +23,19 @@ public struct IntervalTrigger: Hashable, Sendable {
 
     func first(from now: Int64, chance: Double) -> ZonedTime? {
         let start = start.microsecondsSinceEpoch
-        return run(at: start > now ? start : start + interval * steps(from: start, to: now), chance: chance)
+        return run(at: start > now ? start : adding(steps(from: start, to: now), to: start), chance: chance)
     }
 
     func next(after previous: ZonedTime, notBefore limit: Int64, chance: Double) -> ZonedTime? {
         let previous = previous.microsecondsSinceEpoch
-        return run(at: previous + interval * max(1, steps(from: previous, to: max(previous, limit))), chance: chance)
+        let count = max(1, steps(from: previous, to: max(previous, limit)))
+        return run(at: adding(count, to: previous), chance: chance)
+    }
+
+    /// Saturates, which puts the result outside the years 1 to 9999.
+    private func adding(_ count: Int64, to time: Int64) -> Int64 {
+        let length = Int128(interval) * Int128(count)
+        return Int64(clamping: Int128(time) + length)
     }
 
     /// How many intervals it takes to come to `end` or beyond.

@@ -7,6 +7,8 @@ package struct Advance {
     package let target: Instant
     /// Steps in a row that the store has refused.
     package var failures = 0
+    /// A backup was restored meanwhile, so the advance ends where the restored clock stands.
+    var isSuperseded = false
 
     package init(from: Instant, target: Instant) { (self.from, self.target) = (from, target) }
 }
@@ -33,6 +35,7 @@ extension Engine {
     package func step(_ advance: Advance, atMost: Int) throws -> Step {
         try recordLanded()
         let ran = try runDue(upTo: advance.target, atMost: atMost)
+        if self.advance?.isSuperseded == true { return .finished }
         if !flights.isEmpty { return .deliveries }
         if ran >= atMost { return .more }
         try store.access { db in

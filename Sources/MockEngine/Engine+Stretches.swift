@@ -9,53 +9,76 @@ package struct Stretch: Hashable {
     package fileprivate(set) var runs: Int?
 }
 
+/// The planned runs of one job within a window.
+package struct PlannedRuns {
+    package fileprivate(set) var stretches: [Stretch] = []
+    /// The first run that was left out because a limit was reached.
+    package fileprivate(set) var truncatedAt: Instant?
+}
+
 extension Engine {
-    /// No job has more of them in one answer: the rest would be finer than any screen.
-    private static let mostStretches = 5_000
-
-    /// What will run up to `limit` as the jobs stand now. Runs no further apart than `gap` make one stretch, so that a job
-    /// that runs each second costs no more than one that runs each day.
-    package func stretches(until limit: Instant, gap: Span) throws -> [(job: JSON, stretches: [Stretch])] {
+    /// The planned runs of the selected jobs. Runs no further apart than `gap` make one stretch.
+    ///
+    /// The work is bounded whatever the window: an API's jobs share 200,000 stretches and a million computed runs.
+    package func stretches(
+        in window: ClosedRange<Instant>, gap: Span, of isSelected: (JSON) -> Bool
+    ) throws -> [JSON: PlannedRuns] {
         try store.access { db in
-            try sources.keys.sorted().flatMap { number in
-                guard let open = sources[number] else { return [(job: JSON, stretches: [Stretch])]() }
-                return try stretches(of: open(db), until: limit, gap: gap)
-            }
+            var result: [JSON: PlannedRuns] = [:]
+            for open in sources.values { try collect(open(db), window, gap, isSelected, into: &result) }
+            return result
         }
     }
 
-    private func stretches<Source: JobSource>(
-        of source: Source, until limit: Instant, gap: Span
-    ) throws -> [(job: JSON, stretches: [Stretch])] {
-        var alike = Alike<[Stretch]>()
-        return try source.planned(until: limit).map { run in
-            let found = alike.value(of: run, source) { stretches(of: run, source, until: limit, gap: gap) }
-            return (try source.name(of: run.jobID), found)
+    private func collect<Source: JobSource>(
+        _ source: Source, _ window: ClosedRange<Instant>, _ gap: Span, _ isSelected: (JSON) -> Bool,
+        into result: inout [JSON: PlannedRuns]
+    ) throws {
+        let runs = try source.planned(until: window.upperBound).filter { isSelected(try source.name(of: $0.jobID)) }
+        guard !runs.isEmpty else { return }
+        var (distinct, counter) = (0, Alike<Void>())
+        for run in runs { counter.value(of: run, source) { distinct += 1 } }
+        let steps = min(50_000, max(10, 1_000_000 / distinct)), most = max(10, 200_000 / runs.count)
+        var alike = Alike<PlannedRuns>()
+        for run in runs {
+            let name = try source.name(of: run.jobID)
+            result[name] = alike.value(of: run, source) { plan(run, source, window, gap, steps: steps, most: most) }
         }
     }
 
-    private func stretches<Source: JobSource>(
-        of run: Run<Source.Job>, _ source: Source, until limit: Instant, gap: Span
-    ) -> [Stretch] {
+    private func plan<Source: JobSource>(
+        _ run: Run<Source.Job>, _ source: Source, _ window: ClosedRange<Instant>, _ gap: Span, steps: Int, most: Int
+    ) -> PlannedRuns {
         // What has begun is no longer to come.
         var next = run.hasBegun ? source.following(run.runAt, of: run.job, now: clock.latest) : run.dueAt
-        var result: [Stretch] = []
-        while let first = next, first <= limit, result.count < Self.mostStretches {
+        var (steps, result) = (steps, PlannedRuns())
+        while let first = next, first <= window.upperBound {
+            guard steps > 0, result.stretches.count < most else {
+                result.truncatedAt = max(first, window.lowerBound)
+                break
+            }
+            if first < window.lowerBound {
+                steps -= 1
+                next = source.following(first, of: run.job, now: window.lowerBound - Span(milliseconds: 1))
+                continue
+            }
             var stretch = Stretch(from: first, until: first, runs: 1)
-            next = extend(&stretch, by: run.job, of: source, until: limit, gap: gap)
-            result.append(stretch)
+            next = extend(&stretch, by: run.job, of: source, until: window.upperBound, gap: gap, steps: &steps)
+            result.stretches.append(stretch)
         }
         return result
     }
 
     /// Lets the stretch grow as far as it goes; answers the run after it.
     private func extend<Source: JobSource>(
-        _ stretch: inout Stretch, by job: Source.Job, of source: Source, until limit: Instant, gap: Span
+        _ stretch: inout Stretch, by job: Source.Job, of source: Source, until limit: Instant, gap: Span,
+        steps: inout Int
     ) -> Instant? {
         var seen = 1
         while let next = source.following(stretch.until, of: job, now: stretch.until) {
             let pause = next - stretch.until
-            guard next <= limit, pause <= gap else { return next }
+            steps -= 1
+            guard steps > 0, next <= limit, pause <= gap else { return next }
             stretch.until = next
             stretch.runs = stretch.runs.map { $0 + 1 }
             seen += 1

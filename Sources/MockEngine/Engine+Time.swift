@@ -58,12 +58,9 @@ extension Engine {
     func runDue(upTo limit: Instant, atMost: Int) throws -> Int {
         defer { clock.stand(at: nil) }
         return try store.access { db in
-            var (ran, limit) = (0, limit)
+            var ran = 0
             while ran < atMost, let due = try next(upTo: limit, db) {
-                let before = clock.latest
                 ran += try run(due, upTo: limit, atMost: atMost - ran, db)
-                // A restored backup brings its own clock.
-                if clock.latest < before { limit = clock.latest }
             }
             return ran
         }
@@ -73,6 +70,8 @@ extension Engine {
     /// have ended.
     private func next(upTo limit: Instant, _ db: Database) throws -> Due? {
         guard let due = try agenda.first(db), due.at <= limit else { return nil }
+        // Only an advance goes past the clock. A restored backup may have set it back since `limit` was chosen.
+        if advance?.isSuperseded ?? true, due.at > clock.latest { return nil }
         return clock.isFrozen && due.at > clock.latest && !flights.isEmpty ? nil : due
     }
 

@@ -12,6 +12,8 @@ package final class Engine {
     package var progress = Progress()
     package var faults: Faults
     package var advance: Advance?
+    /// Increases with each reset, restore and state load. Work begun in an earlier generation must not touch the world.
+    package var generation = 0
     /// Set while the store fails.
     var trouble: Trouble?
     /// Jobs that have lost their next run during the advance under way, and whose they are.
@@ -98,7 +100,7 @@ package final class Engine {
     }
 
     package func increment(_ name: String, _ db: Database) throws {
-        try db.run("UPDATE world SET value = value + 1 WHERE name = ?", [name])
+        try db.run("UPDATE world SET value = MIN(value + 1, (1 << 53) - 1) WHERE name = ?", [name])
     }
 
     package func setClock(_ mode: WorldClock.Mode, _ db: Database) throws {
@@ -131,6 +133,8 @@ package final class Engine {
         } else {
             clock.set(.real)
         }
+        generation += 1
+        advance?.isSuperseded = true
         flights.forgetAll()
         try agenda.reload(db)
     }

@@ -64,7 +64,7 @@ import WireJSON
 
     @Test(arguments: [
         ("{}", 200), (#"{"outcomes":[{"result":"maybe"}]}"#, 400), (#"{"outcome":[]}"#, 400), ("[]", 400),
-        (#"{"outcomes":[{"result":"success","delay":"3s"}]}"#, 400),
+        (#"{"outcomes":[{"result":"success","delay":"3x"}]}"#, 400),
         (#"{"outcomes":[{"result":"success","times":0}]}"#, 400),
     ])
     func aWrongScriptIsRefused(_ body: String, _ status: Int) throws {

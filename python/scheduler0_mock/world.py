@@ -168,7 +168,9 @@ class World:
 
     def upcoming(self, **within: float) -> List[Run]:
         """The runs to come: `upcoming(days=1)`."""
-        rows = self.call("GET", "schedule" + query(for_=iso8601(timedelta(**within or {"days": 1}))))
+        rows = self.call("GET", "schedule" + query(for_=iso8601(timedelta(**within or {"days": 1})), limit=100_000))
+        if rows.get("truncated"):
+            raise ValueError("more than 100,000 runs are due in that period; ask for a shorter one")
         return [read(Run, row) for row in rows["runs"]]
 
     def schedule(self, job: Any, count: int = 5) -> Schedule:

@@ -33,8 +33,12 @@ enum FaultControl {
     /// A world in which nothing else has happened stays one: its clock may still be set with its seed.
     static func change(_ request: ControlRequest, _ change: (inout Faults) -> Void) throws {
         let isUntouched = request.world.isUntouched
+        let before = request.engine.faults
         change(&request.engine.faults)
-        try request.access(request.engine.keepFaults)
+        do { try request.access(request.engine.keepFaults) } catch {
+            request.engine.faults = before
+            throw error
+        }
         if isUntouched { request.world.noteSown() }
     }
 }

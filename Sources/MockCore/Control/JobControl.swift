@@ -12,13 +12,21 @@ enum JobControl {
 
     /// The next runs of all jobs, the first first.
     private static func schedule(_ request: ControlRequest) throws -> Reply {
-        let end = request.engine.clock.latest + (request.parameters.span("for") ?? .days(1))
+        let now = request.engine.clock.latest
+        let end = min(now + (request.parameters.span("for") ?? .days(1)), WorldClock.end)
         let most = Int(request.parameters.number("limit") ?? 0)
-        let runs = try request.engine.upcoming(until: min(end, WorldClock.end), each: most)
-            .flatMap { job in job.instants.map { (at: $0, job: job.job, plan: job.plan) } }
+        // The window grows until it has enough runs, so that the work depends on `limit` and not on `for`.
+        var window = Span.seconds(4)
+        var jobs: [Upcoming]
+        repeat {
+            window = window * 8
+            jobs = try request.engine.upcoming(until: min(now + window, end), each: most + 1)
+        } while now + window < end && jobs.map(\.instants.count).reduce(0, +) <= most
+        let runs = jobs.flatMap { job in job.instants.map { (at: $0, job: job.job, plan: job.plan) } }
         // Runs of one instant stay in the order of their jobs.
         let first = runs.enumerated().sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.prefix(most)
         return ControlReply.json([
+            "truncated": .bool(runs.count > most),
             "runs": .array(
                 first.map { _, run in
                     [
@@ -33,7 +41,7 @@ enum JobControl {
     private static func run(_ request: ControlRequest) throws -> any Answering {
         let id = request.parameters.json["id"] ?? .null, engine = request.engine, at = engine.clock.latest
         let (api, job) = try request.job()
-        let source = api.jobSource
+        let source = api.jobSource, generation = engine.generation
         try request.access { db in try api.checkManualRun(of: job, db) }
         @Sendable func reply(_ succeeded: Bool, _ reason: String, _ deliveries: [JSON]) -> Reply {
             ControlReply.json([
@@ -52,6 +60,7 @@ enum JobControl {
         case .calls(let delivery):
             return Answer.call(
                 Errand(delivery: delivery) { engine, result in
+                    guard engine.generation == generation else { return ControlError.superseded.reply }
                     try engine.endSingle(job, of: source, result.succeeded ? .success : .failure)
                     return reply(result.succeeded, result.reason, [.int(result.id)])
                 })

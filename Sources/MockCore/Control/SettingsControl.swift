@@ -28,7 +28,7 @@ struct SettingsControl {
         do {
             try world.engine.store.access { db in
                 try world.engine.transaction(db) {
-                    try checkSpecs(db)
+                    try api.checkSpecs(db)
                     if api.quirks != before.chosenQuirks { try Planner(api: api, db: db).planAgain() }
                     try WorldSettings.keep(change, of: world, db)
                 }
@@ -40,16 +40,5 @@ struct SettingsControl {
         world.engine.agenda.forgetAll()
         // Its clock may still be set with its seed.
         if isUntouched { world.noteSown() }
-    }
-
-    private func checkSpecs(_ db: Database) throws {
-        let specs = try db.all("SELECT id, spec FROM jobs WHERE date_deleted IS NULL AND spec <> '' GROUP BY spec") {
-            (id: $0[0] as Int64, spec: $0[1] as String)
-        }
-        for (id, spec) in specs where api.timetables.spec(spec) == nil {
-            throw ControlError(
-                status: 409, error: "job \(id) has the spec \"\(spec)\", which is invalid under these settings",
-                hint: "change the settings first, or delete the job")
-        }
     }
 }

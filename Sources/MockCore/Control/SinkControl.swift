@@ -15,7 +15,7 @@ enum SinkControl {
         },
         "forgetSink": { request in
             request.world.sinkExtent = nil
-            try request.access { db in
+            try request.transaction { db in
                 try db.run("DELETE FROM sinks WHERE name = ?", [request.name])
                 try db.run("DELETE FROM sink_requests WHERE sink = ?", [request.name])
             }

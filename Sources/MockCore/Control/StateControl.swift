@@ -23,9 +23,7 @@ enum StateControl {
     /// Back to the seed: tables and clock. Snapshots stay.
     private static func reset(_ request: ControlRequest) throws -> Reply {
         try request.world.mustNotAdvance()
-        let world = request.world
-        world.scheduler0.differences.forgetAll()
-        try world.resow()
+        try request.world.resow()
         return ControlReply.done
     }
 }

@@ -32,21 +32,35 @@ enum TimelineControl {
         let apis = request.world.apis
         let history = try request.access { db in try apis.flatMap { try $0.history(from: from, to: to, db) } }
         let zones = try request.access { db in Set(try apis.flatMap { try $0.timeZones(db) }) }
-        var coming: [JSON: [Mark]] = [:]
-        for (job, stretches) in try request.engine.stretches(until: to, gap: step) {
-            coming[job] = stretches.filter { $0.until >= from }
-                .map { Mark(state: "planned", from: $0.from, until: $0.until, runs: $0.runs) }
+        func isShown(_ job: JSON) -> Bool { wanted?.contains(job.stringValue ?? job.text) ?? true }
+        var planned = try request.engine.stretches(in: from...to, gap: step, of: isShown)
+        if wanted != nil {
+            // The other jobs matter only for `idle`, and must not use up the limits of those that are shown.
+            let others = try request.engine.stretches(in: from...to, gap: step) { !isShown($0) }
+            planned.merge(others) { shown, _ in shown }
         }
-        let lanes = history.map { (job: $0.job, marks: marks($0.runs, step) + (coming[$0.job] ?? [])) }
-        let shown = lanes.filter { wanted?.contains($0.job.stringValue ?? $0.job.text) ?? true }
+        let horizon = planned.values.compactMap(\.truncatedAt).min()
+        var lanes: [JSON] = [], known: [Mark] = []
+        for (job, runs) in history {
+            let stretches: [Stretch] = planned[job]?.stretches ?? []
+            let coming = stretches.map { Mark(state: "planned", from: $0.from, until: $0.until, runs: $0.runs) }
+            let all = marks(runs, step) + coming
+            known += all.filter { $0.from <= horizon ?? to }
+            guard isShown(job) else { continue }
+            var lane: JSONObject = ["jobId": job, "marks": .array(all.map(\.json))]
+            if let cut = planned[job]?.truncatedAt { lane["truncatedAt"] = .string(cut.rfc3339()) }
+            lanes.append(.object(lane))
+        }
+        let changes = zones.sorted().map { shifts(of: $0, from: from, to: to) }
+        let isTruncated = horizon != nil || changes.contains { $0.count > mostShifts }
         return ControlReply.json([
             "from": .string(from.rfc3339()), "to": .string(to.rfc3339()),
-            "lanes": .array(shown.map { ["jobId": $0.job, "marks": .array($0.marks.map(\.json))] }),
-            "idle": .array(idle(lanes.flatMap(\.marks), step)),
-            "shifts": .array(zones.sorted().flatMap { shifts(of: $0, from: from, to: to) }),
+            "truncated": .bool(isTruncated), "lanes": .array(lanes), "idle": .array(idle(known, step)),
+            "shifts": .array(changes.flatMap { $0.prefix(mostShifts) }),
         ])
     }
 
+    private static let mostShifts = 100
     private static let outcomes = ["failed", "success", "retried"]
 
     private static func marks(_ runs: ArraySlice<PastRun>, _ step: Span) -> [Mark] {
@@ -84,7 +98,7 @@ enum TimelineControl {
         guard let zone = Zone(identifier: name) else { return [] }
         var shifts: [JSON] = []
         var period = zone.period(at: from.secondsRoundedDown)
-        while period.end < to.secondsRoundedDown, shifts.count < 100 {
+        while period.end < to.secondsRoundedDown, shifts.count <= mostShifts {
             let next = zone.period(at: period.end)
             let minutes = (next.offsetSeconds - period.offsetSeconds) / 60
             if minutes != 0 {

@@ -133,6 +133,8 @@ final class FlaskAPScheduler {
             return problem.reply
         } catch {
             engine.failures.append("\(error)")
+            // The transaction was rolled back, so the scheduler's state in memory has to follow.
+            try? engine.store.access(reload)
             return .flask(["error_message": .string("internal error: \(type(of: error))")], status: 500)
         }
     }

@@ -118,7 +118,7 @@ final class FlaskRuns: JobSource {
     /// Runs that were missed together count as the last of them.
     private func isInTime(_ job: Job) -> Bool {
         guard let graceTime = job.graceTime, let next = job.next else { return true }
-        let earliest = now - min(graceTime, Self.longestGraceTime) * 1_000_000
+        let earliest = now - min(max(graceTime, 0), Self.longestGraceTime) * 1_000_000
         if next.microsecondsSinceEpoch >= earliest { return true }
         guard job.coalesces, let last = job.trigger?.next(after: next, notBefore: earliest, chance: 0) else {
             return false

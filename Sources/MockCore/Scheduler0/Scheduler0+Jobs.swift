@@ -114,6 +114,18 @@ extension Scheduler0 {
         }
     }
 
+    /// Throws if the current settings make the spec of a job invalid.
+    func checkSpecs(_ db: Database) throws {
+        let specs = try db.all("SELECT id, spec FROM jobs WHERE date_deleted IS NULL AND spec <> '' GROUP BY spec") {
+            (id: $0[0] as Int64, spec: $0[1] as String)
+        }
+        for (id, spec) in specs where timetables.spec(spec) == nil {
+            throw ControlError(
+                status: 409, error: "job \(id) has the spec \"\(spec)\", which is invalid under these settings",
+                hint: "change the settings first, or delete the job")
+        }
+    }
+
     func timeZones(_ db: Database) throws -> [String] {
         try db.all("SELECT DISTINCT timezone FROM jobs WHERE date_deleted IS NULL") { $0[0] as String }
     }

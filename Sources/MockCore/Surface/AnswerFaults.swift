@@ -53,10 +53,11 @@ extension Engine {
         switch ask() {
         case .reply(let reply): return .reply(changed(reply, subject, met: faults.met))
         case .call(let errand):
-            let met = faults.met
+            let met = faults.met, began = generation
             return .call(
                 Errand(delivery: errand.delivery) { engine, result in
-                    engine.changed(try errand.finish(engine, result), subject, met: met)
+                    let reply = try errand.finish(engine, result)
+                    return engine.generation == began ? engine.changed(reply, subject, met: met) : reply
                 })
         case let answer:
             // It will be asked again, and met again then.

@@ -33,6 +33,10 @@ public struct ControlError: Error, Hashable, Sendable {
         return error
     }
 
+    package static let superseded = ControlError(
+        status: 409, error: "the world was reset, restored or loaded while this request was in progress",
+        hint: "the request had no effect on the new contents; send it again if it still applies")
+
     static func missing(_ what: String, hint: String) -> ControlError {
         ControlError(status: 404, error: "\(what) does not exist", hint: hint)
     }

@@ -17,13 +17,18 @@ struct Identifiers {
     func requestID(_ number: Int64) -> String {
         var start = SeededNumbers(seed: seed, purpose: "request")
         var chance = SeededNumbers(seed: seed, purpose: "request", number)
-        var place = start.next() >> 6 + UInt64(number) << 24 + chance.next() >> 40
+        var place = start.next() >> 6 &+ UInt64(number) << 24 &+ chance.next() >> 40
         var head: [UInt8] = []
         while head.count < 10 {
             head.append(Self.letters[Int(place % 62)])
             place /= 62
         }
         return String(decoding: head.reversed(), as: UTF8.self) + text(Self.letters, length: 17, chance)
+    }
+
+    /// The request ID of a restore. It comes from its own sequence, because the backup has tasks with the same numbers.
+    func restoreID(_ number: Int64, input: String) -> String {
+        text(Self.letters, length: 27, SeededNumbers(seed: seed, purpose: "restore|\(input)", number))
     }
 
     /// The id of a job whose client gave none: 32 hex digits.

@@ -25,8 +25,11 @@ struct Lookalike {
     static func find(
         method: String, path: String, among operations: [OpenAPIContract.Operation], atMost most: Int = 3
     ) -> [Lookalike] {
+        guard path.utf8.count <= 2000 else { return [] }
         let given = segments(path)
-        let found = operations.map { operation -> Lookalike in
+        // Each extra or missing segment costs 1, so no other operation can be within the limit.
+        let candidates = operations.filter { abs(segments($0.pathTemplate).count - given.count) <= 2 }
+        let found = candidates.map { operation -> Lookalike in
             var (cost, differences) = align(given, segments(operation.pathTemplate))
             if operation.method != method {
                 cost += 0.3
@@ -75,6 +78,7 @@ struct Lookalike {
     /// A word that is no id may be a misspelt one that stands beside the parameter.
     private static func cost(of text: String, for template: String) -> Double {
         if template.hasPrefix("{") { return Int64(text) == nil ? 0.2 : 0 }
+        guard text.utf8.count <= 2 * template.utf8.count else { return 3 }
         let share = Double(Spelling.distance(text, template)) / Double(max(text.count, template.count, 1))
         return share <= 0.5 ? share : 3
     }

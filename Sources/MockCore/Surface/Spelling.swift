@@ -4,7 +4,7 @@ import WireJSON
 public enum Spelling {
     /// The known word nearest to `word`, unless all are too far away to have been meant.
     public static func nearest(to word: String, among known: some Sequence<String>) -> String? {
-        EditDistance.nearest(to: word, among: known)
+        word.utf8.count > 1000 ? nil : EditDistance.nearest(to: word, among: known)
     }
 
     /// How many letters have to be put in, left out, changed or swapped with their neighbour; case does not count.

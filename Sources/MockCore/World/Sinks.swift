@@ -20,13 +20,34 @@ struct Sinks {
     private static let mostRequests: Int64 = 100_000
     private static let mostBytes: Int64 = 32 << 20
 
-    /// How much they hold now; counted once, then kept.
-    struct Extent {
-        fileprivate var requests: Int64
-        fileprivate var bytes: Int64
+    /// How much the sinks hold, in total and each; counted once, then kept up to date.
+    final class Extent {
+        fileprivate var requests: Int64 = 0
+        fileprivate var bytes: Int64 = 0
+        fileprivate var sinks: [String: (requests: Int64, bytes: Int64)] = [:]
+
+        fileprivate func add(_ count: Int64, bytes size: Int64, to name: String) {
+            requests += count
+            bytes += size
+            let old = sinks[name] ?? (requests: 0, bytes: 0)
+            sinks[name] = (requests: old.requests + count, bytes: old.bytes + size)
+            if old.requests + count == 0 { sinks[name] = nil }
+        }
+
+        /// The largest sink by the limit that is exceeded, if any. The request that `newest` just got is never evicted.
+        fileprivate func sinkToEvict(newest: String) -> String? {
+            let byBytes = bytes > Sinks.mostBytes
+            guard byBytes || requests > Sinks.mostRequests else { return nil }
+            var largest: (Int64, String)?
+            for (name, held) in sinks where name != newest || held.requests > 1 {
+                let candidate = (byBytes ? held.bytes : held.requests, name)
+                if largest.map({ $0 < candidate }) ?? true { largest = candidate }
+            }
+            return largest?.1
+        }
     }
 
-    private static let bytesOfRow = "LENGTH(headers) + LENGTH(CAST(body AS BLOB)) + 100"
+    private static let bytesOfRow = "LENGTH(CAST(headers AS BLOB)) + LENGTH(CAST(body AS BLOB)) + 100"
 
     // MARK: Receiving
 
@@ -47,29 +68,29 @@ struct Sinks {
         var headers = JSONObject()
         for (name, value) in call.headers { headers.add(header: name, value) }
         let text = JSON.object(headers).text, body = String(decoding: call.body, as: UTF8.self)
-        var extent = try world.sinkExtent ?? extent(db)
+        let extent = try world.sinkExtent ?? extent(db)
         try db.run(
             "INSERT INTO sink_requests (sink, date_created, method, path, headers, body) VALUES (?, ?, ?, ?, ?, ?)",
             [name, world.engine.clock.now, call.method, call.path, text, body])
-        extent.requests += 1
-        extent.bytes += Int64(text.utf8.count + body.utf8.count + 100)
-        // The oldest make room, whichever sink has them.
-        while extent.requests > Self.mostRequests || extent.bytes > Self.mostBytes, extent.requests > 1 {
-            let oldest = try db.first("SELECT id, \(Self.bytesOfRow) FROM sink_requests ORDER BY id LIMIT 1") {
+        extent.add(1, bytes: Int64(text.utf8.count + body.utf8.count + 100), to: name)
+        while let sink = extent.sinkToEvict(newest: name) {
+            let query = "SELECT id, \(Self.bytesOfRow) FROM sink_requests WHERE sink = ? ORDER BY id LIMIT 1"
+            let oldest = try db.first(query, [sink]) {
                 ($0[0] as Int64, $0[1] as Int64)
             }
             guard let (id, bytes) = oldest else { break }
             try db.run("DELETE FROM sink_requests WHERE id = ?", [id])
-            extent.requests -= 1
-            extent.bytes -= bytes
+            extent.add(-1, bytes: -bytes, to: sink)
         }
         world.sinkExtent = extent
     }
 
     private func extent(_ db: Database) throws -> Extent {
-        try db.first("SELECT COUNT(*), COALESCE(SUM(\(Self.bytesOfRow)), 0) FROM sink_requests") {
-            Extent(requests: $0[0], bytes: $0[1])
-        } ?? Extent(requests: 0, bytes: 0)
+        let counted = Extent()
+        _ = try db.all("SELECT COUNT(*), SUM(\(Self.bytesOfRow)), sink FROM sink_requests GROUP BY sink") { row in
+            counted.add(row[0], bytes: row[1], to: row[2])
+        }
+        return counted
     }
 
     private func nextAnswer(_ name: String, _ db: Database) throws -> (Int64, Span) {

@@ -96,7 +96,7 @@ struct StateReader {
     /// A date, or a signed duration from now: `+1h30m`, `-2d`.
     private func instant(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> Instant {
         let text = try text(json, pointer())
-        if let instant = Instant(input: text, in: zone) { return instant }
+        if let instant = Instant(input: text, in: zone), instant.isWritable { return instant }
         if let span = Self.relative(text), let instant = now.adding(span), instant.isWritable { return instant }
         throw fail(
             pointer(), "\"\(text)\" is neither a date (\(Instant.inputExamples)) nor a time from now such as +1h or -2d"

@@ -18,6 +18,10 @@ struct StateRules {
         case "outcomes": try control(row["script"] ?? [:], "OutcomeScript", "\(pointer)/script")
         case "jobs": try checkJob(row, pointer)
         case "executions":
+            // With the quirk any-report-state, a reported execution may have any state.
+            if row["uniqueId"] == nil, let state = row["state"]?.intValue, !(0...2).contains(state) {
+                throw reader.fail("\(pointer)/state", "\(state) is not a number from 0 to 2")
+            }
             if row["uniqueId"] == "" { throw reader.fail("\(pointer)/uniqueId", "may not be empty") }
         case "flaskJobs":
             try check(row["state"], at: "\(pointer)/state", among: FlaskJob.State.allCases.map(\.rawValue))
@@ -79,6 +83,11 @@ struct StateRules {
 
     private func checkJob(_ row: JSONObject, _ pointer: String) throws {
         try check(row["status"], at: "\(pointer)/status", among: JobStatus.allCases.map(\.rawValue))
+        // With the quirk system-account-unchecked the API stores any job of account 1, and its export has to load.
+        if row["accountId"]?.intValue == Accounts.systemID, row["dateCreated"] != nil { return }
+        if let retries = row["retryMax"]?.intValue, !(0...15).contains(retries) {
+            throw reader.fail("\(pointer)/retryMax", "\(retries) is not a number from 0 to 15")
+        }
         if let spec = row["spec"]?.stringValue, !spec.isEmpty {
             do {
                 _ = try quirks.storedCronSpec(spec)

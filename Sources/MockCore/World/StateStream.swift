@@ -6,6 +6,10 @@ import WireJSON
 final class StateStream {
     private static let pieceBytes = 64 << 10
 
+    /// RFC 3339 has the years 0 to 9999. No clock reaches a date outside them, so the nearest one stands in for it.
+    private static let firstDate = Instant(seconds: -62_167_219_200)
+    private static let lastDate = WorldClock.end + .milliseconds(999)
+
     private let view: Database
     private var piece: [UInt8]
     private var tables = StateTable.all[...]
@@ -54,10 +58,13 @@ final class StateStream {
 
     private static func json(_ row: Row, _ index: Int, _ kind: StateTable.Kind) -> JSON {
         switch kind {
+        // A counter that was loaded at its limit stays there.
+        case .int(let range) where range.lowerBound == 0:
+            (row[index] as Int64?).map { .int(min($0, range.upperBound)) } ?? .null
         case .int: (row[index] as Int64?).map(JSON.int) ?? .null
         case .text: (row[index] as String?).map(JSON.string) ?? .null
         case .bool: (row[index] as Bool?).map(JSON.bool) ?? .null
-        case .instant: (row[index] as Instant?).map { .string($0.rfc3339()) } ?? .null
+        case .instant: (row[index] as Instant?).map { .string(min(max($0, firstDate), lastDate).rfc3339()) } ?? .null
         case .texts, .json: (row[index] as String?).flatMap { try? JSON.parse($0) } ?? .null
         case .scopes:
             (row[index] as String?).map { .array($0.split(separator: ",").map { .string(String($0)) }) } ?? .null

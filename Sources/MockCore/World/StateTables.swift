@@ -40,7 +40,7 @@ extension StateTable {
 
     private static let nodes = StateTable(
         name: "nodes", table: "nodes",
-        columns: [id(), column("nodeAddress", .text), column("clientAddress", .text)], order: "id")
+        columns: [amount("id", nil), column("nodeAddress", .text), column("clientAddress", .text)], order: "id")
 
     /// In millionths of a dollar.
     private static let aiCredits = StateTable(
@@ -107,7 +107,7 @@ extension StateTable {
             id(), account, id("projectId"), id("executorId", .null),
             column("spec", .text, .empty), column("data", .text, .empty), column("startDate", .instant, .null),
             column("endDate", .instant, .null), column("timezone", .text, .text("UTC")),
-            column("timezoneOffset", .int(Int64.min...Int64.max), .zero), column("retryMax", .int(0...15), .zero),
+            column("timezoneOffset", .int(Int64.min...Int64.max), .zero), amount("retryMax"),
             column("status", .text, .text("active")), created, modified,
         ] + authors + deleted, order: "id")
 
@@ -125,7 +125,7 @@ extension StateTable {
         name: "executions", table: "executions",
         columns: [
             id(), account, column("jobId", .int(1...Int64.max)), amount("projectId"),
-            column("state", .int(0...2)), amount("version", .one), amount("queueVersion", .one),
+            column("state", .int(Int64.min...Int64.max)), amount("version", .one), amount("queueVersion", .one),
             column("lastExecution", .instant, .null), column("nextExecution", .instant, .null),
             column("previousRun", .instant, .null), column("uniqueId", .text, .null), created,
         ], order: "id")

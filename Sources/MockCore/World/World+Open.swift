@@ -27,6 +27,10 @@ extension World {
         let faults = engine.faults
         let settings = try clock.map { _ in try engine.store.access { db in try WorldSettings.stored(db, engine) } }
         try engine.store.clear()
+        // Setting the clock of an untouched world is not a reset.
+        let generation = engine.generation
+        defer { if clock != nil { engine.generation = generation } }
+        if clock == nil { scheduler0.differences.forgetAll() }
         try engine.store.access { db in
             if let settings { try WorldSettings.keep(ControlValues(settings), of: self, db) }
             try plant(db, clock: clock)

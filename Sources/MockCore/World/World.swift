@@ -77,6 +77,12 @@ public final class World {
 
     // MARK: What the edge has to know of the engine
 
+    /// See `Engine.generation`.
+    package var generation: Int { engine.generation }
+
+    /// Moves the write-ahead log into the database file and closes it.
+    package func closeDatabase() throws { try engine.store.close() }
+
     /// What the world's clock shows.
     public func now(wall: Instant) -> Instant {
         engine.clock.observe(wall)

@@ -172,12 +172,12 @@ package struct Faults {
         guard let effect = fault.effect as? Effect, fault.left(at: now) != 0, concerns(effect), rule.matches(subject)
         else { return nil }
         hasNews = true
-        active[index].matched += 1
+        if fault.matched < Int64.max { active[index].matched += 1 }
         let place = active[index].matched - rule.after
         guard place > 0, place % rule.every == 0,
             SeededNumbers.chance(seed: seed, purpose: "fault|\(fault.name)", active[index].matched) < rule.chance
         else { return nil }
-        active[index].applied += 1
+        if fault.applied < Int64.max { active[index].applied += 1 }
         met.append(fault.name)
         return MetFault(
             name: fault.name, effect: effect, number: active[index].applied,

@@ -1,3 +1,5 @@
+import CScheduler0SQLite
+
 /// The one store of a world: SQLite, in a file or in memory.
 ///
 /// A file has one connection; a store in memory is its ``Pages`` and borrows one of the ``Connections`` for each access.
@@ -52,6 +54,7 @@ package final class Store {
     /// Runs `body` with the connection, outside a transaction. It must not keep the connection.
     package func access<T>(_ body: (Database) throws -> T) throws -> T {
         if let connection { return try body(connection) }
+        guard isInMemory else { throw DatabaseError(code: SQLITE_MISUSE, message: "the database is closed") }
         let db = try blank.connections.lend(&pages)
         connection = db
         otherChanges -= db.totalChanges
@@ -64,6 +67,15 @@ package final class Store {
     }
 
     // MARK: The whole of it
+
+    /// Checkpoints and closes a file. Throws if another process or a full disk keeps data in the log.
+    package func close() throws {
+        guard !isInMemory, let db = connection else { return }
+        connection = nil
+        db.wait(milliseconds: 500)
+        let code = sqlite3_wal_checkpoint_v2(db.connection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
+        guard code == SQLITE_OK else { throw db.failure(code, nil) }
+    }
 
     /// Back to empty tables.
     package func clear() throws {

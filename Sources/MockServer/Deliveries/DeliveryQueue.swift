@@ -26,6 +26,8 @@ struct DeliveryQueue {
     /// To be started now, in the order of their launch.
     private var ready = CircularBuffer<Delivery>()
     private var open: [Delivery.ID: Open] = [:]
+    /// The world's generation when unwanted deliveries were last dropped.
+    var generation = 0
 
     var openCount: Int { open.count }
 

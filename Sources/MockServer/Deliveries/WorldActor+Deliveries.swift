@@ -8,6 +8,10 @@ extension WorldActor {
     /// Starts what the world has launched, as far as the limit allows. Outcomes go back one by one, each as soon as it is
     /// in: a slow receiver does not hold up the others. (With a frozen clock the world itself puts them in order.)
     func startDeliveries() {
+        if deliveries.generation != world.generation {
+            deliveries.generation = world.generation
+            deliveries.drop { !world.awaits($0) }
+        }
         deliveries.append(world.takeDeliveries())
         guard !isStopped else { return }
         while let delivery = deliveries.popStartable() {
@@ -73,6 +77,7 @@ extension WorldActor {
 
     /// Sends a webhook of the record once more, and answers its new row.
     func sendAgain(_ call: ControlCall) async -> Reply {
+        let generation = world.generation
         let id = call.parameters.number("id") ?? 0
         guard let row = sent.find(id) else {
             return ControlError(
@@ -88,6 +93,7 @@ extension WorldActor {
         } else {
             delivered = await deliver(delivery)
         }
+        guard world.generation == generation else { return ControlError.superseded.reply }
         let new = note(delivery, delivered, took: clock.uptime - start)
         worldChanged()
         return ControlReply.json(sent.find(new).map { .object($0.summary) } ?? .null)

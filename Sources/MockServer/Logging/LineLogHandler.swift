@@ -2,11 +2,7 @@ import CivilTime
 public import Logging
 import WireJSON
 
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+
 
 /// Logs one line an event to standard error, as text or as JSON.
 public struct LineLogHandler: LogHandler {
@@ -33,6 +29,8 @@ public struct LineLogHandler: LogHandler {
     public func log(event: LogEvent) {
         var pairs = metadata.merging(event.metadata ?? [:]) { $1 }
         if let error = event.error { pairs["error"] = "\(error)" }
+        let dropped = LogOutput.droppedLines
+        if dropped > 0 { pairs["droppedLines"] = "\(dropped)" }
         let extra = pairs.sorted { $0.key < $1.key }
         let time = clock.now.rfc3339()
         let line: [UInt8]
@@ -46,7 +44,7 @@ public struct LineLogHandler: LogHandler {
             for (key, value) in extra { object[key] = .string("\(value)") }
             line = JSON.object(object).serialized(escapingHTML: false) + [UInt8(ascii: "\n")]
         }
-        Self.write(line)
+        LogOutput.write(line, reporting: dropped)
     }
 
     /// Text from outside, a path say, cannot begin a line of its own or move the cursor.
@@ -57,21 +55,7 @@ public struct LineLogHandler: LogHandler {
         }.joined()
     }
 
-    /// One write a line, so that lines of several threads do not mix. A log that cannot be written is given up.
-    private static func write(_ line: [UInt8]) {
-        var rest = line[...]
-        while !rest.isEmpty {
-            let count = rest.withUnsafeBytes { Self.writeOnce($0) }
-            guard count > 0 else { return }
-            rest = rest.dropFirst(count)
-        }
-    }
 
-    private static func writeOnce(_ bytes: UnsafeRawBufferPointer) -> Int {
-        #if canImport(Glibc)
-            Glibc.write(STDERR_FILENO, bytes.baseAddress, bytes.count)
-        #else
-            Darwin.write(STDERR_FILENO, bytes.baseAddress, bytes.count)
-        #endif
-    }
+
+
 }

@@ -25,6 +25,7 @@ public final class RunningServer: Sendable {
                 for listener in listeners { group.addTask { try await listener.close(within: stopLimit) } }
             }
             opened.deliveryClient.close()
+            await opened.edge.worlds.find(.default)?.closeDatabase()
             // Only now may another server have the data file.
             withExtendedLifetime(opened.lock) {}
         }

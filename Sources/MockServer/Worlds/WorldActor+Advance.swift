@@ -24,7 +24,9 @@ struct AdvanceQueue {
 extension WorldActor {
     /// Carries out a control call that moves the clock, or needs it to stand.
     func moveClock(_ call: ControlCall) async -> Reply {
-        await inTurn { world, number in
+        let generation = world.generation
+        return await inTurn { world, number in
+            guard world.world.generation == generation else { return ControlError.superseded.reply }
             let answer = world.controlNow(call)
             if case .advance = answer { return await world.finishAdvance(number) }
             let reply = await world.reply { answer }

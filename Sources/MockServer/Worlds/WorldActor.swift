@@ -91,21 +91,22 @@ actor WorldActor {
         case "setState": return await load(call)
         case "resetWorld":
             while world.isAdvancing { _ = await endAdvance() }
-            forget()
         default: break
         }
         let reply = call.movesClock ? await moveClock(call) : await reply { controlNow(call) }
+        if reply.status < 400, call.operation.id == "resetWorld" { forget() }
         if reply.status < 400 { tell(of: call.operation) }
         return reply
     }
 
     /// The document is read beside the world, which is served meanwhile.
     private func load(_ call: ControlCall) async -> Reply {
+        let generation = world.generation
         do throws(ControlError) {
             let load = try world.load(call.rawBody, overrides: call.parameters.text("settings"), wall: wall)
             let state = try await LongWork.run { Result { () throws(ControlError) in try load.read() } }.get()
+            guard world.generation == generation else { throw ControlError.superseded }
             let reply = try world.take(state, wall: wall)
-            deliveries.drop { !world.awaits($0) }
             worldChanged()
             tell(of: call.operation)
             return reply
@@ -120,7 +121,6 @@ actor WorldActor {
         if call.operation.method == "GET" {
             worldRead()
         } else {
-            deliveries.drop { !world.awaits($0) }
             worldChanged()
         }
         return answer
@@ -141,10 +141,11 @@ actor WorldActor {
 
     /// Makes a call that a reply waits for.
     private func run(_ errand: Errand) async -> Reply {
+        let generation = world.generation
         let start = clock.uptime
         let delivered = await deliver(errand.delivery)
         let took = clock.uptime - start
-        let id = note(errand.delivery, delivered, took: took)
+        let id = world.generation == generation ? note(errand.delivery, delivered, took: took) : 0
         let result = CallResult(
             succeeded: delivered.outcome.succeeded, reason: delivered.outcome.description,
             took: Span(milliseconds: Int64(took / .milliseconds(1))), id: id)
@@ -204,7 +205,7 @@ actor WorldActor {
 
     /// Asks again whenever the world has changed, until there is another answer or the wait is over.
     private func longPoll(_ wait: Wait, _ ask: () -> Answer) async -> Answer {
-        let id = polls.begin()
+        let id = polls.begin(), generation = world.generation
         let expiry = Task {
             let end = clock.uptime + wait.bound.duration
             while let retry = wait.retry, clock.uptime < end {
@@ -225,6 +226,8 @@ actor WorldActor {
                 Task { await self.giveUp(id) }
             }
             readClock()
+            // A write that waited for a locked database is not retried in a world that has been replaced.
+            if wait.retry != nil, world.generation != generation { return .wait(wait) }
             let isOver = polls.isOver(id)
             let answer = ask()
             guard case .wait = answer, !isOver else { return answer }

@@ -19,7 +19,13 @@ struct WorldName: Hashable, Sendable, Comparable, CustomStringConvertible {
     }
 
     /// As it stands in a URL.
-    init?(segment: Substring) { self.init(PercentEncoding.decoded(segment)) }
+    init?(segment: Substring) {
+        let text = PercentEncoding.decoded(segment)
+        // Decoding turns invalid UTF-8 into U+FFFD, which would make different URLs name one world.
+        let replaced = text.unicodeScalars.count { $0 == "\u{FFFD}" }
+        guard replaced == 0 || replaced == segment.uppercased().ranges(of: "%EF%BF%BD").count else { return nil }
+        self.init(text)
+    }
 
     private init(unchecked text: String) { self.text = text }
 

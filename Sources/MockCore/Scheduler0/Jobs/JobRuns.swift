@@ -54,9 +54,11 @@ final class JobRuns: JobSource {
 
     private static func run(_ row: Row) -> Run<Job> {
         let first = Run<Job>.columnCount
+        // Jobs of the System account may have any number. This many retries, 5 s apart, take 340 years.
+        let retryMax = min(row[first + 6] as Int64, Int64(Int32.max))
         let job = Job(
             accountID: row[first], projectID: row[first + 1], spec: row[first + 2], timezone: row[first + 3],
-            start: row[first + 4], end: row[first + 5], retryMax: row[first + 6], isActive: row[first + 7],
+            start: row[first + 4], end: row[first + 5], retryMax: retryMax, isActive: row[first + 7],
             executorID: row[first + 8], executorType: (row[first + 9] as String?).flatMap(ExecutorType.init(rawValue:)),
             aggregates: row[first + 10])
         return Run(row, job: job)
@@ -210,7 +212,8 @@ private struct RealRetries {
 
     init(_ job: JobRuns.Job, retryMax: Int64) {
         round = job.executorType == .webhookURL ? retryMax + 1 : 1
-        calls = job.spec.isEmpty ? round : round * (retryMax + 1)
+        // No time passes between rounds, so without a limit they would block the world.
+        calls = job.spec.isEmpty ? round : round * min(retryMax + 1, 1000)
     }
 
     func difference(retryMax: Int64) -> String {

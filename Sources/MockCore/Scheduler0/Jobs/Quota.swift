@@ -83,7 +83,8 @@ struct FewerExecutions {
 
     mutating func add(_ count: Int64, account: Int64, because quirk: Quirk) {
         guard account != Accounts.systemID else { return }
-        counts[account] = ((counts[account]?.count ?? 0) + count, quirk)
+        let sum = Int128(counts[account]?.count ?? 0) + Int128(count)
+        counts[account] = (Int64(clamping: sum), quirk)
     }
 
     /// Reports that a response shows another execution count than the real server's would.

@@ -28,7 +28,8 @@ struct AIQuota {
         let row = try request.db.first(
             "SELECT ai_period_start, extra_\(kind.rawValue) FROM accounts WHERE id = ?", [account]
         ) { (start: $0[0] as Instant, extra: $0[1] as Int64) }
-        limit = (isFeatured ? Self.featuredLimit : Self.ordinaryLimit) + (row?.extra ?? 0)
+        let monthly = isFeatured ? Self.featuredLimit : Self.ordinaryLimit
+        limit = monthly + min(row?.extra ?? 0, Int64.max - monthly)
         (periodStart, reset) = (row?.start ?? request.now).month(around: request.now)
         used = try request.api.quotaCounts.used(kind, account: account, since: periodStart, request.db)
     }

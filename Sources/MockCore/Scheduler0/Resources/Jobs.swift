@@ -23,7 +23,7 @@ enum Jobs {
         let rows = try request.db.all(
             """
             SELECT \(StoredJob.columns) FROM \(StoredJob.tables)
-            WHERE account_id = ? AND date_deleted IS NULL \(condition) \(page.clause.replacing(" id ", with: " jobs.id "))
+            WHERE account_id = ? AND date_deleted IS NULL \(condition) \(page.clause)
             """, arguments, StoredJob.init)
         return page.reply(
             total: try request.liveCount("jobs", parent: project), plural: "jobs",

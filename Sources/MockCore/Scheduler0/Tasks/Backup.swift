@@ -84,8 +84,9 @@ struct Backup {
         try db.run(
             "UPDATE tasks SET state = 2, output = 'Backup completed' WHERE service = ? AND state < 2",
             [AsyncTasks.backup])
-        let known = try StoredTask.find(task.requestID, db) != nil
-        guard !known else { return try queue.end(task, .success, output: "Restore completed") }
+        if let known = try StoredTask.find(task.requestID, db) {
+            return try queue.end(known, .success, output: "Restore completed")
+        }
         try db.run(
             """
             INSERT INTO tasks (id, request_id, account_id, service, input, output, state, date_created, date_modified)
