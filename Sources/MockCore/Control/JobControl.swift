@@ -33,7 +33,7 @@ enum JobControl {
                         "jobId": run.job, "at": .string(run.at.rfc3339()), "spec": .string(run.plan.spec),
                         "executorId": run.plan.executorID.map(JSON.int) ?? .null,
                     ]
-                })
+                }),
         ])
     }
 

@@ -13,8 +13,8 @@ struct SeedLogin {
 
     func json() throws -> JSON {
         func first(_ table: String) throws -> Int64 {
-            try db.count(
-                "SELECT COALESCE((SELECT value FROM world WHERE name = 'first_of_\(table)'), MIN(id), 0) FROM \(table)")
+            let noted = try api.engine.number("first_of_\(table)", db)
+            return noted > 0 ? noted : try db.count("SELECT MIN(id) FROM \(table)")
         }
         let credential = try db.first(
             "SELECT account_id, api_key, secret FROM credentials WHERE id = ?", [try first("credentials")]

@@ -59,7 +59,9 @@ struct ValueReader: Sendable {
 
     private func isRight(_ value: JSON, _ schema: JSON) -> Bool {
         if schema["x-duration"] == true { return span(value) != nil }
-        if schema["format"] == "date-time" { return value.stringValue.flatMap(Instant.init(rfc3339:))?.isWritable == true }
+        if schema["format"] == "date-time" {
+            return value.stringValue.flatMap(Instant.init(rfc3339:))?.isWritable == true
+        }
         return (try? OpenAPIContract.Schema(schema))?.isValid(value) ?? false
     }
 

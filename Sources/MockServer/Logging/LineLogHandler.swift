@@ -2,8 +2,6 @@ import CivilTime
 public import Logging
 import WireJSON
 
-
-
 /// Logs one line an event to standard error, as text or as JSON.
 public struct LineLogHandler: LogHandler {
     /// `--log-format`.
@@ -54,8 +52,5 @@ public struct LineLogHandler: LogHandler {
             scalar.value < 0x20 || scalar.value == 0x7f ? "\\u{\(String(scalar.value, radix: 16))}" : String(scalar)
         }.joined()
     }
-
-
-
 
 }

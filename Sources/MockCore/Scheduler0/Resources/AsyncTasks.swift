@@ -46,7 +46,9 @@ enum AsyncTasks {
     ) throws -> String {
         let api = request.api
         let number = try request.db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM tasks")
-        let requestID = service == restore ? api.identifiers.restoreID(number, input: input.text) : api.identifiers.requestID(number)
+        let requestID =
+            service == restore
+            ? api.identifiers.restoreID(number, input: input.text) : api.identifiers.requestID(number)
         let isDone = output != nil
         let id = try request.db.insert(
             """
