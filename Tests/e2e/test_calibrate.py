@@ -37,7 +37,7 @@ def calibrate(url, file, *options):
 @pytest.mark.parametrize("inverted", [False, True])
 @pytest.mark.parametrize(
     "seed, level, options, least",
-    [(1, "1.0", KEY, 40), (2, "1.2", OPERATOR, 45), (3, "1.0", [*OPERATOR, "--may-harm"], 57)])
+    [(1, "1.0", KEY, 40), (2, "1.2", OPERATOR, 48), (3, "1.0", [*OPERATOR, "--may-harm"], 60)])
 def test_a_random_subset_of_quirks_is_detected(names, file, seed, level, options, least, inverted):
     chance = random.Random(seed)
     present = {name for name in names if (chance.random() < 0.5) != inverted}

@@ -23,6 +23,8 @@ const LOAD = {
     for (const { jobId, marks } of data.lanes) {
       lanes.set(String(jobId), marks.map(mark => ({ ...mark, at: Date.parse(mark.at), until: Date.parse(mark.until) })).sort((a, b) => a.at - b.at));
     }
+    const cut = Math.min(...data.lanes.map(lane => Date.parse(lane.truncatedAt) || Infinity));
+    if (cut < Infinity && !state.said) { state.said = [`Some runs after ${fullText(cut)} are not drawn: zoom in`]; drawSay(); }
     state.lanes = lanes;
     state.idle = data.idle.map(gap => ({ from: Date.parse(gap.from), to: Date.parse(gap.to) }));
     state.shifts = data.shifts.map(shift => ({ ...shift, at: Date.parse(shift.at) }));
