@@ -1,5 +1,6 @@
 """Reruns passed tests under the variants that the server plans. The server also judges the runs."""
 
+import json
 import os
 import shlex
 import sys
@@ -107,7 +108,12 @@ class _TestSweep:
         return {**result, "skipped": plan["skipped"], "results": results}
 
     def _passing_run(self) -> Optional[VariantRun]:
-        """Two plain reruns must pass. Class and module fixtures are rebuilt for each run only if needed."""
+        """A plain rerun must pass. Class and module fixtures are rebuilt for each run only if needed."""
+        definitions = getattr(getattr(self._item, "_fixtureinfo", None), "name2fixturedefs", {})
+        if all(each.scope in ("function", "session") for many in definitions.values() for each in many):
+            run = self._run("")
+            return None if run.failure else run
+        # Only a second run shows whether those fixtures keep state.
         for node in (self._item.parent, self._item.session):
             self._kept = node
             self._item.session._setupstate.teardown_exact(self._kept)
@@ -121,7 +127,7 @@ class _TestSweep:
         while "next" in step:
             runs.append(self._run(step["next"], records=bool(runs) and step["next"] == variant))
             body = {"variant": variant, "passing": passing.as_json(), "runs": [run.as_json() for run in runs]}
-            step = self._planner.call("POST", "sweep/trial", body)
+            step = self._planner.call("POST", "sweep/trial", json.dumps(body).encode())
         result: dict[str, Any] = step["result"]
         if result["outcome"] == "finding":
             result["command"] = self._command(variant)

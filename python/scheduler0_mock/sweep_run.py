@@ -84,33 +84,25 @@ class VariantRun:
 
     @contextmanager
     def time_limit(self) -> Iterator[None]:
-        """Interrupts a phase of the test that takes too long. SIGALRM is left to pytest-timeout."""
+        """Interrupts a phase of the test that takes too long. The timer of pytest-timeout is paused meanwhile."""
         if threading.current_thread() is not threading.main_thread():
             yield
             return
-        done, main = threading.Event(), threading.get_ident()
 
         def interrupt(*_: object) -> None:
-            if not done.is_set():
+            if self.is_in_phase:
                 raise VariantTimeout("the test did not finish in time (see --scheduler0-mock-sweep-timeout)")
 
-        def watch() -> None:
-            pause = self.seconds
-            while not done.wait(pause):
-                signal.pthread_kill(main, signal.SIGUSR2)
-                pause = 1
-
-        previous = signal.signal(signal.SIGUSR2, interrupt)
-        watchdog = threading.Thread(target=watch, daemon=True)
-        watchdog.start()
+        handler = signal.signal(signal.SIGALRM, interrupt)
+        # Repeated every second, in case the application catches it.
+        timer = signal.setitimer(signal.ITIMER_REAL, self.seconds, 1)
         self.is_in_phase = True
         try:
             yield
         finally:
-            done.set()
             self.is_in_phase = False
-            watchdog.join()
-            signal.signal(signal.SIGUSR2, previous or signal.SIG_DFL)
+            signal.setitimer(signal.ITIMER_REAL, *timer)
+            signal.signal(signal.SIGALRM, handler or signal.SIG_DFL)
 
 
 def _causes(error: BaseException) -> list[BaseException]:
