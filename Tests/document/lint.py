@@ -21,6 +21,7 @@ RESPONSE_EXTENSIONS = {"x-provoked-by"}
 # A misspelt keyword would check nothing, so only these may be used.
 SCHEMA_KEYWORDS = {
     "$ref",
+    "deprecated",
     "type",
     "enum",
     "const",
