@@ -152,3 +152,10 @@ def test_the_cluster_state_survives_in_every_form(tmp_path, cluster, status):
 
 def test_a_saved_snapshot_has_the_fields_of_both_releases(scheduler0_mock):
     assert scheduler0_mock.call("PUT", "snapshots/a") == {"name": "a", "snapshots": ["a"]}
+
+
+def test_baseline(cli):
+    """Written by `contract --har baseline.har --baseline baseline.json --write-baseline`. 6194e55 had no baselines."""
+    check = ["contract", "--har", RELEASES / "8d9993b/baseline.har"]
+    assert cli(*check).returncode == 1
+    assert cli(*check, "--baseline", RELEASES / "8d9993b/baseline.json").returncode == 0
