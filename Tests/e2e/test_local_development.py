@@ -130,6 +130,14 @@ def test_failures_are_named(scheduler0_mock, cli, app):
     assert "failed" in cli("jobs", *url).stdout
 
 
+def test_an_advance_counts_only_its_own_runs(scheduler0_mock, cli, app):
+    add_jobs(scheduler0_mock, app.url)
+    scheduler0_mock.advance(days=2)
+    scheduler0_mock.freeze("2026-01-01")
+    output = cli("advance", "3d", "--url", scheduler0_mock.url).stdout
+    assert re.search(r"n: 0 +1 +success", output) and "The table counts" not in output, output
+
+
 def test_worlds_tokens_json_and_errors(cli):
     with Server(admin_token="t") as server:
         url = ["--url", server.url]

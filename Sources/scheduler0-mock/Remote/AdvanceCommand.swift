@@ -1,5 +1,4 @@
 import ArgumentParser
-import CivilTime
 import ContractReport
 import WireJSON
 
@@ -36,7 +35,7 @@ struct AdvanceCommand: ParsableCommand {
             let now = try client.call("PUT", "clock", ["mode": "frozen"]).shown("now")
             Standard.error.write("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.\n")
         }
-        let before = try client.newestID(in: "deliveries")
+        let table = try RunTable(client)
         let result = try waitFor {
             let progress = Task { try await Self.showProgress(client) }
             defer { progress.cancel() }
@@ -46,7 +45,7 @@ struct AdvanceCommand: ParsableCommand {
             "Advanced to \(result.shown("to")): \(PlainText.count(Int(result.number("fired")), "run", "runs")), "
             + "\(result.number("succeeded")) succeeded, \(result.number("failed")) failed."
         let stopped = result.rows("stopped").map { "Job \($0.shown("jobId")) has no next run: \($0.shown("reason"))." }
-        try client.print(result, or: Self.runs(of: result, client, afterDelivery: before) + stopped + [summary])
+        try client.print(result, or: table.lines(after: result) + stopped + [summary])
     }
 
     private static func showProgress(_ client: ControlClient) async throws {
@@ -54,34 +53,5 @@ struct AdvanceCommand: ParsableCommand {
             try await Task.sleep(for: .seconds(2))
             Standard.error.write("Advancing: reached \(try await client.send("GET", "clock").shown("now"))\n")
         }
-    }
-
-    /// A table with a row for each job that ran.
-    private static func runs(of result: JSON, _ client: ControlClient, afterDelivery id: Int64) throws -> [String] {
-        guard result.number("fired") > 0, let from = Instant(rfc3339: result.shown("from")),
-            let to = Instant(rfc3339: result.shown("to"))
-        else { return [] }
-        // Runs at the starting instant happened before this advance.
-        let tick = Span(milliseconds: 1), all = "limit=\(ControlClient.mostRows)"
-        let window = "from=\(min(from + tick, to - tick))&to=\(to)&step=\(Span.days(365).milliseconds)"
-        var labels: [JSON?: String] = [:], reasons: [JSON?: String] = [:]
-        for job in try client.call("GET", "jobs?\(all)").rows("jobs") { labels[job["id"]] = job.shown("label") }
-        for delivery in try client.call("GET", "deliveries?outcome=failed&since=\(id)&\(all)").rows("deliveries") {
-            for job in delivery.rows("jobIds") {
-                reasons[job] = "\(delivery.shown("url")): \(delivery.shown("reason"))"
-            }
-        }
-        let rows = try client.call("GET", "timeline?\(window)").rows("lanes").compactMap { lane -> [String]? in
-            let marks = lane.rows("marks").filter { $0["state"] != "planned" }, job = lane["jobId"]
-            guard !marks.isEmpty else { return nil }
-            let failed = marks.filter { $0["state"] == "failed" }.reduce(0) { $0 + $1.number("runs") }
-            let outcome = failed == 0 ? "success" : "\(failed) failed" + (reasons[job].map { " (\($0))" } ?? "")
-            return [
-                lane.shown("jobId"), PlainText.short(labels[job] ?? "", 40),
-                String(marks.reduce(0) { $0 + $1.number("runs") }), Colour(failed: failed > 0)(outcome),
-            ]
-        }
-        let lines = PlainText.table([["ID", "DATA", "RUNS", "OUTCOME"]] + rows)
-        return rows.isEmpty ? [] : [Colour.bold(lines[0])] + lines.dropFirst()
     }
 }
