@@ -139,6 +139,9 @@ enum Habits {
         Deviation(
             "dates-need-offset", row: 72, "a date needs an offset",
             [.init("job-rules: a job with dates without offset is fine", "status 202, found 422")]),
+        Deviation(
+            "strict-job-decoding", row: 72, "the error for an invalid date does not name its field",
+            [.init("job-rules: a job with a start that is no date is refused", "parsing time ")]),
     ]
 
     private static let others = [
