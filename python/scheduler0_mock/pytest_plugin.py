@@ -13,6 +13,7 @@ from .options import (  # noqa: F401 (all have been importable from this module)
     CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, choose, detect_exec, fail, is_strict, marked, option,
     read_run_settings,
 )
+from .sweep_options import RUN
 
 if TYPE_CHECKING:
     from .lifecycle import WorldsOfTest
@@ -122,6 +123,8 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         return
     report = outcome.get_result()
     item.stash[WORLDS].failed = True
+    if RUN in item.stash and item.stash[RUN].is_rerun:
+        return  # The sweep prints its own findings, not this report.
     for world in item.stash[WORLDS].worlds.values():
         section = (f"{TITLE}{world.url}", _describe(world))
         if item.config.getoption("xmlpath", None) and hasattr(report.longrepr, "addsection"):

@@ -148,9 +148,12 @@ class _TestSweep:
         if vars(item).pop("_instance", None) is not None:
             vars(item)["_obj"] = None
         item._report_sections.clear()
+        # A rerun's traceback is never shown, and this style formats one without parsing source files.
+        style, item.config.option.tbstyle = item.config.getoption("tbstyle", "auto"), "native"
         try:
             item.config.hook.pytest_runtest_protocol(item=item, nextitem=self._kept)
         finally:
+            item.config.option.tbstyle = style
             del item.stash[RUN]
         if run.server_error:
             raise run.server_error
