@@ -18,7 +18,7 @@ LINTERS       := lint-swift lint-ruff lint-mypy lint-js
 	bench-tools $(SUITES) $(BENCHMARKS) $(LINTERS)
 
 # Scripts start servers with the package of this checkout.
-test-flask test-page soak $(BENCHMARKS): export PYTHONPATH := $(CURDIR)/python
+test-flask test-page test-disk test-schemathesis soak $(BENCHMARKS): export PYTHONPATH := $(CURDIR)/python
 
 .DEFAULT_GOAL := help
 help:
@@ -132,7 +132,8 @@ test-disk:
 # Requests made up from the document.
 test-schemathesis:
 	@echo "== Tests/schemathesis"
-	@bash Tests/schemathesis/run.sh
+	@python=$$(bash .ci/venv schemathesis Tests/schemathesis/requirements.txt) && \
+		$$python Tests/schemathesis/run.py .build/debug/$(PRODUCT)
 
 # The wheel, as its users have it: installed offline, with a program in it that runs anywhere, here the debug build.
 test-python:

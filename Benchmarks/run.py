@@ -61,10 +61,6 @@ class Server(Measured, scheduler0_mock.Server):
         self.start()
         return self
 
-    @property
-    def pid(self) -> int:
-        return self._process.pid
-
 
 class Program(Measured):
     """The proxy or the bare server, which print their URL on their first line."""

@@ -8,12 +8,15 @@ import http.server
 import json
 import os
 import pathlib
+import shlex
 import shutil
 import sqlite3
 import subprocess
 import tempfile
 import threading
 import unittest
+
+from scheduler0_mock import Server
 
 PROGRAM = os.environ.get("PROGRAM", ".build/debug/scheduler0-mock")
 KEY = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
@@ -29,11 +32,12 @@ class DiskTests(unittest.TestCase):
         around = [*ON_SMALL_DISK, folder] if on_small_disk else []
         if around and (not shutil.which("unshare") or subprocess.run([*around, "true"]).returncode):
             self.skipTest("no disk can be mounted here")
-        command = [*around, PROGRAM, "serve", "--port", "0", "--database", f"{folder}/mock.db"]
-        server = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
-        self.addCleanup(server.communicate)
+        program = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "program"
+        program.write_text(f'#!/bin/sh\nexec {shlex.join([*around, PROGRAM])} "$@"\n')
+        program.chmod(0o700)
+        server = Server(binary=str(program), database=f"{folder}/mock.db").start()
         self.addCleanup(server.kill)
-        self.client = http.client.HTTPConnection(server.stdout.readline().split("//")[1].strip(), timeout=30)
+        self.client = http.client.HTTPConnection(server.url.removeprefix("http://"), timeout=30)
         self.addCleanup(self.client.close)
         self.disk = pathlib.Path(f"/proc/{server.pid}/root{folder}" if around else folder)
         self.send("PUT", "/__admin/clock", {"mode": "frozen", "now": "2026-01-01T00:30:00Z"})

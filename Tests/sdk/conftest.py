@@ -8,7 +8,7 @@ import zlib
 import pytest
 
 from support import watch
-from support.server import Server, ServerFailed, binary
+from support.server import Server, binary
 from support.world import World
 
 watch.install()
@@ -38,16 +38,9 @@ def api_level(sdk_version):
 @pytest.fixture(scope="session")
 def server(api_level, tmp_path_factory):
     backups = tmp_path_factory.mktemp("backups")
-    started = Server("--api-level", api_level, "--backup-dir", backups, "--strict-contract")
-    try:
-        started.start()
-    except ServerFailed as failure:
-        pytest.exit(f"the server does not start: {failure}", returncode=2)
-    started.backups = backups
-    yield started
-    code = started.stop()
-    assert code == 0, f"exit code {code} after SIGTERM: {started.log()}"
-    assert not started.contract_violations(), "\n".join(started.contract_violations())
+    with Server(api_level=api_level, backup_dir=backups, strict_contract=True) as started:
+        started.backups = backups
+        yield started
 
 
 @pytest.fixture

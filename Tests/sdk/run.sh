@@ -7,7 +7,7 @@ repository="$(cd "$folder/../.." && pwd)"
 python="${PYTHON:-python3}"
 versions=(1.0.0 1.2.0)
 export SCHEDULER0_MOCK="${SCHEDULER0_MOCK:-$repository/.build/debug/scheduler0-mock}"
-export PYTHONDONTWRITEBYTECODE=1 PIP_DISABLE_PIP_VERSION_CHECK=1
+export PYTHONPATH="$repository/python" PYTHONDONTWRITEBYTECODE=1 PIP_DISABLE_PIP_VERSION_CHECK=1
 
 for version in "${versions[@]}"; do
     environment="$repository/.venv/sdk-$version"

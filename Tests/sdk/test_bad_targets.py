@@ -122,5 +122,5 @@ def test_tricks_with_the_path(world, path):
 def test_another_world_is_not_reached_by_the_path(server, world):
     world.new_project("Hidden")
     for target in (f"/worlds/x/../{world.name}/api/v1/projects", f"/worlds/x/%2e%2e/{world.name}/api/v1/projects"):
-        answer = raw.exchange(server.base_url, "GET", target, KEY)
+        answer = raw.exchange(server.url, "GET", target, KEY)
         assert b"Hidden" not in answer.body or answer.status != 200

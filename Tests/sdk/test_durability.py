@@ -20,7 +20,7 @@ def database(tmp_path):
 
 
 def test_everything_acknowledged_survives_kill_9(database):
-    server = Server("--database", database).start()
+    server = Server(database=database).start()
     try:
         world = World(server)
         project = world.new_project("Lasting")
@@ -48,7 +48,7 @@ def test_everything_acknowledged_survives_kill_9(database):
 
 def test_a_flood_of_tasks_cut_off_by_kill_9_is_finished_once(database):
     """Every acknowledged batch is there, whole and once; a batch that was not acknowledged is whole or absent."""
-    server = Server("--database", database).start()
+    server = Server(database=database).start()
     try:
         world = World(server)
         acknowledged = []
@@ -89,7 +89,7 @@ def test_a_flood_of_tasks_cut_off_by_kill_9_is_finished_once(database):
 
 @pytest.mark.virtual_time
 def test_a_task_unfinished_at_the_kill_is_finished_once(database):
-    server = Server("--database", database).start()
+    server = Server(database=database).start()
     try:
         world = World(server)
         world.admin("PUT", "/tasks", {"mode": "after", "delay": "PT1S"})
@@ -109,15 +109,15 @@ def test_a_task_unfinished_at_the_kill_is_finished_once(database):
 
 
 def test_a_graceful_stop_leaves_a_file_that_opens_again(database):
-    with Server("--database", database) as server:
+    with Server(database=database) as server:
         World(server).new_project("Lasting")
-    with Server("--database", database) as server:
+    with Server(database=database) as server:
         names = [row["name"] for row in World(server).api.list_projects()["data"]["projects"]]
         assert names[0] == "Lasting" and len(names) == 2
 
 
 def test_the_data_file_is_plain_tables_for_its_owner_alone(database):
-    with Server("--database", database) as server:
+    with Server(database=database) as server:
         world = World(server)
         world.new_project("Readable")
         world.new_executor()
@@ -131,8 +131,8 @@ def test_the_data_file_is_plain_tables_for_its_owner_alone(database):
 
 
 def test_only_the_default_world_is_in_the_file(database):
-    with Server("--database", database) as server:
+    with Server(database=database) as server:
         World(server, "elsewhere").new_project("Fleeting")
-    with Server("--database", database) as server:
+    with Server(database=database) as server:
         assert ids(World(server).api.list_projects()["data"]["projects"]) == [PROJECT]
         assert ids(World(server, "elsewhere").api.list_projects()["data"]["projects"]) == [PROJECT]

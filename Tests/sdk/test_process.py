@@ -13,18 +13,18 @@ from support.server import Server, binary, clean_environment, run
 from support.world import KEY, World, job
 
 
-def test_the_ready_line_is_all_that_is_printed():
-    with Server() as server:
-        World(server).raw("GET", "/projects")
-        assert re.match(r"^scheduler0-mock listening on http://127\.0\.0\.1:\d+\n$", server.output())
-        assert server.ready_file.read_text().strip() == server.base_url
-
-
-def test_serve_is_what_it_does_without_asking():
-    plain = Server()
-    plain.arguments.remove("serve")
-    with plain:
-        assert World(plain).raw("GET", "/healthcheck", {}).status == 200
+@pytest.mark.parametrize("subcommand", [["serve"], []], ids=["serve", "by-default"])
+def test_the_ready_line_is_all_that_is_printed(tmp_path, subcommand):
+    command = [binary(), *subcommand, "--port", "0", "--ready-file", "ready"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, env=clean_environment(), text=True, cwd=tmp_path) as process:
+        try:
+            line = process.stdout.readline()
+            assert re.match(r"^scheduler0-mock listening on http://127\.0\.0\.1:\d+\n$", line)
+            assert raw.exchange(line.split()[-1], "GET", "/api/v1/projects", KEY).status == 200
+            assert (tmp_path / "ready").read_text().strip() == line.split()[-1]
+        finally:
+            process.terminate()
+        assert (process.stdout.read(), process.wait(timeout=5)) == ("", 0)
 
 
 def test_options_come_from_the_environment_too(tmp_path):
@@ -64,7 +64,7 @@ def test_what_cannot_start_says_why_and_exits_with_2(arguments, words):
 
 def test_a_port_in_use():
     with Server() as server:
-        port = server.base_url.rsplit(":", 1)[1]
+        port = server.url.rsplit(":", 1)[1]
         code, output, errors = run("serve", "--port", port)
     assert (code, output) == (2, "")
     assert len(errors.strip().splitlines()) == 1
@@ -153,13 +153,15 @@ def test_sigterm_ends_a_wait_for_a_task():
         with raw.Connection(world.base_url) as connection:
             connection.send(connection.head("GET", f"/api/v1/async-tasks/{request}", KEY))
             time.sleep(0.1)
+            start = time.monotonic()
             assert server.stop() == 0
+            assert time.monotonic() - start < 5
     finally:
         server.kill()
 
 
 def test_an_empty_server_has_the_system_account_and_the_operator():
-    with Server("--empty") as server:
+    with Server(empty=True) as server:
         world = World(server)
         assert world.operator.get_account("1")["data"]["name"] == "System"
         assert world.raw("GET", "/projects", KEY).status == 401

@@ -24,7 +24,7 @@ pytestmark = needs_readme
 
 
 @pytest.fixture(scope="module")
-def plain_server():
+def plain_server(tmp_path_factory):
     """The server with no option at all; only if port 7070 is taken, with `--port 0` and that alone."""
     with socket.socket() as probe:
         probe.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -35,9 +35,12 @@ def plain_server():
             taken = True
     if taken:
         warnings.warn(f"port {PORT} is taken: the samples run with the port, and the port only, replaced")
-    with Server() if taken else Server.without_options() as server:
+    with pytest.MonkeyPatch.context() as patch:
+        patch.chdir(tmp_path_factory.mktemp("plain"))  # Backups go to the server's working directory.
+        server = Server(port=0 if taken else None).start()
+    with server:
         if not taken:
-            assert server.base_url == f"http://127.0.0.1:{PORT}"
+            assert server.url == f"http://127.0.0.1:{PORT}"
         yield server
 
 
@@ -45,7 +48,7 @@ def plain_server():
 def plain(plain_server):
     world = World(plain_server)
     world.admin("POST", "/reset")
-    world.url = LAW if plain_server.base_url.endswith(f":{PORT}") else plain_server.base_url
+    world.url = LAW if plain_server.url.endswith(f":{PORT}") else plain_server.url
     return world
 
 

@@ -41,7 +41,7 @@ def test_the_same_requests_give_the_same_ids(server, world, world_name):
 
 def test_the_default_world_is_another(server, world):
     world.new_project("Elsewhere")
-    answer = raw.exchange(server.base_url, "GET", "/api/v1/projects", KEY)
+    answer = raw.exchange(server.url, "GET", "/api/v1/projects", KEY)
     assert answer.status == 200
     assert b"Elsewhere" not in answer.body
 
@@ -88,16 +88,16 @@ def test_state_goes_out_and_in(server, world, world_name):
 
 def test_worlds_are_listed_and_dropped(server, world):
     world.new_project()
-    listed = raw.exchange(server.base_url, "GET", "/__admin/worlds")
+    listed = raw.exchange(server.url, "GET", "/__admin/worlds")
     assert world.name in listed.body.decode()
-    dropped = raw.exchange(server.base_url, "DELETE", f"/__admin/worlds/{world.name}")
+    dropped = raw.exchange(server.url, "DELETE", f"/__admin/worlds/{world.name}")
     assert 200 <= dropped.status < 300
-    assert world.name not in raw.exchange(server.base_url, "GET", "/__admin/worlds").body.decode()
+    assert world.name not in raw.exchange(server.url, "GET", "/__admin/worlds").body.decode()
     assert ids(world.api.list_projects()["data"]["projects"]) == [PROJECT]
 
 
 def test_health_of_the_control_api(server):
-    health = raw.exchange(server.base_url, "GET", "/__admin/health").json
+    health = raw.exchange(server.url, "GET", "/__admin/health").json
     assert health["status"] == "ok"
     assert health["version"]
     assert health["uptimeSeconds"] >= 0
@@ -105,9 +105,9 @@ def test_health_of_the_control_api(server):
 
 @pytest.mark.parametrize("name", ["a" * 200, "test_it%5Ba%20b%5D", "%C3%A4", "61"])
 def test_a_world_may_be_called_as_a_test_is(server, name):
-    assert raw.exchange(server.base_url, "GET", f"/worlds/{name}/api/v1/healthcheck").status == 200
+    assert raw.exchange(server.url, "GET", f"/worlds/{name}/api/v1/healthcheck").status == 200
 
 
 @pytest.mark.parametrize("name", ["a" * 201, "a%2Fb", "%00", ".."])
 def test_no_other_name_makes_a_world(server, name):
-    assert raw.exchange(server.base_url, "GET", f"/worlds/{name}/api/v1/healthcheck").status in (301, 400, 404)
+    assert raw.exchange(server.url, "GET", f"/worlds/{name}/api/v1/healthcheck").status in (301, 400, 404)

@@ -45,6 +45,7 @@ class Server:
         self._options = {"port": port, "api_level": None if options.get("profile_file") else sdk_level(), **options}
         self._process: Optional["subprocess.Popen[bytes]"] = None
         self._log: Optional[IO[bytes]] = None
+        self._last_log = ""
         self._starter = 0
 
     def world(self, name: Optional[str] = None) -> World:
@@ -63,6 +64,21 @@ class Server:
         """False before `start`, after `stop`, and when a server started here has ended."""
         return bool(self.url) and not self._has_ended()
 
+    @property
+    def pid(self) -> Optional[int]:
+        """The process ID of a server started here."""
+        return self._process.pid if self._process else None
+
+    @property
+    def log(self) -> str:
+        """What a server started here has logged since its last start. It stays available after `stop`."""
+        if not self._log or self._log.closed:
+            return self._last_log
+        # The server writes at the file's position, which a plain read would move.
+        descriptor = self._log.fileno()
+        with real_files():
+            return os.pread(descriptor, os.fstat(descriptor).st_size, 0).decode(errors="replace")
+
     def start(self) -> "Server":
         """Starts the server, also anew where it has ended."""
         if self._has_ended():
@@ -75,18 +91,26 @@ class Server:
             self._api_level = self._api_level or self.world().settings()["apiLevel"]
         return self
 
-    def stop(self) -> None:
-        """Ends the server that `start` has started; in a process forked from the one that did, does nothing."""
+    def stop(self) -> Optional[int]:
+        """Ends the server that `start` has started and returns its exit code. Does nothing in a forked process."""
+        return self._end(signal.SIGTERM)
+
+    def kill(self) -> None:
+        """Ends the server as a crash would, with SIGKILL."""
+        self._end(signal.SIGKILL)
+
+    def _end(self, number: int) -> Optional[int]:
         process, self._process = self._process, None
         if not process or not process.stdout or self._starter != os.getpid():
-            return
-        process.send_signal(signal.SIGTERM)
+            return None
+        process.send_signal(number)
         # Its output ends with it. Waited for by the system's clock: tests may have stopped Python's.
         if not _is_readable(process.stdout, STOP_LIMIT_SECONDS):
             process.kill()
-        process.wait()
+        code = process.wait()
         self._close(process)
         self.url = ""
+        return code
 
     def __enter__(self) -> "Server":
         return self.start()
@@ -135,13 +159,12 @@ class Server:
             raise ServerError(f"the server has ended ({ending}); its last words: {self._last_words()}")
 
     def _last_words(self) -> str:
-        assert self._log
-        self._log.seek(0)
-        words = self._log.read().decode(errors="replace").partition("\nUsage:")[0].strip()
+        words = self.log.partition("\nUsage:")[0].strip()
         lines = [line for line in words.split("\n") if "warning differs from" not in line]
         return "\n".join(lines[-10:]) or "none"
 
     def _close(self, process: "subprocess.Popen[bytes]") -> None:
+        self._last_log = self.log
         for file in (process.stdout, self._log):
             if file:
                 file.close()

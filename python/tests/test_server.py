@@ -182,3 +182,17 @@ def test_a_forked_process_leaves_the_server_alone():
             os._exit(0)
         os.waitpid(child, 0)
         assert server.world().clock().mode == "real"
+
+
+def test_a_killed_server_keeps_its_log_and_its_database(tmp_path):
+    with Server(database=tmp_path / "world.db", log_level="debug") as server:
+        server.world().call("PUT", "clock", {"mode": "frozen", "now": "2031-01-01T00:00:00Z"})
+        pid = server.pid
+        os.kill(pid, 0)
+        server.kill()
+        with pytest.raises(ProcessLookupError):
+            os.kill(pid, 0)
+        assert (server.pid, server.is_running) == (None, False)
+        assert server.start().world().now.year == 2031
+        assert server.stop() == 0
+    assert "GET /__admin/clock 200" in server.log

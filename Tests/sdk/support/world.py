@@ -29,7 +29,7 @@ class World:
 
     def __init__(self, server, name=None):
         self.name = name
-        self.base_url = f"{server.base_url}/worlds/{name}" if name else server.base_url
+        self.base_url = f"{server.url}/worlds/{name}" if name else server.url
         self.api = self.client()
         self.operator = self.client(
             api_key=None, api_secret=None, account=None, username="username", password="password"
