@@ -116,7 +116,7 @@ import WireJSON
         (#"{"accounts":[{"id":"1","name":"a"}]}"#, "/accounts/0/id", "is not a whole number"),
         (#"{"accounts":[{"id":1,"name":"a","nick":"b"}]}"#, "/accounts/0/nick", "unknown field"),
         (#"{"accounts":[{"id":1,"name":"a","apiLevel":"9"}]}"#, "/accounts/0/apiLevel", "is not one of 1.0, 1.2"),
-        (#"{"accounts":[{"id":1,"name":"a"},{"id":1,"name":"b"}]}"#, "/accounts/1", "is there already"),
+        (#"{"accounts":[{"id":1,"name":"a"},{"id":1,"name":"b"}]}"#, "/accounts/1", "already exists"),
         (#"{"accounts":[],"projects":[{"accountId":9}]}"#, "/projects/0/accountId", "there is no account 9"),
         (
             #"{"accounts":[{"id":1,"name":"a","dateCreated":"yesterday"}]}"#, "/accounts/0/dateCreated",

@@ -14,9 +14,8 @@ enum StateControl {
     ]
 
     private static func get(_ request: ControlRequest) throws -> Reply {
-        let members = try request.access { db in try StateDocument(world: request.world, db: db).members() }
         // Asked for one piece after the other, by one reader.
-        nonisolated(unsafe) let stream = StateStream(members, try request.engine.store.view())
+        nonisolated(unsafe) let stream = try StateStream(request.world)
         return Reply(status: 200, headers: ControlReply.headers, body: .pieces { try stream.next() })
     }
 

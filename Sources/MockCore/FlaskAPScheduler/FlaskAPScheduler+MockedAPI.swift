@@ -18,14 +18,6 @@ extension FlaskAPScheduler: MockedAPI {
         if engine.clock.latest < before { try FlaskPlanner(api: self, db: db).planAgain(setBackFrom: before) }
     }
 
-    func exportState(_ db: Database) -> JSONObject { ["flaskScheduler": overview] }
-
-    func loadState(_ fields: StateFields, _ db: Database) throws {
-        if let scheduler = try fields.setting("flaskScheduler", "FlaskScheduler") { try restore(scheduler, db) }
-    }
-
-    func planLoadedJobs(_ db: Database) throws { try FlaskPlanner(api: self, db: db).planMissing() }
-
     // MARK: Jobs
 
     var jobSource: Int64 { FlaskRuns.number }

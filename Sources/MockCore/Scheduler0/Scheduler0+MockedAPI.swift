@@ -15,6 +15,9 @@ extension Scheduler0: MockedAPI {
         if engine.clock.latest < before { try Planner(api: self, db: db).planAgain() }
     }
 
+    var stateTables: [StateTable] { StateTable.scheduler0 }
+    var stateFields: [String] { ["tasks", "prompts", "raftIndex"] }
+
     func exportState(_ db: Database) throws -> JSONObject {
         ["tasks": taskPace.json, "prompts": prompts.json, "raftIndex": .int(try raftIndex(db))]
     }
@@ -25,8 +28,9 @@ extension Scheduler0: MockedAPI {
         if let index = try fields.count("raftIndex") { try engine.keep("raft_index", index, db) }
     }
 
-    func planLoadedJobs(_ db: Database) throws {
-        try Planner(api: self, db: db).planMissing()
-        try Housekeeping.setMissing(api: self, db: db)
+    func loadRows(_ input: StateInput) throws -> Planning {
+        let rows = SeedRows(input, api: self)
+        try rows.load()
+        return rows.plan
     }
 }

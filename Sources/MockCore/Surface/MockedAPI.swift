@@ -22,11 +22,16 @@ protocol MockedAPI: AnyObject {
 
     // MARK: State document
 
-    /// Its fields of the state document, other than tables.
+    /// Plans whatever a loaded state or seed left unplanned.
+    typealias Planning = () throws -> Void
+
+    var stateTables: [StateTable] { get }
+    /// The names of its fields of the state document, other than tables.
+    var stateFields: [String] { get }
     func exportState(_ db: Database) throws -> JSONObject
     func loadState(_ fields: StateFields, _ db: Database) throws
-    /// Plans whatever a loaded state or seed left unplanned.
-    func planLoadedJobs(_ db: Database) throws
+    /// Validates and inserts the rows of its tables. The result is called once the whole document has been loaded.
+    func loadRows(_ input: StateInput) throws -> Planning
 
     // MARK: Jobs
 

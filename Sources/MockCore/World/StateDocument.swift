@@ -1,6 +1,4 @@
 import CivilTime
-import Cron
-import Scheduler0API
 import WireJSON
 
 /// A whole world as one JSON document: a seed file, and what `/__admin/state` reads and writes.
@@ -9,47 +7,46 @@ struct StateDocument {
     let db: Database
 
     private var engine: Engine { world.engine }
-    private var scheduler0: Scheduler0 { world.scheduler0 }
 
-    private static let otherMembers = [
-        "settings", "clock", "tasks", "prompts", "faults", "raftIndex", "createdAt", "flaskScheduler", "cluster",
-    ]
-
-    private static let knownMembers = StateTable.all.map(\.name) + otherMembers
+    /// The lists of the document, in their order.
+    var tables: [StateTable] { world.apis.flatMap(\.stateTables) + [.schedules, .timers, .sinks, .sinkRequests] }
 
     // MARK: Reading
 
     /// Fills empty tables from `source`. Throws `WorldError.seed`; the caller's transaction undoes the rest.
     func read(_ source: StateSource, file: String) throws {
         var reader = StateReader(file: file, now: engine.clock.now)
-        let known = Self.knownMembers
+        let fields = ["settings", "clock", "faults", "createdAt", "cluster"] + world.apis.flatMap(\.stateFields)
+        let known = tables.map(\.name) + fields
         for key in source.keys where !known.contains(key) {
             throw reader.unknown(key, in: "", known: known)
         }
-        try readWorld(source.members(Self.otherMembers), &reader)
-        let rows = SeedRows(source: source, reader: reader, db: db) { [reader] row, table, pointer in
-            try insert(row, into: table, pointer: pointer, reader)
-        }
-        for table in StateTable.all {
-            let isList = try source.rows(of: table.name) { index, row in
-                let pointer = "/\(table.name)/\(index)"
-                try rows.add(upgraded(row, of: table, pointer: pointer, reader), to: table, pointer: pointer)
-                if index == 0 { try SeedLogin(api: world.scheduler0, db: db).noteFirstRow(of: table.name) }
-            }
-            guard isList else { throw reader.fail("/\(table.name)", "is not a list") }
-        }
-        if scheduler0.options.deliveries == .live { try rules(reader).checkWebhookURLs(in: source) }
-        try plan(reader)
-        for job in rows.resumedJobs { try Planner(api: scheduler0, db: db).plan(job: job) }
-        if !rows.borrowed.isEmpty {
-            scheduler0.hints.append(
-                "a seed replaces the quickstart world; \(file) has no accounts, so it gets the quickstart "
-                    + rows.borrowed.joined(separator: ", "))
+        try readWorld(source.members(fields), &reader)
+        let input = StateInput(source: source, reader: reader, db: db)
+        let plannings = try world.apis.map { try $0.loadRows(input) }
+        try readOwnRows(input)
+        try engine.agenda.reload(db)
+        for (api, plan) in zip(world.apis, plannings) {
+            try api.reload(db)
+            try plan()
         }
     }
 
-    private func rules(_ reader: StateReader) -> StateRules {
-        StateRules(reader: reader, db: db, quirks: scheduler0.quirks)
+    /// The tables that belong to no API.
+    private func readOwnRows(_ input: StateInput) throws {
+        for table in [StateTable.schedules, .timers] {
+            try input.rows(of: table) { try input.insert($0, into: table, pointer: $1) }
+        }
+        try input.rows(of: .sinks) { row, pointer in
+            try input.reader.check(["answers": row["answers"] ?? []], at: "\(pointer)/answers", as: "SinkAnswers")
+            try input.insert(row, into: .sinks, pointer: pointer)
+        }
+        try input.rows(of: .sinkRequests) { row, pointer in
+            if let headers = row["headers"], headers.objectValue == nil {
+                throw input.reader.fail("\(pointer)/headers", "is not an object")
+            }
+            try input.insert(row, into: .sinkRequests, pointer: pointer)
+        }
     }
 
     /// The members that are no tables.
@@ -58,12 +55,7 @@ struct StateDocument {
         let fieldReader = reader
         /// What a control call sets, as its document has it.
         func setting(_ key: String, as schema: String) throws -> ControlValues? {
-            do throws(ControlError) {
-                guard let value = object[key] else { return nil }
-                return try ControlDocument.builtIn.read(value, as: schema)
-            } catch {
-                throw fieldReader.fail("/\(key)", "\(error.error) (\(error.hint))")
-            }
+            try object[key].map { try fieldReader.check($0, at: "/\(key)", as: schema) }
         }
         func keep(_ key: String, as name: String, _ column: @autoclosure () -> StateTable.Column) throws {
             guard object[key] != nil else { return }
@@ -104,38 +96,6 @@ struct StateDocument {
             }
         }
         try engine.keepFaults(db)
-    }
-
-    private func insert(_ object: JSONObject, into table: StateTable, pointer: String, _ reader: StateReader) throws {
-        try rules(reader).check(object, of: table, pointer: pointer)
-        var reader = reader
-        if let zone = object["timezone"]?.stringValue.flatMap({ Zone(identifier: $0) }) { reader.zone = zone }
-        let values = try table.columns.map {
-            try reader.value(object[$0.key], $0, pointer: pointer) ?? Int64?.none as any StoredValue
-        }
-        do {
-            try db.run(table.insertion, SQLArguments(values))
-        } catch let error as DatabaseError {
-            if case .missingReference = error.cause { try rules(reader).checkReferences(object, pointer: pointer) }
-            throw reader.fail(pointer, reason(error))
-        }
-    }
-
-    private func reason(_ error: DatabaseError) -> String {
-        switch error.cause {
-        case .notUnique:
-            "is there already (\(error.message))"
-        case .missingReference, .other: error.message
-        }
-    }
-
-    /// What the document does not say of the future: next runs, monthly resets, the nightly sweep.
-    private func plan(_ reader: StateReader) throws {
-        try engine.agenda.reload(db)
-        for api in world.apis {
-            try api.reload(db)
-            try api.planLoadedJobs(db)
-        }
     }
 
     // MARK: Writing

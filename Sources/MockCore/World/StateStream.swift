@@ -12,14 +12,18 @@ final class StateStream {
 
     private let view: Database
     private var piece: [UInt8]
-    private var tables = StateTable.all[...]
+    private var tables: ArraySlice<StateTable>
     private var open: (table: StateTable, next: () throws -> Row?, isEmpty: Bool)?
     private var isOver = false
 
-    /// - Parameter members: What comes before the tables.
-    init(_ members: JSONObject, _ view: Database) {
-        self.view = view
-        piece = Array(JSON.object(members).serialized().dropLast())
+    init(_ world: World) throws {
+        let (fields, all) = try world.engine.store.access { db in
+            let document = StateDocument(world: world, db: db)
+            return (try document.members(), document.tables)
+        }
+        view = try world.engine.store.view()
+        tables = all[...]
+        piece = Array(JSON.object(fields).serialized().dropLast())
     }
 
     /// nil when all has been said.

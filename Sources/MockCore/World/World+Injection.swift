@@ -42,8 +42,7 @@ extension World {
 
     /// The state document; nil when it is longer than `limit` bytes.
     package func stateDocument(limit: Int) throws -> JSON? {
-        let members = try engine.store.access { db in try StateDocument(world: self, db: db).members() }
-        let stream = StateStream(members, try engine.store.view())
+        let stream = try StateStream(self)
         var bytes: [UInt8] = []
         while bytes.count <= limit, let piece = try stream.next() { bytes += piece }
         return bytes.count <= limit ? try JSON.parse(bytes) : nil

@@ -29,7 +29,7 @@ public final class World {
     }
 
     /// Makes the tables that all worlds begin with.
-    public static func prepareTables() { _ = (blank, StateTable.all) }
+    public static func prepareTables() { _ = (blank, StateTable.scheduler0, FlaskAPScheduler.stateTables) }
 
     /// Opens the database at `databasePath` (nil: in memory) and seeds it when it is new.
     public convenience init(

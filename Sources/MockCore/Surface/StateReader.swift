@@ -21,6 +21,19 @@ struct StateReader {
             "\(pointer)/\(key)", "unknown field; " + (guess ?? "expected one of \(known.joined(separator: ", "))"))
     }
 
+    func check(_ value: JSON?, at pointer: String, among known: [String]) throws {
+        guard let word = value?.stringValue, !known.contains(word) else { return }
+        throw fail(pointer, "\"\(word)\" is not one of \(known.joined(separator: ", "))")
+    }
+
+    /// Validates a value that a control call sets against that schema of the control API.
+    @discardableResult
+    func check(_ value: JSON, at pointer: String, as schema: String) throws -> ControlValues {
+        do throws(ControlError) { return try ControlDocument.builtIn.read(value, as: schema) } catch {
+            throw fail(pointer, "\(error.error) (\(error.hint))")
+        }
+    }
+
     /// The real server writes Go's zero time for a date that is not set; `POST /jobs` also accepts an empty string.
     static func isNoDate(_ json: JSON) -> Bool {
         json.stringValue.map { $0.isEmpty || $0.hasPrefix("0001-01-01T00:00:00") } ?? false
@@ -49,7 +62,7 @@ struct StateReader {
         case .emptyList: "[]"
         case .text(let text): text
         case .number(let number): number
-        case .nextMonth: now.addingMonth()
+        case .computed(let date): date(now)
         }
     }
 

@@ -1,3 +1,5 @@
+import CivilTime
+
 /// How a table of the store appears in a seed file or in `/__admin/state`: one list, one object a row.
 struct StateTable {
     struct Column {
@@ -24,8 +26,7 @@ struct StateTable {
         case null, now, zero, empty, no, one, emptyList
         case text(String)
         case number(Int64)
-        /// `now` plus a month.
-        case nextMonth
+        case computed(@Sendable (_ now: Instant) -> Instant)
     }
 
     /// The member of the document.
@@ -46,6 +47,8 @@ struct StateTable {
 
     /// The largest number that every JSON reader takes for what it is.
     private static let most: Int64 = 9_007_199_254_740_991
+
+    static let created = column("dateCreated", .instant, .now)
 
     static func id(_ key: String = "id", _ otherwise: Default? = nil) -> Column {
         column(key, .int(1...most), otherwise)

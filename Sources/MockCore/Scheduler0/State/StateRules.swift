@@ -12,10 +12,11 @@ struct StateRules {
     func check(_ row: JSONObject, of table: StateTable, pointer: String) throws {
         switch table.name {
         case "accounts":
-            try check(row["apiLevel"], at: "\(pointer)/apiLevel", among: APILevel.allCases.map(\.rawValue))
+            try reader.check(row["apiLevel"], at: "\(pointer)/apiLevel", among: APILevel.allCases.map(\.rawValue))
         case "aiSettings": try checkModels(row["activeModels"] ?? [], "\(pointer)/activeModels")
-        case "executors": try check(row["type"], at: "\(pointer)/type", among: ExecutorType.allCases.map(\.rawValue))
-        case "outcomes": try control(row["script"] ?? [:], "OutcomeScript", "\(pointer)/script")
+        case "executors":
+            try reader.check(row["type"], at: "\(pointer)/type", among: ExecutorType.allCases.map(\.rawValue))
+        case "outcomes": try reader.check(row["script"] ?? [:], at: "\(pointer)/script", as: "OutcomeScript")
         case "jobs": try checkJob(row, pointer)
         case "executions":
             // With the quirk any-report-state, a reported execution may have any state.
@@ -23,29 +24,7 @@ struct StateRules {
                 throw reader.fail("\(pointer)/state", "\(state) is not a number from 0 to 2")
             }
             if row["uniqueId"] == "" { throw reader.fail("\(pointer)/uniqueId", "may not be empty") }
-        case "flaskJobs":
-            try check(row["state"], at: "\(pointer)/state", among: FlaskJob.State.allCases.map(\.rawValue))
-            do { _ = try TriggerParameters(seed: row["trigger"] ?? .null).canonical(now: 0) } catch {
-                throw reader.fail("\(pointer)/trigger", error.plainWords)
-            }
-        case "flaskFunctions": try control(row["behaviour"] ?? [:], "FunctionBehaviour", "\(pointer)/behaviour")
-        case "sinks": try control(["answers": row["answers"] ?? []], "SinkAnswers", "\(pointer)/answers")
-        case "sinkRequests":
-            guard let headers = row["headers"], headers.objectValue == nil else { break }
-            throw reader.fail("\(pointer)/headers", "is not an object")
         default: break
-        }
-    }
-
-    private func check(_ value: JSON?, at pointer: String, among known: [String]) throws {
-        guard let word = value?.stringValue, !known.contains(word) else { return }
-        throw reader.fail(pointer, "\"\(word)\" is not one of \(known.joined(separator: ", "))")
-    }
-
-    /// What a control call would have set has to be as the document of the control API has it.
-    private func control(_ value: JSON, _ schema: String, _ pointer: String) throws {
-        do throws(ControlError) { _ = try ControlDocument.builtIn.read(value, as: schema) } catch {
-            throw reader.fail(pointer, "\(error.error) (\(error.hint))")
         }
     }
 
@@ -82,7 +61,7 @@ struct StateRules {
     }
 
     private func checkJob(_ row: JSONObject, _ pointer: String) throws {
-        try check(row["status"], at: "\(pointer)/status", among: JobStatus.allCases.map(\.rawValue))
+        try reader.check(row["status"], at: "\(pointer)/status", among: JobStatus.allCases.map(\.rawValue))
         // With the quirk system-account-unchecked the API stores any job of account 1, and its export has to load.
         if row["accountId"]?.intValue == Accounts.systemID, row["dateCreated"] != nil { return }
         if let retries = row["retryMax"]?.intValue, !(0...15).contains(retries) {

@@ -1,12 +1,12 @@
-/// Every table of a world in the order in which rows may refer to each other.
+import CivilTime
+
+/// The tables of the Scheduler0 API in a state document, each after those that its rows refer to.
 extension StateTable {
-    static let all = [
+    static let scheduler0 = [
         nodes, accounts, accountFeatures, aiSettings, aiCredits, creditLedger, credentials, projects, executors, leases,
-        pulls, scripts, jobs, schedules, executions, tasks, promptRequests, timers, sinks, sinkRequests, flaskJobs,
-        flaskFunctions, flaskCalls,
+        pulls, scripts, jobs, executions, tasks, promptRequests,
     ]
 
-    private static let created = column("dateCreated", .instant, .now)
     private static let modified = column("dateModified", .instant, .null)
     private static let deleted = [column("deletedBy", .text, .null), column("dateDeleted", .instant, .null)]
     private static let account = id("accountId")
@@ -20,7 +20,7 @@ extension StateTable {
             id(), column("name", .text), column("apiLevel", .text, .null),
             amount("executionCount", .number(Accounts.ordinaryExecutions)), amount("tokens"),
             created, modified, column("countModified", .instant, .now),
-            column("nextResetDate", .instant, .nextMonth), column("aiPeriodStart", .instant, .now),
+            column("nextResetDate", .instant, .computed { $0.addingMonth() }), column("aiPeriodStart", .instant, .now),
             amount("extraPrompt"), amount("extraClassify"),
         ], order: "id")
 
@@ -111,16 +111,6 @@ extension StateTable {
             column("status", .text, .text("active")), created, modified,
         ] + authors + deleted, order: "id")
 
-    /// A job without a row here is planned when the document is read.
-    private static let schedules = StateTable(
-        name: "schedules", table: "schedules",
-        columns: [
-            count("source"), id("jobId"), column("dueAt", .instant, .null), count("sequence"),
-            column("runAt", .instant, .null), column("attemptAt", .instant, .null), count("attempt"),
-            count("version", .one), column("lastRun", .instant, .null), column("lastState", .int(0...2), .null),
-            column("pendingState", .int(0...2), .null), column("inFlight", .bool, .no),
-        ], order: "source, job_id")
-
     private static let executions = StateTable(
         name: "executions", table: "executions",
         columns: [
@@ -145,23 +135,5 @@ extension StateTable {
             column("provider", .text, .empty), column("model", .text, .empty), column("output", .text, .empty),
             count("inputTokens"), count("outputTokens"), column("status", .text),
             column("error", .text, .null), created,
-        ], order: "id")
-
-    private static let timers = StateTable(
-        name: "timers", table: "timers",
-        columns: [
-            column("name", .text), count("subject", nil), column("dueAt", .instant), count("sequence"),
-        ], order: "name, subject")
-
-    private static let sinks = StateTable(
-        name: "sinks", table: "sinks",
-        columns: [column("name", .text), column("answers", .json, .emptyList), count("position")],
-        order: "name")
-
-    private static let sinkRequests = StateTable(
-        name: "sinkRequests", table: "sink_requests",
-        columns: [
-            id(), column("sink", .text), created, column("method", .text), column("path", .text),
-            column("headers", .json, .text("{}")), column("body", .text, .empty),
         ], order: "id")
 }

@@ -2,8 +2,6 @@ import WireJSON
 
 /// Completes the rows of a seed that were written by hand or copied from the API's responses. See `docs/seeds.md`.
 final class SeedRows {
-    typealias Insert = (JSONObject, StateTable, _ pointer: String) throws -> Void
-
     private static let quickstartID: Int64 = 123
     /// The API's names for fields of an execution.
     private static let executionNames = [
@@ -14,38 +12,56 @@ final class SeedRows {
     private static let apiFields = [
         "accounts": ["features"], "jobs": ["lastExecutionDate", "executionId"],
         "executions": ["nodeId", "dateModified"] + Array(executionNames.keys),
+        "asyncTasks": Format1.taskTimerFields,
     ]
 
-    private let source: StateSource
-    private let reader: StateReader
-    private let db: Database
-    private let insert: Insert
+    private let input: StateInput
+    private let api: Scheduler0
+    private let rules: StateRules
     /// The lists that the seed has.
     private let lists: Set<String>
-    private var lastIDs: [String: Int64] = [:]
     /// Jobs with a `lastExecutionDate`. Their next run still has to be planned.
-    private(set) var resumedJobs: [Int64] = []
+    private var resumedJobs: [Int64] = []
     /// The pointer of the row that is being added.
     private var pointer = ""
     /// The lists taken from the quickstart world.
-    private(set) var borrowed: [String] = []
+    private var borrowed: [String] = []
 
-    init(source: StateSource, reader: StateReader, db: Database, insert: @escaping Insert) {
-        (self.source, self.reader, self.db) = (source, reader, db)
-        self.insert = insert
-        lists = Set(source.keys.filter(source.has))
+    private var reader: StateReader { input.reader }
+    private var db: Database { input.db }
+
+    init(_ input: StateInput, api: Scheduler0) {
+        (self.input, self.api) = (input, api)
+        rules = StateRules(reader: input.reader, db: input.db, quirks: api.quirks)
+        lists = Set(input.source.keys.filter(input.source.has))
     }
 
-    func add(_ json: JSON, to table: StateTable, pointer: String) throws {
-        self.pointer = pointer
-        guard let given = json.objectValue else { throw reader.fail(pointer, "is not an object") }
-        for (key, _) in given where !table.keys.contains(key) && Self.apiFields[table.name]?.contains(key) != true {
-            throw reader.unknown(key, in: pointer, known: table.columns.map(\.key))
+    func load() throws {
+        for table in StateTable.scheduler0 where lists.contains(table.name) {
+            var isFirst = true
+            try input.rows(of: table, allowing: Self.apiFields[table.name] ?? []) { row, pointer in
+                self.pointer = pointer
+                try add(&row, to: table)
+                if isFirst { try SeedLogin(api: api, db: db).noteFirstRow(of: table.name) }
+                isFirst = false
+            }
         }
-        var row = JSONObject(given.filter { !$0.value.isNull })
-        if let key = table.columns.first?.key, key == "id" || key == "number" {
-            try row.fill(key, .int(nextID(key, in: table.name)))
-        }
+        if api.options.deliveries == .live { try rules.checkWebhookURLs(in: input.source) }
+    }
+
+    /// Plans what the document leaves open: next runs, monthly resets and the nightly clean-up.
+    func plan() throws {
+        let planner = Planner(api: api, db: db)
+        try planner.planMissing()
+        try Housekeeping.setMissing(api: api, db: db)
+        for job in resumedJobs { try planner.plan(job: job) }
+        guard !borrowed.isEmpty else { return }
+        api.hints.append(
+            "a seed replaces the quickstart world; \(reader.file) has no accounts, so it gets the quickstart "
+                + borrowed.joined(separator: ", "))
+    }
+
+    private func add(_ row: inout JSONObject, to table: StateTable) throws {
         if table.keys.contains("accountId") {
             if row["accountId"] == nil { row["accountId"] = .int(try defaultAccount(of: row)) }
             // The execution log may outlive its account.
@@ -54,7 +70,7 @@ final class SeedRows {
             }
         }
         try complete(&row, of: table.name)
-        try insert(row, table, pointer)
+        try insert(row, into: table)
         if table.name == "accounts" { try addFeatures(of: row) }
         if table.name == "jobs" { try noteLastRun(of: row) }
     }
@@ -87,21 +103,12 @@ final class SeedRows {
             }
             let job = row["jobId"]?.intValue ?? 0
             try row.fill("projectId", .int(number("SELECT project_id FROM jobs WHERE id = ?", [job]) ?? 0))
-        case "flaskJobs": row.fill("name", id)
+        case "asyncTasks": try Format1.addTimer(ofTask: row, pointer: pointer, input)
         default: break
         }
     }
 
-    // MARK: - IDs, accounts and projects
-
-    /// Counts on from the largest ID in the list, which may be in a later row.
-    private func nextID(_ key: String, in list: String) throws -> Int64 {
-        var last = lastIDs[list] ?? 0
-        if last == 0 { _ = try source.rows(of: list) { _, row in last = max(last, row[key]?.intValue ?? 0) } }
-        let next = min(last, .max - 1) + 1
-        lastIDs[list] = next
-        return next
-    }
+    // MARK: - Accounts and projects
 
     private func defaultAccount(of row: JSONObject) throws -> Int64 {
         for kind in ["project", "executor", "job"] {
@@ -173,11 +180,16 @@ final class SeedRows {
             try reader.value(given, StateTable.column("lastExecutionDate", .instant, .null), pointer: pointer) != nil
         else { return }
         resumedJobs.append(id)
-        try create(["jobId": .int(id), "lastRun": given], in: "schedules")
+        try insert(["jobId": .int(id), "lastRun": given], into: .schedules)
     }
 
     private func create(_ row: JSONObject, in list: String) throws {
-        for table in StateTable.all where table.name == list { try insert(row, table, pointer) }
+        for table in StateTable.scheduler0 where table.name == list { try insert(row, into: table) }
+    }
+
+    private func insert(_ row: JSONObject, into table: StateTable) throws {
+        try rules.check(row, of: table, pointer: pointer)
+        try input.insert(row, into: table, pointer: pointer) { try rules.checkReferences(row, pointer: pointer) }
     }
 
     private func number(_ sql: String, _ arguments: SQLArguments = []) throws -> Int64? {
