@@ -44,6 +44,25 @@ import WireJSON
         }
     }
 
+    /// A temporary table lives as long as its connection.
+    @Test func storesWithIndexesKeepTheirConnections() throws {
+        let stores = try (0..<Connections.mostIdle * 2).map { _ in try Store(path: nil, blank) }
+        for store in stores { try store.access { try $0.script("CREATE INDEX own ON notes(text)") } }
+        for store in stores { try store.access { try $0.script("CREATE TEMP TABLE mark (id)") } }
+        let marks = "SELECT COUNT(*) FROM temp.sqlite_master"
+        for store in stores { #expect(try store.access { try $0.count(marks) } == 1) }
+        try stores[0].clear()
+        #expect(try stores[0].access { try $0.count(marks) } == 0)
+    }
+
+    @Test func reservationsAreLimitedAndGivenBack() {
+        var held = (0...Connections.mostReservations).compactMap { _ in blank.connections.reserve() }
+        #expect(held.count == Connections.mostReservations)
+        held.removeLast()
+        #expect(blank.connections.reserve() != nil)
+        withExtendedLifetime(held) {}
+    }
+
     /// More than SQLite's cache holds, so that it has written to the pages before it is undone.
     @Test func aLongTransactionIsUndone() throws {
         let store = try Store(path: nil, blank)
@@ -136,6 +155,9 @@ import WireJSON
         _ = test.job(["spec": "0 9 * * *"])
         #expect(try indexesAfterAList() == 0)
         for _ in 1...200 { _ = test.job(["spec": "0 9 * * *"]) }
+        _ = test.control("PUT", "snapshots/unindexed")
+        #expect(try indexesAfterAList() == 1)
+        #expect(test.control("POST", "snapshots/unindexed/restore").status == 204)
         #expect(try indexesAfterAList() == 1)
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// It is made when the order is first asked for, and stays. Every index is paid for at each write and by each new world,
 /// and most worlds are never asked for most orders.
-struct ListIndex {
+struct ListIndex: Hashable {
     let table: String
     let columns: [String]
     /// Which rows it holds: those the list shows.
@@ -39,10 +39,14 @@ struct ListIndex {
 
     /// Does nothing when the index is there, nor for a few rows in memory: a world that has an index of its own needs a
     /// connection of its own (see `Connections`).
-    func make(_ db: Database) throws {
+    func make(_ request: Request) throws {
+        let db = request.db
+        guard !request.api.listIndexes.contains(self) else { return }
         let mostRows = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
         guard try !db.isInMemory || db.count(mostRows) >= Self.fewRows else { return }
         try db.run(sql)
+        // A transaction may still be rolled back.
+        if request.call.method == "GET" { request.api.listIndexes.insert(self) }
     }
 
     private var sql: String {

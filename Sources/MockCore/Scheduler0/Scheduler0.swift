@@ -27,6 +27,8 @@ final class Scheduler0 {
     /// Whether any executor has a script; asking the store at every run would cost too much.
     var hasScripts = false
     var pastRuns = PastRuns()
+    /// Those that the store is known to have.
+    var listIndexes: Set<ListIndex> = []
     /// Reloads the engine and every API after a backup has replaced the database. Set by the world.
     var reloadWorld: (Database) throws -> Void = { _ in }
 
@@ -62,6 +64,7 @@ final class Scheduler0 {
         pastRuns = PastRuns()
         fewerExecutions = FewerExecutions()
         tokenSpenders = []
+        listIndexes = []
         taskEvents = [:]
         taskPace = try engine.value("task_pace", db).map { TaskPace(ControlValues(try JSON.parse($0))) } ?? .immediate
         prompts = try engine.value("prompts", db).map { PromptScript(ControlValues(try JSON.parse($0))) } ?? .none

@@ -12,6 +12,8 @@ package final class Store {
     private var connection: Database?
     /// What a store in memory holds; during an access its connection has them.
     private var pages: Pages
+    /// Set while its indexes differ from the blank's.
+    private var reservation: Connections.Reservation?
     /// When the contents were opened or taken over.
     private var pageCount: Int64 = 0
     /// What the connection's count of writes lacks to be that of this store.
@@ -49,19 +51,23 @@ package final class Store {
     /// Whether a statement may take long: after so many writes, or when there were so many pages from the start.
     package var isLarge: Bool { totalChanges > 100_000 || pageCount > 20_000 }
 
-    private func countPages() throws { pageCount = try access { db in try db.count("PRAGMA page_count") } }
+    private func countPages() throws {
+        pageCount = try connection?.count("PRAGMA page_count") ?? Int64(pages.byteCount / Pages.size)
+    }
 
     /// Runs `body` with the connection, outside a transaction. It must not keep the connection.
     package func access<T>(_ body: (Database) throws -> T) throws -> T {
         if let connection { return try body(connection) }
         guard isInMemory else { throw DatabaseError(code: SQLITE_MISUSE, message: "the database is closed") }
-        let db = try blank.connections.lend(&pages)
+        let db = try blank.connections.lend(&pages, from: reservation)
         connection = db
         otherChanges -= db.totalChanges
         defer {
             otherChanges += db.totalChanges
             connection = nil
-            blank.connections.takeBack(db, &pages)
+            let isShared = db.memory?.pages.definitions === blank.pages.definitions
+            reservation = isShared ? nil : reservation ?? blank.connections.reserve()
+            blank.connections.takeBack(db, &pages, into: reservation)
         }
         return try body(db)
     }

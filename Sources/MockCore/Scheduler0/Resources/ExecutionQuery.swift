@@ -44,7 +44,7 @@ struct ExecutionQuery {
         add("project_id = ?", project == 0 ? nil : project)
         add("job_id = ?", job == 0 ? nil : job)
         add("state = ?", state?.rawValue)
-        try Self.index(job: job, state: state, column: column)?.make(request.db)
+        try Self.index(job: job, state: state, column: column)?.make(request)
     }
 
     /// What makes this list quick; nil when it is there anyway.

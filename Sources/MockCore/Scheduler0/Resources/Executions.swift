@@ -50,7 +50,7 @@ enum Executions {
     private static func totals(_ request: Request) throws -> Reply {
         let account = try request.accountID
         try reportLocalJobs(where: "account_id = ?", [account], request)
-        try ListIndex.executionsOfState.make(request.db)
+        try ListIndex.executionsOfState.make(request)
         func count(_ state: ExecutionState) throws -> JSON {
             .int(
                 try request.db.count(

@@ -39,7 +39,7 @@ struct JobOwners {
             owners[id] = row.account
             if row.isDeleted { deleted.append(id) }
         }
-        let accepts = "the real server accepts \(table) that were deleted: \(deleted)"
+        var accepts: String { "the real server accepts \(table) that were deleted: \(deleted)" }
         guard deleted.isEmpty || request.api.follows(.deletedOwnersAccepted, when: .status(202), accepts) else {
             throw problem
         }

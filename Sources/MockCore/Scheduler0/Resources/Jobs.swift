@@ -16,7 +16,7 @@ enum Jobs {
     private static func list(_ request: Request) throws -> Reply {
         let page = try ListPage(request, plural: "jobs", columns: orderColumns, index: ListIndex.jobs(by:))
         let project = try projectFilter(request)
-        if project != nil { try ListIndex.jobsOfProject.make(request.db) }
+        if project != nil { try ListIndex.jobsOfProject.make(request) }
         let condition = project == nil ? "" : "AND project_id = ?"
         let account = try request.accountID
         let arguments = project.map { page.arguments(account, $0) } ?? page.arguments(account)
@@ -180,7 +180,7 @@ enum Jobs {
 
     static func deleteAll(ofProject project: Int64, by deletedBy: String, _ request: Request) throws {
         let planner = Planner(api: request.api, db: request.db)
-        try ListIndex.jobsOfProject.make(request.db)
+        try ListIndex.jobsOfProject.make(request)
         let ids = try request.db.all(
             "SELECT id FROM jobs WHERE account_id = ? AND project_id = ? AND date_deleted IS NULL",
             [request.accountID, project]

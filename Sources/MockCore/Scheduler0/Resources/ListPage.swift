@@ -23,7 +23,7 @@ struct ListPage {
         let direction = (request.call.query("orderByDirection") ?? "DESC").uppercased()
         guard ["ASC", "DESC"].contains(direction) else { throw Problem.unknownOrderDirection }
         self.direction = direction
-        try index(wanted).make(request.db)
+        try index(wanted).make(request)
     }
 
     private init(limit: Int64, offset: Int64) {

@@ -37,7 +37,7 @@ enum LocalExecutors {
 
     /// One-time jobs leave the pull once a report with state 1 or 2 is in; ended jobs are no longer active.
     private static func jobs(of executor: Int64, _ request: Request) throws -> [StoredJob] {
-        try ListIndex.jobs(by: "executor_id").make(request.db)
+        try ListIndex.jobs(by: "executor_id").make(request)
         let ofExecutor = "executor_id = ? AND account_id = ? AND date_deleted IS NULL"
         func jobs(_ condition: String) throws -> [StoredJob] {
             try request.db.all(
