@@ -60,11 +60,18 @@ extension World {
         return parts.count > 2 ? "/\(parts[2])" : ""
     }
 
+    private static func controlError(_ error: any Error) -> ControlError {
+        guard case WorldError.seed = error else { return .ours(error) }
+        return ControlError(status: 409, error: "\(error)", hint: "the seed must be valid with this world's settings")
+    }
+
     /// Answers a call of the control API.
     public func control(_ call: ControlCall, wall: Instant) -> Answer {
         engine.clock.observe(wall)
         engine.catchUp()
         do {
+            let setsTime = call.operation.id == "setClock" && call.body.has("now")
+            if !setsTime, call.operation.id != "setSettings" { try loadAwaitedSeed() }
             guard let handler = ControlHandlers.all[call.operation.id] else {
                 throw WorldError.noHandler(operation: call.operation.id)
             }
@@ -75,7 +82,7 @@ extension World {
             engine.catchUp()
             return answer
         } catch {
-            var error = error as? ControlError ?? .ours(error)
+            var error = error as? ControlError ?? Self.controlError(error)
             // Whoever pastes the hint means this world.
             error.hint = error.hint.replacing("/__admin/", with: "\(basePath)/__admin/")
             if error.status == 500 { engine.failures.append(error.error) }

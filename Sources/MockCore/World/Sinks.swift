@@ -118,7 +118,10 @@ extension World {
     /// A request to `/__sink/<name>`.
     public func receive(sink name: String, call: Call, wall: Instant) -> SinkAnswer {
         engine.clock.observe(wall)
-        do { return try Sinks(world: self).receive(name, call) } catch {
+        do {
+            try loadAwaitedSeed()
+            return try Sinks(world: self).receive(name, call)
+        } catch {
             sinkExtent = nil
             engine.failures.append("\(error)")
             return SinkAnswer(reply: ControlError.ours(error).reply, delay: .zero, takesRealTime: false)

@@ -1,7 +1,26 @@
-import CivilTime
+package import CivilTime
 import WireJSON
 
 extension World {
+    /// A world in memory that loads its seed only after a test has chosen its settings and its time. Loaded earlier, the
+    /// seed's jobs could run by the wrong rules, or at the wall clock's time.
+    package convenience init(awaitingSeed options: WorldOptions, document: APIDocument, wall: Instant) throws {
+        try self.init(unopened: options, databasePath: nil, document: document, wall: wall)
+        if case .frozen(let instant) = options.clock { engine.clock.set(.frozen(instant)) }
+        awaitsSeed = true
+        noteSown()
+    }
+
+    func loadAwaitedSeed() throws {
+        guard awaitsSeed else { return }
+        try engine.store.access { db in
+            try plant(db, clock: nil)
+            try reload(db)
+        }
+        engine.catchUp()
+        noteSown()
+    }
+
     /// Makes the world what its store says, or what its seed says when the store is new.
     func open(wall: Instant) throws {
         let isNew = try engine.store.access { db in
@@ -91,6 +110,7 @@ extension World {
     /// Takes over what the store says.
     func reload(_ db: Database) throws {
         sinkExtent = nil
+        awaitsSeed = false
         try useSettings(db)
         try engine.reload(db)
         for api in apis { try api.reload(db) }

@@ -17,6 +17,9 @@ public final class World {
     /// How much the store had been written to when the seed was planted.
     private var changesWhenSown: Int64?
 
+    /// Whether the seed has yet to be loaded: see ``init(awaitingSeed:document:wall:)``.
+    package internal(set) var awaitsSeed = false
+
     private static let blank = Result {
         try Blank(
             Schema([
@@ -121,6 +124,7 @@ public final class World {
     /// Runs what fell due. Call at `nextWakeUp`, then take the deliveries.
     public func tick(wall: Instant) {
         engine.clock.observe(wall)
+        do { try loadAwaitedSeed() } catch { engine.failures.append("\(error)") }
         engine.catchUp()
     }
 

@@ -22,9 +22,6 @@ enum WorldSettings {
 }
 
 extension World {
-    /// Whether nothing has happened since the seed was loaded.
-    package var holdsOnlyItsSeed: Bool { isUntouched }
-
     /// The options of the world that a state document is read into.
     ///
     /// - Parameter overrides: Settings, as JSON text, that take precedence over the document's.

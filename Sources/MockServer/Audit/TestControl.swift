@@ -27,7 +27,9 @@ struct TestControl {
     private func begin(_ body: ControlValues) async throws(ControlError) -> Reply {
         worlds.reopen(name)
         let actor: WorldActor
-        do { actor = try await worlds.open(name) } catch { return error.adminReply }
+        do { actor = try await worlds.open(name, awaitsSeed: true) } catch {
+            return error.adminReply
+        }
         actor.audit.beginTest(named: body.text("name"), isCounted: body.flag("counted"))
         if body.flag("report") { actor.audit.own.start(with: try Audit.emptyReport()) }
         let chosen = SettingsLayers.resolve(body.list("settings").map(\.json))
@@ -36,13 +38,14 @@ struct TestControl {
         let setUp: @Sendable () async -> Reply = {
             do throws(ControlError) {
                 if settings != [:] { try await world.call("PUT", "settings", settings) }
-                if let clock = body.json["clock"] { try await world.call("PUT", "clock", clock) }
+                // Either call loads the seed, and is recorded.
+                let clock = body.json["clock"]
+                try await world.call(clock == nil ? "GET" : "PUT", "clock", clock)
                 return ControlReply.json(["login": try await world.call("GET", "login"), "settings": chosen])
             } catch {
                 return error.reply
             }
         }
-        // Setting the clock loads the seed again.
         if worlds.plantsQuickly, await actor.isNew { return await setUp() }
         return await LongWork.run(setUp)
     }
@@ -63,6 +66,5 @@ struct TestControl {
 }
 
 extension WorldActor {
-    /// Whether it holds nothing but its seed.
-    fileprivate var isNew: Bool { world.holdsOnlyItsSeed }
+    fileprivate var isNew: Bool { world.awaitsSeed }
 }

@@ -49,7 +49,7 @@ struct Admin: Sendable {
         case "dropWorld": return await drop(call.parameters.text("name") ?? "")
         default:
             do throws(WorldProblem) {
-                let world = try await worlds.open(name)
+                let world = try await worlds.open(name, awaitsSeed: call.operation.id == "setClock")
                 let isQuick =
                     call.operation.id == "resetWorld" && worlds.plantsQuickly && world.lane.withLock { $0 == nil }
                 if isQuick { return await world.control(call) }

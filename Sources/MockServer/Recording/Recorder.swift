@@ -18,7 +18,7 @@ final class Recorder: Clearable {
     /// - Parameter isStored: Whether the world has a database, and so may have begun with other data than its seed.
     init(_ world: World, name: String, isStored: Bool, wall: Instant, room: RecordRoom) {
         self.room = room
-        var recording = Recording(world: name, options: world.options, began: wall)
+        var recording = Recording(world: name, options: world.options, began: wall, awaitsSeed: world.awaitsSeed)
         if room.mostRows == 0 {
             recording.incomplete = "the server keeps no logs"
         } else if isStored, world.differsFromSeed {

@@ -29,6 +29,7 @@ extension Recording {
         var object = JSONObject()
         object["wall"] = .string(began.rfc3339())
         if case .frozen(let instant) = options.clock { object["frozenAt"] = .string(instant.rfc3339()) }
+        if awaitsSeed { object["awaitsSeed"] = true }
         object["settings"] = options.recordedSettings
         object["chosenSettings"] = options.chosenSettings
         for (name, path) in WorldOptions.recordedTexts { object[name] = .string(options[keyPath: path]) }

@@ -37,6 +37,8 @@ package struct Recording: Sendable {
     var options: WorldOptions
     /// The wall clock when the world was made.
     var began: Instant
+    /// Whether it was made for a test, and loaded its seed after the first settings.
+    var awaitsSeed = false
     var steps: [Step] = []
     /// Why steps are missing at the end.
     package internal(set) var incomplete: String?

@@ -60,8 +60,11 @@ extension WorldActor {
     ) async -> Reply {
         advances.count += 1
         let number = advances.count
+        // Whoever sets up a test has chosen a thread that suits its seed.
+        let staysHere = world.awaitsSeed
         return await withTaskCancellationHandler {
-            await Task(executorPreference: LongWork.threads) { await self.take(number, move) }.value
+            if staysHere { return await take(number, move) }
+            return await Task(executorPreference: LongWork.threads) { await self.take(number, move) }.value
         } onCancel: {
             Task { await self.end(number) }
         }

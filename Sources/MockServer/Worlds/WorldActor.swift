@@ -41,7 +41,7 @@ actor WorldActor {
     /// Where its calls are answered once it is so large that one may take long; nil: where they came in.
     nonisolated let lane = Mutex<LongWork?>(nil)
 
-    init(name: WorldName, options: WorldOptions, _ recipe: Worlds.Recipe) throws {
+    init(name: WorldName, options: WorldOptions, awaitsSeed: Bool = false, _ recipe: Worlds.Recipe) throws {
         self.name = name
         clock = recipe.clock
         deliveryClient = recipe.deliveryClient
@@ -58,7 +58,10 @@ actor WorldActor {
         chosen.backupDirectory = options.backupDirectory
         wall = began
         replay = replayed.map { _ in ReplayState() }
-        let made = try World(options: chosen, databasePath: path, document: recipe.document, wall: began)
+        let made =
+            try replayed?.awaitsSeed ?? awaitsSeed
+            ? World(awaitingSeed: chosen, document: recipe.document, wall: began)
+            : World(options: chosen, databasePath: path, document: recipe.document, wall: began)
         recorder = Recorder(made, name: name.text, isStored: path != nil, wall: began, room: recipe.recordRoom)
         world = made
     }

@@ -65,9 +65,11 @@ final class Worlds: Sendable {
     func find(_ name: WorldName) -> WorldActor? { shelf.withLock { $0.places[name] }?.world }
 
     /// The world of that name, made now if there is none yet.
-    func open(_ name: WorldName) async throws(WorldProblem) -> WorldActor {
+    ///
+    /// - Parameter awaitsSeed: A new world loads its seed after the settings and the clock that the caller sets next.
+    func open(_ name: WorldName, awaitsSeed: Bool = false) async throws(WorldProblem) -> WorldActor {
         if let world = find(name) { return world }
-        let world = try await plantsQuickly ? makeHere(name) : makeAside(name)
+        let world = try await plantsQuickly || awaitsSeed ? makeHere(name, awaitsSeed: awaitsSeed) : makeAside(name)
         await world.wakeUp()
         return world
     }
@@ -82,8 +84,8 @@ final class Worlds: Sendable {
     }
 
     /// Of two first calls each may make one; both get that which was on the shelf first.
-    private func makeHere(_ name: WorldName) async throws(WorldProblem) -> WorldActor {
-        let world = try make(name).get()
+    private func makeHere(_ name: WorldName, awaitsSeed: Bool) async throws(WorldProblem) -> WorldActor {
+        let world = try make(name, awaitsSeed: awaitsSeed).get()
         return try await place(name) { .made(world) }.finished()
     }
 
@@ -111,8 +113,8 @@ final class Worlds: Sendable {
         }
     }
 
-    private func make(_ name: WorldName) -> Result<WorldActor, WorldProblem> {
-        Result { try Self.make(name, recipe) }.mapError { .cannotMake(name, "\($0)") }
+    private func make(_ name: WorldName, awaitsSeed: Bool = false) -> Result<WorldActor, WorldProblem> {
+        Result { try Self.make(name, recipe, awaitsSeed: awaitsSeed) }.mapError { .cannotMake(name, "\($0)") }
     }
 
     /// Every world that is there, the default one first.
@@ -169,12 +171,12 @@ final class Worlds: Sendable {
         for place in places { await place.world?.stop(because: .stopping) }
     }
 
-    private static func make(_ name: WorldName, _ recipe: Recipe) throws -> WorldActor {
+    private static func make(_ name: WorldName, _ recipe: Recipe, awaitsSeed: Bool = false) throws -> WorldActor {
         var options = recipe.options
         options.baseURL += name.basePath
         // Worlds never see each other, nor the backups of another, nor its secrets.
         options.backupDirectory += name.folder
         if name != .default { options.randomSeed ^= name.number }
-        return try WorldActor(name: name, options: options, recipe)
+        return try WorldActor(name: name, options: options, awaitsSeed: awaitsSeed, recipe)
     }
 }
