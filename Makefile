@@ -5,7 +5,9 @@ SWIFT_FLAGS   := --explicit-target-dependency-import-check error
 # On Linux the release is one static executable; macOS provides the libraries that Swift needs.
 LINUX_FLAGS   := -Xswiftc -static-executable -Xswiftc -use-ld=lld -Xswiftc -Xfrontend -Xswiftc -function-sections \
 	-Xcc -ffunction-sections
-RELEASE_FLAGS := -c release $(if $(filter Linux,$(shell uname)),$(LINUX_FLAGS)) -Xlinker -s $(SWIFT_FLAGS)
+# The tests run in debug builds, which keep the run-time checks of exclusive access.
+RELEASE_FLAGS := -c release -Xswiftc -enforce-exclusivity=unchecked \
+	$(if $(filter Linux,$(shell uname)),$(LINUX_FLAGS)) -Xlinker -s $(SWIFT_FLAGS)
 PRODUCT       := scheduler0-mock
 SOURCES       := Package.swift Sources Tests
 

@@ -57,6 +57,7 @@ extension Engine {
     /// Runs at most `atMost` events due up to `limit` (more only where one instant has more); answers how many ran.
     func runDue(upTo limit: Instant, atMost: Int) throws -> Int {
         defer { clock.stand(at: nil) }
+        if let first = agenda.firstKnown, first.map({ $0.at > limit }) ?? true { return 0 }
         return try store.access { db in
             var ran = 0
             while ran < atMost, let due = try next(upTo: limit, db) {

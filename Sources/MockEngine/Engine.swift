@@ -43,7 +43,7 @@ package final class Engine {
     /// From now on the jobs that `open` tells of are fired. A source is opened for each batch of runs.
     package func add<Source: JobSource>(_ open: @escaping (Database) -> Source) {
         sources[Source.number] = open
-        agenda.kinds.append(.runs(source: Source.number))
+        agenda.add(.runs(source: Source.number))
     }
 
     package func onTimer(_ name: String, _ handler: @escaping TimerHandler) { timers[name] = handler }

@@ -6,7 +6,7 @@ extension JSONParser {
         while position < bytes.count {
             switch bytes[position] {
             case UInt8(ascii: "\""):
-                let text = String(decoding: bytes[start..<position], as: UTF8.self)
+                let text = text(from: start)
                 position += 1
                 return text
             case UInt8(ascii: "\\"): return try escapedString(from: start)
@@ -15,6 +15,12 @@ extension JSONParser {
             }
         }
         throw endOfInput()
+    }
+
+    private func text(from start: Int) -> String {
+        bytes.withUnsafeBufferPointer {
+            String(decoding: UnsafeBufferPointer(rebasing: $0[start..<position]), as: UTF8.self)
+        }
     }
 
     private mutating func escapedString(from start: Int) throws(JSONError) -> String {
@@ -100,7 +106,7 @@ extension JSONParser {
             if !take(UInt8(ascii: "+")) { _ = take(UInt8(ascii: "-")) }
             try digits("in exponent of numeric literal")
         }
-        let text = String(decoding: bytes[start..<position], as: UTF8.self)
+        let text = text(from: start)
         if isInteger { return Int64(text).map(JSON.int) ?? .bigNumber(text) }
         guard let value = Double(text), value.isFinite else { return .bigNumber(text) }
         return .double(value)

@@ -104,10 +104,21 @@ struct JSONParser {
         let members = object.members
         guard members.count > 1 else { return false }
         if members.count > 32 { return Set(members.map(\.key)).count < members.count }
-        for index in 1..<members.count {
-            for earlier in 0..<index where members[earlier].key == members[index].key { return true }
+        // Only keys that agree in a cheap digest are compared.
+        var seen: UInt64 = 0
+        for index in members.indices {
+            let bit = Self.digest(of: members[index].key)
+            if seen & bit != 0, members[..<index].contains(where: { $0.key == members[index].key }) { return true }
+            seen |= bit
         }
         return false
+    }
+
+    /// One of 64 bits; all of them for a key outside ASCII, which may equal one that is spelled with other bytes.
+    private static func digest(of key: String) -> UInt64 {
+        var (sum, all): (UInt8, UInt8) = (0, 0)
+        for byte in key.utf8 { (sum, all) = (sum &* 31 &+ byte, all | byte) }
+        return all < 0x80 ? 1 << (sum & 63) : .max
     }
 
     private mutating func array() throws(JSONError) -> JSON {
@@ -124,8 +135,7 @@ struct JSONParser {
     }
 
     private mutating func literal(_ word: StaticString, _ value: JSON) throws(JSONError) -> JSON {
-        let letters = word.withUTF8Buffer { Array($0) }
-        for letter in letters {
+        for letter in UnsafeBufferPointer(start: word.utf8Start, count: word.utf8CodeUnitCount) {
             guard position < bytes.count else { throw endOfInput() }
             guard bytes[position] == letter else {
                 throw unexpected("in literal \(word) (expecting '\(Character(UnicodeScalar(letter)))')")

@@ -6,7 +6,7 @@ extension JSON {
     public func serialized(escapingHTML: Bool = true) -> [UInt8] {
         var writer = JSONWriter(escapingHTML: escapingHTML)
         writer.write(self)
-        return writer.bytes
+        return writer.written
     }
 
     /// The compact text as a string.
@@ -16,24 +16,23 @@ extension JSON {
     public func prettyPrinted() -> String {
         var writer = JSONWriter(escapingHTML: false)
         writer.writePretty(self, indentation: 0)
-        return String(decoding: writer.bytes, as: UTF8.self)
+        return String(decoding: writer.written, as: UTF8.self)
     }
 }
 
-struct JSONWriter {
+struct JSONWriter: ~Copyable {
     let escapingHTML: Bool
-    private(set) var bytes: [UInt8] = []
+    private var bytes = ByteOutput()
 
-    init(escapingHTML: Bool) {
-        self.escapingHTML = escapingHTML
-        bytes.reserveCapacity(256)
-    }
+    init(escapingHTML: Bool) { self.escapingHTML = escapingHTML }
+
+    var written: [UInt8] { bytes.array }
 
     mutating func write(_ value: JSON) {
         switch value {
         case .null: append("null")
         case .bool(let flag): append(flag ? "true" : "false")
-        case .int(let number): appendInteger(number)
+        case .int(let number): bytes.append(decimal: number)
         case .double(let number): append(Self.shortest(number))
         case .bigNumber(let text): append(text)
         case .string(let text): writeString(text)
@@ -88,18 +87,16 @@ struct JSONWriter {
         append("\n" + String(repeating: " ", count: indentation) + close)
     }
 
-    private mutating func append(_ text: String) { bytes.append(contentsOf: text.utf8) }
-
-    private mutating func appendInteger(_ number: Int64) {
-        guard number >= 0, number < 10 else { return append(String(number)) }
-        bytes.append(UInt8(ascii: "0") + UInt8(number))
+    private mutating func append(_ text: String) {
+        var copy = text
+        copy.withUTF8 { bytes.append(contentsOf: $0) }
     }
 
     private mutating func writeString(_ text: String) {
         bytes.append(UInt8(ascii: "\""))
         var copy = text
         copy.withUTF8 { utf8 in
-            if utf8.allSatisfy(isPlain) {
+            if utf8.allSatisfy({ [escapingHTML] in Self.isPlain($0, escapingHTML: escapingHTML) }) {
                 bytes.append(contentsOf: utf8)
             } else {
                 writeEscaped(utf8)
@@ -108,8 +105,9 @@ struct JSONWriter {
         bytes.append(UInt8(ascii: "\""))
     }
 
-    private func isPlain(_ byte: UInt8) -> Bool {
+    private static func isPlain(_ byte: UInt8, escapingHTML: Bool) -> Bool {
         switch byte {
+        case UInt8(ascii: "a")...UInt8(ascii: "z"): true
         case UInt8(ascii: "\""), UInt8(ascii: "\\"), 0..<0x20, 0xE2: false
         case UInt8(ascii: "<"), UInt8(ascii: ">"), UInt8(ascii: "&"): !escapingHTML
         default: true

@@ -68,6 +68,18 @@ import WireJSON
         #expect(one.hashValue == other.hashValue)
     }
 
+    @Test func extremeNumbersAndLongStringsAreWrittenWhole() {
+        let long = String(repeating: "é", count: 5_000)
+        let json: JSON = [.int(.min), .int(.max), 0, -10, .string(long)]
+        #expect(json.text == "[-9223372036854775808,9223372036854775807,0,-10,\"\(long)\"]")
+    }
+
+    @Test func keysRepeatWhateverTheirSpelling() throws {
+        // The Kelvin sign is canonically equivalent to K.
+        #expect(try JSON.parse(#"{"K":1,"b":2,"\u212A":3}"#).objectValue?.count == 2)
+        #expect(try JSON.parse(#"{"\u212A":1,"b":2,"K":3}"#).objectValue?.count == 2)
+    }
+
     @Test func prettyTextReadsBack() throws {
         let json: JSON = ["a": [1, ["b": nil]], "c": [:], "d": []]
         #expect(try JSON.parse(json.prettyPrinted()) == json)

@@ -143,13 +143,7 @@ struct ValueReader: Sendable {
     }
 
     /// What a pointer such as `#/components/schemas/Clock` leads to.
-    func part(at pointer: String) -> JSON {
-        let steps = pointer.split(separator: "/", omittingEmptySubsequences: false).dropFirst()
-        return steps.reduce(document) { part, step in
-            let key = String(step).replacing("~1", with: "/").replacing("~0", with: "~")
-            return part[key] ?? Int(key).flatMap { part[$0] } ?? .null
-        }
-    }
+    func part(at pointer: String) -> JSON { JSONPointer.value(at: String(pointer.dropFirst()), in: document) ?? .null }
 
     func standard(_ schema: JSON) -> JSON? { resolved(schema)["default"] }
 

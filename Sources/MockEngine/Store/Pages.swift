@@ -20,8 +20,11 @@ struct Pages: Sendable {
     /// What lies beyond the end reads as zeros.
     func read(into bytes: UnsafeMutableRawBufferPointer, at offset: Int) {
         Self.eachPage(of: offset..<offset + bytes.count) { number, inPage, inBytes, room in
-            (number < pages.count ? pages[number] : Page()).unpack(into: room)
-            UnsafeMutableRawBufferPointer(rebasing: bytes[inBytes]).copyMemory(from: .init(rebasing: room[inPage]))
+            let page = number < pages.count ? pages[number] : Page()
+            let target = UnsafeMutableRawBufferPointer(rebasing: bytes[inBytes])
+            if inPage.count == Self.size { return page.unpack(into: target) }
+            page.unpack(into: room)
+            target.copyMemory(from: .init(rebasing: room[inPage]))
         }
     }
 
@@ -29,8 +32,10 @@ struct Pages: Sendable {
         let cookie = offset < Header.size ? self[Header.schemaCookie] : nil
         Self.eachPage(of: offset..<offset + bytes.count) { number, inPage, inBytes, room in
             while pages.count <= number { pages.append(Page()) }
-            if inPage.count < Self.size { pages[number].unpack(into: room) }
-            UnsafeMutableRawBufferPointer(rebasing: room[inPage]).copyMemory(from: .init(rebasing: bytes[inBytes]))
+            let source = UnsafeRawBufferPointer(rebasing: bytes[inBytes])
+            if inPage.count == Self.size { return pages[number] = Page(packing: source) }
+            pages[number].unpack(into: room)
+            UnsafeMutableRawBufferPointer(rebasing: room[inPage]).copyMemory(from: source)
             pages[number] = Page(packing: UnsafeRawBufferPointer(room))
         }
         byteCount = max(byteCount, offset + bytes.count)
@@ -91,7 +96,7 @@ struct Pages: Sendable {
 
 /// A page less its longest run of zeros. SQLite fills a page from both ends, and those of a test's world are hardly filled.
 private struct Page {
-    private static let zeros = [UInt8](repeating: 0, count: Pages.size)
+    private typealias Block = SIMD8<UInt64>
 
     private var bytes: [UInt8] = []
     /// How many of the bytes stand before the zeros.
@@ -103,8 +108,8 @@ private struct Page {
     init(packing page: UnsafeRawBufferPointer) {
         var (start, end, zeros) = (0, 0, 0)
         while end < Pages.size {
-            let isZero = page.load(fromByteOffset: end, as: UInt64.self) == 0
-            end += 8
+            let isZero = page.loadUnaligned(fromByteOffset: end, as: Block.self) == .zero
+            end += MemoryLayout<Block>.size
             if !isZero { start = end } else if end - start > zeros { (head, zeros) = (start, end - start) }
         }
         bytes.reserveCapacity(Pages.size - zeros)
@@ -113,7 +118,7 @@ private struct Page {
     }
 
     func unpack(into page: UnsafeMutableRawBufferPointer) {
-        Self.zeros.withUnsafeBytes { page.copyMemory(from: $0) }
+        page.initializeMemory(as: UInt8.self, repeating: 0)
         bytes.withUnsafeBytes { bytes in
             page.copyMemory(from: .init(rebasing: bytes[..<head]))
             UnsafeMutableRawBufferPointer(rebasing: page[(page.count - bytes.count + head)...])

@@ -1,3 +1,5 @@
+import CScheduler0SQLite
+
 /// The row a statement stands on, read by position straight from SQLite.
 package struct Row {
     private let statement: OpaquePointer
@@ -6,10 +8,10 @@ package struct Row {
 
     /// The tables say which columns may be null; a query that reads such a column as one that may not is wrong.
     package subscript<Value: StoredValue>(index: Int) -> Value {
-        guard let value = Value.read(statement, column: CInt(index)) else {
-            preconditionFailure("column \(index) is null, which a \(Value.self) cannot be")
-        }
-        return value
+        precondition(
+            Value.mayBeNull || sqlite3_column_type(statement, CInt(index)) != SQLITE_NULL,
+            "column \(index) is null, which a \(Value.self) cannot be")
+        return Value(statement, column: CInt(index))
     }
 }
 

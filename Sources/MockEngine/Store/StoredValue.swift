@@ -5,16 +5,13 @@ package import CivilTime
 package protocol StoredValue {
     /// Answers SQLite's result code.
     func bind(to statement: OpaquePointer, at position: CInt) -> CInt
-    /// The value of a column that is not null.
+    /// The value of a column, which is null only where `mayBeNull` is true.
     init(_ statement: OpaquePointer, column: CInt)
-    /// Nil when the column is null and the type has no value for that.
-    static func read(_ statement: OpaquePointer, column: CInt) -> Self?
+    static var mayBeNull: Bool { get }
 }
 
 extension StoredValue {
-    package static func read(_ statement: OpaquePointer, column: CInt) -> Self? {
-        sqlite3_column_type(statement, column) == SQLITE_NULL ? nil : Self(statement, column: column)
-    }
+    package static var mayBeNull: Bool { false }
 }
 
 extension Int64: StoredValue {
@@ -72,8 +69,8 @@ extension Optional: StoredValue where Wrapped: StoredValue {
     package func bind(to statement: OpaquePointer, at position: CInt) -> CInt {
         self?.bind(to: statement, at: position) ?? sqlite3_bind_null(statement, position)
     }
-    package init(_ statement: OpaquePointer, column: CInt) { self = Wrapped(statement, column: column) }
-    package static func read(_ statement: OpaquePointer, column: CInt) -> Wrapped?? {
-        .some(Wrapped.read(statement, column: column))
+    package init(_ statement: OpaquePointer, column: CInt) {
+        self = sqlite3_column_type(statement, column) == SQLITE_NULL ? .none : .some(Wrapped(statement, column: column))
     }
+    package static var mayBeNull: Bool { true }
 }

@@ -42,7 +42,7 @@ enum Destination: Equatable {
         if let rest = path.after(flaskPrefix), rest.isEmpty || rest.hasPrefix("/") {
             return .flask(world, path: "/scheduler\(rest)")
         }
-        if path.hasPrefix("/api/v1/") || path == "/api/v1" { return .api(world, path: path) }
+        if path.after("/api/v1/") != nil || path == "/api/v1" { return .api(world, path: path) }
         if path == "/__admin" { return .admin(world, path: "") }
         if path.hasPrefix("/__admin/") { return .admin(world, path: path.dropFirst("/__admin".count)) }
         if let name = path.after("/__sink/")?.prefix(while: { $0 != "/" }), !name.isEmpty {
@@ -55,6 +55,6 @@ enum Destination: Equatable {
 
 extension Substring {
     fileprivate func after(_ prefix: String) -> Substring? {
-        hasPrefix(prefix) ? dropFirst(prefix.count) : nil
+        utf8.starts(with: prefix.utf8) ? Substring(utf8.dropFirst(prefix.utf8.count)) : nil
     }
 }

@@ -216,6 +216,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
             let response = await respond(request)
             // A client that has gone need not be waited for.
             if response.delay.duration > .zero { try? await Task.sleep(for: response.delay.duration) }
+            if eventLoop.inEventLoop { return handler.value.finish(response) }
             eventLoop.execute { handler.value.finish(response) }
         }
     }

@@ -112,9 +112,9 @@ public struct OpenAPIDocument: Sendable {
     }
 
     private func find(_ path: String, _ form: PathForm) -> (route: RouteTable.Route, values: [String])? {
-        guard case .withServerPrefix = form else { return routes.find(path) }
+        guard case .withServerPrefix = form else { return routes.find(path[...]) }
         for prefix in serverPrefixes where path.hasPrefix(prefix) {
-            if let found = routes.find(path.dropFirst(prefix.count)) { return found }
+            if let found = routes.find(Substring(path.utf8.dropFirst(prefix.utf8.count))) { return found }
         }
         return nil
     }

@@ -56,10 +56,10 @@ struct RouteTable: Sendable {
 
     /// The route of `path` and the texts at its parameters, percent-decoded. Literal text beats mixed segments, which
     /// beat bare parameters, from left to right.
-    func find(_ path: some StringProtocol) -> (route: Route, values: [String])? {
+    func find(_ path: Substring) -> (route: Route, values: [String])? {
         guard path.utf8.first == UInt8(ascii: "/") else { return nil }
-        let segments = path.dropFirst().split(separator: "/", omittingEmptySubsequences: false)
-            .map { PercentEncoding.decoded($0) }
+        let segments = path.utf8.dropFirst().split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
+            .map { PercentEncoding.decoded(Substring($0)) }
         var values: [String] = []
         guard let route = find(segments[...], node: 0, &values) else { return nil }
         return (routes[route], values)

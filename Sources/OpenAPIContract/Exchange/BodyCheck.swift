@@ -26,7 +26,7 @@ struct BodyCheck {
     /// The faults of a body that is there.
     var violations: [Violation] {
         guard !content.isEmpty else { return [unexpected("no body")] }
-        let offered = content.map(\.name.description).joined(separator: ", ")
+        var offered: String { content.map(\.name.description).joined(separator: ", ") }
         guard let contentType else {
             return [violation("content", at: header, expected: "content type \(offered)", found: "no Content-Type")]
         }

@@ -1,7 +1,7 @@
-import WireJSON
+package import WireJSON
 
 /// RFC 6901 pointers as text.
-enum JSONPointer {
+package enum JSONPointer {
     /// `pointer` with one more step.
     static func appending(_ token: String, to pointer: String) -> String {
         pointer + "/" + escaped(token)
@@ -51,7 +51,7 @@ enum JSONPointer {
     }
 
     /// The value `pointer` leads to inside `root`; nil when there is none.
-    static func value(at pointer: String, in root: JSON) -> JSON? {
+    package static func value(at pointer: String, in root: JSON) -> JSON? {
         guard let tokens = tokens(of: pointer) else { return nil }
         var value = root
         for token in tokens {

@@ -38,9 +38,8 @@ extension SchemaEvaluator {
             if let index = rules.properties.index(of: key, hint: hint) {
                 hint = index + 1
                 isDescribed = true
-                let property = rules.properties.properties[index]
-                if property.isRequired { requiredLeft -= 1 }
-                isValid = checkProperty(key, value, property.schema) && isValid
+                if rules.properties.properties[index].isRequired { requiredLeft -= 1 }
+                isValid = checkProperty(key, value, rules.properties.properties[index].schema) && isValid
             }
             for (pattern, schema) in rules.patternProperties where pattern.matches(key) ?? false {
                 isDescribed = true

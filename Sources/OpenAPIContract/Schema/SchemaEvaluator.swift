@@ -79,6 +79,7 @@ struct SchemaEvaluator {
             isExhausted = true
             return false
         }
+        if node.plainValues.contains(value) { return true }
         depth += 1
         let entersResource = scope.last != node.resource
         if entersResource { scope.append(node.resource) }

@@ -9,12 +9,14 @@ final class SchemaNode: Sendable {
     let resource: Int
     /// The schema this one stands for, when it is a reference inside its resource and nothing else.
     let alias: Int?
+    let plainValues: PlainValues
 
     init(rules: SchemaRules, pointer: String, resource: Int, alias: Int? = nil) {
         self.rules = rules
         self.pointer = pointer
         self.resource = resource
         self.alias = alias
+        plainValues = PlainValues(rules)
     }
 
     /// The node with what only the finished table tells: its alias, and the marks `readOnly` and `writeOnly` of the

@@ -22,10 +22,16 @@ extension Scheduler0 {
 
     private func route(_ call: Call) -> Answer {
         let method = call.method == "HEAD" ? "GET" : call.method
-        let (path, handlers) = OldPaths.current(call.path, prefix: document.routes.prefix)
-        // A call that has no place in the document has the rules of one that has: GET reads, all others write.
-        let ruled = handlers == nil || method == "GET" ? method : "PUT"
-        switch document.contract.match(method: ruled, path: path) {
+        var match = document.contract.match(method: method, path: call.path)
+        var handlers: [String: Handler]?
+        if case .unknownPath = match {
+            let current = OldPaths.current(call.path, prefix: document.routes.prefix)
+            handlers = current.handlers
+            // A call that has no place in the document has the rules of one that has: GET reads, all others write.
+            match = document.contract.match(
+                method: handlers == nil || method == "GET" ? method : "PUT", path: current.path)
+        }
+        switch match {
         case .unknownPath:
             var reply = Reply.pageNotFound
             let similar = document.contract.lookalikes(method: method, path: call.path)

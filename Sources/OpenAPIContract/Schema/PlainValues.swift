@@ -1,0 +1,33 @@
+import WireJSON
+
+/// The scalars that a schema accepts at a glance. Most fields of a response are among them, and the evaluator decides on
+/// all other values.
+struct PlainValues: Sendable {
+    private var types: TypeSet = []
+    private var (least, most) = (Int64.min, Int64.max)
+
+    init(_ rules: SchemaRules) {
+        guard rules.always == nil, rules.constant == nil, rules.allowedValues == nil, rules.applicators.isEmpty
+        else { return }
+        types = rules.types
+        if !rules.strings.isEmpty { types.remove(.string) }
+        for rule in rules.numbers {
+            switch rule {
+            case .minimum(.int(let limit), isExclusive: false, _): least = max(least, limit)
+            case .maximum(.int(let limit), isExclusive: false, _): most = min(most, limit)
+            case .format(.int64): break
+            default: types.remove(.integer)
+            }
+        }
+    }
+
+    func contains(_ value: JSON) -> Bool {
+        switch value {
+        case .null: types.contains(.null)
+        case .bool: types.contains(.boolean)
+        case .int(let number): types.contains(.integer) && least <= number && number <= most
+        case .string: types.contains(.string)
+        case .double, .bigNumber, .array, .object: false
+        }
+    }
+}
