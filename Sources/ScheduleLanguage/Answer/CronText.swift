@@ -1,16 +1,22 @@
 /// Writes sets as fields of a cron: `*`, `*/5`, `9-17`, `1,15`.
 enum CronText {
-    static func expression(minutes: [Int], hours: [Int], days: CronDays) -> String {
-        [
-            field(Set(minutes), 0...59), field(Set(hours), 0...23), days.monthDays.map { field($0, 1...31) } ?? "*",
-            days.months.map { field($0, 1...12, allowsStep: $0.count > 4) } ?? "*",
-            days.weekdays.map { field($0, 0...6, allowsStep: false) } ?? "*",
-        ].joined(separator: " ")
+    /// The first two fields.
+    static func times(minutes: [Int], hours: [Int]) -> String {
+        "\(field(Set(minutes), 0...59)) \(field(Set(hours), 0...23))"
     }
+
+    /// The last three fields.
+    static func days(_ days: CronDays) -> String {
+        let weekdays = field(days.weekdays ?? [], 0...6, allowsStep: false)
+        return "\(field(days.monthDays ?? [], 1...31)) \(months(days.months ?? [])) \(weekdays)"
+    }
+
+    static func months(_ months: Set<Int>) -> String { field(months, 1...12, allowsStep: months.count > 4) }
 
     static func field(_ values: Set<Int>, _ bounds: ClosedRange<Int>, allowsStep: Bool = true) -> String {
         let sorted = values.sorted()
         guard let first = sorted.first, let last = sorted.last, sorted.count < bounds.count else { return "*" }
+        if first == last { return String(first) }
         let distances = zip(sorted.dropFirst(), sorted).map(-)
         if allowsStep, let step = distances.first, step > 1, distances.allSatisfy({ $0 == step }) {
             let reachesEnd = last + step > bounds.upperBound

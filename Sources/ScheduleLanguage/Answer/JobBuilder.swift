@@ -10,9 +10,12 @@ struct JobBuilder {
 
     /// A cron with the instants between which it runs.
     private struct Part {
-        let spec: CronSpec
+        let text: String
         let first: Instant
         var last: Instant?
+
+        /// Parsed only when needed: a list of dates has dozens of parts whose runs are already known.
+        var spec: CronSpec? { try? CronSpec(parsing: text) }
     }
 
     /// Runs that are worked out where a count or a list of dates bounds a schedule.
@@ -61,9 +64,7 @@ struct JobBuilder {
 
     private func repeating(_ recurrence: Recurrence) throws(Refusal) -> [JobConfiguration] {
         var notes = schedule.notes
-        var parts = try self.parts(recurrence, notes: &notes).sorted {
-            ($0.first, $0.spec.text) < ($1.first, $1.spec.text)
-        }
+        var parts = try self.parts(recurrence, notes: &notes).sorted { ($0.first, $0.text) < ($1.first, $1.text) }
         if let end = try lastInstant(parts, recurrence) { parts = parts.compactMap { bounded($0, through: end) } }
         guard !parts.isEmpty else {
             throw .clarify("never_runs", "That schedule never runs between its start and its end.")
@@ -76,7 +77,7 @@ struct JobBuilder {
         template.recurrence = nearest(recurrence)
         return parts.map { part in
             var job = template
-            job.cronExpression = part.spec.text
+            job.cronExpression = part.text
             job.nextRunAt = rfc3339(part.first)
             job.startDate = job.nextRunAt
             job.endDate = part.last.map(rfc3339)
@@ -107,10 +108,9 @@ struct JobBuilder {
         let from = recurrence.start.map { max(afterNow, instant($0)) } ?? afterNow
         let firstDay = schedule.zone.civil(at: from).date
         let plan = try DayPlan.plan(recurrence.days, from: firstDay.year)
+        let times = recurrence.minutes.groups.map { CronText.times(minutes: $0.minutes, hours: $0.hours) }
         var parts = plan.cronDays.flatMap { days in
-            let first = days.years.flatMap { CivilDate(year: $0.lowerBound, month: 1, day: 1) }
-            let last = days.years.flatMap { CivilDate(year: $0.upperBound, month: 12, day: 31) }
-            return self.parts(recurrence.minutes, days, from: from, between: first, and: last)
+            times.compactMap { part("\($0) \(CronText.days(days))", from: from, in: days.years) }
         }
         if plan.cronDays.contains(where: { $0.years != nil }) {
             notes.append("note: the last days of February are given for \(DayPlan.februaryYears) years")
@@ -121,31 +121,41 @@ struct JobBuilder {
         let wanted = recurrence.runs ?? Self.listedRuns
         let limit = min(max((wanted + perDay - 1) / perDay + 1, 12), Self.listedRuns + 2)
         let dates = DateList.dates(listed, from: firstDay, through: recurrence.end?.date, limit: limit)
-        for stretch in DateList.stretches(dates) {
-            let days = CronDays(monthDays: [stretch.day], months: stretch.months, weekdays: nil)
-            parts += self.parts(recurrence.minutes, days, from: from, between: stretch.first, and: stretch.last)
-        }
+        for time in times { parts += self.parts(time, on: dates, from: from) }
         if dates.count == limit, let last = dates.last {
             notes.append("note: cron has no such day of the month; the dates are given one by one until \(last)")
         }
         return parts
     }
 
-    /// The crons of some days that run at all from an instant on, and between two dates if there are any.
-    private func parts(
-        _ minutes: MinutesOfDay, _ days: CronDays, from: Instant, between first: CivilDate?, and last: CivilDate?
-    ) -> [Part] {
-        let from = first.flatMap { CivilDateTime(date: $0) }.map { max(from, instant($0)) } ?? from
-        let end = last.flatMap { CivilDateTime(date: $0.adding(days: 1)) }.map(instant)
-        return minutes.groups.compactMap { group in
-            let expression = CronText.expression(minutes: group.minutes, hours: group.hours, days: days)
-            guard let spec = try? CronSpec(parsing: expression),
-                let first = spec.next(atOrAfter: from, in: schedule.zone)
-            else { return nil }
-            let part = Part(spec: spec, first: first)
-            return end.map { bounded(part, through: $0 - .milliseconds(1)) } ?? part
+    /// The cron, if it runs at all from an instant on, within some years if there are any.
+    private func part(_ text: String, from: Instant, in years: ClosedRange<Int>?) -> Part? {
+        let start = years.flatMap { CivilDate(year: $0.lowerBound, month: 1, day: 1) }.flatMap(midnight)
+        let end = years.flatMap { CivilDate(year: $0.upperBound + 1, month: 1, day: 1) }.flatMap(midnight)
+        guard let first = (try? CronSpec(parsing: text))?.next(atOrAfter: max(from, start ?? from), in: schedule.zone)
+        else { return nil }
+        let part = Part(text: text, first: first)
+        return end.map { bounded(part, through: $0 - .milliseconds(1)) } ?? part
+    }
+
+    /// The crons that run at some times of day on just those dates. One daily cron finds the runs of all of them.
+    private func parts(_ time: String, on dates: [CivilDate], from: Instant) -> [Part] {
+        guard let daily = try? CronSpec(parsing: time + " * * *") else { return [] }
+        var runs: [CivilDate: ClosedRange<Instant>] = [:]
+        for date in dates {
+            let first = midnight(date).flatMap { daily.next(atOrAfter: max(from, $0), in: schedule.zone) }
+            let last = midnight(date.adding(days: 1)).flatMap { daily.previous(before: $0, in: schedule.zone) }
+            if let first, let last, first <= last { runs[date] = first...last }
+        }
+        return DateList.stretches(dates.filter { runs[$0] != nil }).compactMap { stretch in
+            let text = "\(time) \(stretch.day) \(CronText.months(stretch.months)) *"
+            return runs[stretch.first].map {
+                Part(text: text, first: $0.lowerBound, last: runs[stretch.last]?.upperBound)
+            }
         }
     }
+
+    private func midnight(_ date: CivilDate) -> Instant? { CivilDateTime(date: date).map(instant) }
 
     /// A local time's instant; where clocks skip it, the instant at which they do.
     private func instant(_ local: CivilDateTime) -> Instant {
@@ -177,7 +187,7 @@ struct JobBuilder {
     private func instantOfRun(_ count: Int, _ parts: [Part]) -> Instant? {
         let wanted = min(count, 1000)
         let runs = parts.flatMap { part in
-            sequence(first: part.first) { part.spec.next(after: $0, in: schedule.zone) }
+            sequence(first: part.first) { [spec = part.spec] in spec?.next(after: $0, in: schedule.zone) }
                 .prefix(wanted).prefix { $0 <= part.last ?? $0 }
         }
         return Set(runs).sorted().prefix(wanted).last
@@ -185,9 +195,9 @@ struct JobBuilder {
 
     /// The part up to an instant; nil when it does not run before that.
     private func bounded(_ part: Part, through end: Instant) -> Part? {
-        guard let last = part.spec.previous(before: end + .milliseconds(1), in: schedule.zone), last >= part.first
+        guard let last = part.spec?.previous(before: end + .milliseconds(1), in: schedule.zone), last >= part.first
         else { return nil }
-        return Part(spec: part.spec, first: part.first, last: min(last, part.last ?? last))
+        return Part(text: part.text, first: part.first, last: min(last, part.last ?? last))
     }
 
     // MARK: Text

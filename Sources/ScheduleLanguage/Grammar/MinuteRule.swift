@@ -134,13 +134,12 @@ extension Reader {
 
     /// A list of plain numbers and ranges of them: "0, 15 and 30", "1 to 5".
     func numbers(_ start: Int) -> (values: [Int], next: Int) {
-        let found = list(start) { index in
-            number(index).map { first in
-                guard let end = rangeSeparator(index + 1), let last = number(end), last > first, last < 60 else {
-                    return ([first], index + 1)
-                }
-                return (Array(first...last), end + 1)
+        let found = list(start) { index -> (ClosedRange<Int>, Int)? in
+            guard let first = number(index) else { return nil }
+            guard let end = rangeSeparator(index + 1), let last = number(end), last > first, last < 60 else {
+                return (first...first, index + 1)
             }
+            return (first...last, end + 1)
         }
         return (found?.values.flatMap(\.self) ?? [], found?.next ?? start)
     }

@@ -7,34 +7,33 @@ struct Reader: Sendable {
     typealias KindsFound = (kinds: [Fragment.Kind], next: Int)
 
     let tokens: [Token]
-    /// The letters of all words, one word behind the other; rules compare these instead of strings.
+    /// The letters of each word and a space behind every token; rules compare these instead of strings.
     private let letters: [UInt8]
-    /// Where the letters of each token stand; empty for what is no word.
-    private let spans: [Range<Int>]
+    /// Where each token starts in `letters`.
+    private let starts: [Int]
     /// The byte of each mark; 0 for what is none.
     private let marks: [UInt8]
     private let units: [TimeUnit?]
     private let months: [Int?]
+    private let weekdays: [(day: Int, isPlural: Bool)?]
     /// The last place where a month is named; -1 without any.
     let lastMonth: Int
 
     init(tokens: [Token]) {
         self.tokens = tokens
         var letters: [UInt8] = []
-        var spans: [Range<Int>] = []
-        letters.reserveCapacity(tokens.count * 6)
-        spans.reserveCapacity(tokens.count)
-        for token in tokens {
+        starts = tokens.map { token in
             let start = letters.count
             if token.kind == .word { letters.append(contentsOf: token.text.utf8) }
-            spans.append(start..<letters.count)
+            letters.append(.space)
+            return start
         }
-        self.letters = letters
-        self.spans = spans
+        self.letters = letters + [.space]
         marks = tokens.map { $0.kind == .mark && $0.text.utf8.count == 1 ? $0.text.utf8.first ?? 0 : 0 }
         // "to HR"
         units = tokens.map { $0.kind != .word || $0.text == "hr" && $0.isCapitalised ? nil : Lexicon.unit($0.text) }
         months = tokens.map { $0.kind == .word ? Lexicon.month($0.text) : nil }
+        weekdays = tokens.map { $0.kind == .word ? Lexicon.weekday($0.text) : nil }
         lastMonth = months.lastIndex { $0 != nil } ?? -1
     }
 
@@ -46,29 +45,7 @@ struct Reader: Sendable {
     }
 
     /// Whether one of a few words stands there; they are written with a space between them.
-    func isWord(_ index: Int, _ words: StaticString) -> Bool {
-        guard index >= 0, index < spans.count, !spans[index].isEmpty else { return false }
-        let span = spans[index]
-        return letters.withUnsafeBufferPointer { letters in
-            let word = UnsafeBufferPointer(rebasing: letters[span])
-            return words.withUTF8Buffer { Self.lists($0, word) }
-        }
-    }
-
-    /// Whether the word is one of a list.
-    private static func lists(_ list: UnsafeBufferPointer<UInt8>, _ word: UnsafeBufferPointer<UInt8>) -> Bool {
-        var start = 0
-        while start + word.count <= list.count {
-            var length = 0
-            while length < word.count, list[start + length] == word[length] { length += 1 }
-            let end = start + length
-            if length == word.count, end == list.count || list[end] == .space { return true }
-            start = end
-            while start < list.count, list[start] != .space { start += 1 }
-            start += 1
-        }
-        return false
-    }
+    func isWord(_ index: Int, _ words: StaticString) -> Bool { after(index, words, separator: .space) != nil }
 
     /// Whether one of many words stands there.
     func isWord(_ index: Int, _ words: WordSet) -> Bool {
@@ -81,18 +58,19 @@ struct Reader: Sendable {
     }
 
     /// The place after the first of some phrases that stands there; they are written with "|" between them.
-    func after(_ index: Int, _ phrases: StaticString) -> Int? {
-        phrases.withUTF8Buffer { list in
-            let bar = UInt8(ascii: "|")
-            var (next, start) = (index, 0)
-            while start < list.count {
-                let end = list[start...].firstIndex { $0 == .space || $0 == bar } ?? list.count
-                let isThere =
-                    next >= 0 && next < spans.count && !spans[next].isEmpty
-                    && letters[spans[next]].elementsEqual(list[start..<end])
-                if isThere, end == list.count || list[end] == bar { return next + 1 }
-                next = isThere ? next + 1 : index
-                start = isThere ? end + 1 : (list[end...].firstIndex(of: bar) ?? list.count) + 1
+    func after(_ index: Int, _ phrases: StaticString, separator: UInt8 = UInt8(ascii: "|")) -> Int? {
+        guard index >= 0, index < starts.count, letters[starts[index]] != .space else { return nil }
+        return phrases.withUTF8Buffer { list in
+            var place = 0
+            while place < list.count {
+                var (letter, next) = (starts[index], index + 1)
+                while place < list.count, list[place] != separator, list[place] == letters[letter] {
+                    if list[place] == .space { next += 1 }
+                    (place, letter) = (place + 1, letter + 1)
+                }
+                if letters[letter] == .space, place == list.count || list[place] == separator { return next }
+                while place < list.count, list[place] != separator { place += 1 }
+                place += 1
             }
             return nil
         }
@@ -131,7 +109,7 @@ struct Reader: Sendable {
     /// 0 for Sunday to 6 for Saturday, and whether it is a plural.
     func weekday(_ index: Int) -> (day: Int, isPlural: Bool)? {
         // "put the seedlings out in the sun"
-        word(index) == "sun" && word(index - 1) == "the" ? nil : Lexicon.weekday(word(index))
+        !weekdays.indices.contains(index) || after(index - 1, "the sun") != nil ? nil : weekdays[index]
     }
     /// "morning", "nights"
     func partOfDay(_ index: Int) -> DayPart? { Lexicon.dayPart(word(index)) }

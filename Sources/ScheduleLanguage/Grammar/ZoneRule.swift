@@ -82,16 +82,15 @@ extension Reader {
 
     /// "London time", "New York time"; a place alone only right behind a time: "9am Tokyo", "9am in Tokyo".
     private func place(_ index: Int, followsTime: Bool) -> ZoneFound? {
-        for length in [3, 2, 1] where index + length <= count {
+        for length in (1...3).reversed() where index + length <= count {
+            let next = afterZoneNoun(index + length)
+            guard next > index + length || followsTime && tokens[index].isCapitalised && endsPhrase(index + length)
+            else { continue }
             let words = (index..<index + length).map { word($0) }
             guard !words.contains("") else { continue }
             var name = words.joined(separator: " ")
             if name.hasSuffix("'s") { name.removeLast(2) }
-            guard let identifier = ZoneNames.place(name) else { continue }
-            let next = afterZoneNoun(index + length)
-            if next > index + length || (followsTime && tokens[index].isCapitalised && endsPhrase(index + length)) {
-                return (identifier, next)
-            }
+            if let identifier = ZoneNames.place(name) { return (identifier, next) }
         }
         return nil
     }

@@ -26,7 +26,8 @@ extension Tokenizer {
     /// Digits from `index` on; more than 9 are no number.
     func digits(_ index: Int) -> Digits? {
         let stop = end(from: index, while: \.isDigit)
-        guard (1...9).contains(stop - index), let value = Int(text(index..<stop)) else { return nil }
+        guard (1...9).contains(stop - index) else { return nil }
+        let value = (index..<stop).reduce(0) { $0 * 10 + Int(byte($1) - UInt8(ascii: "0")) }
         return Digits(value: value, end: stop, count: stop - index)
     }
 

@@ -47,7 +47,7 @@ struct Tokenizer {
     func byte(_ index: Int) -> UInt8 { letters.indices.contains(index) ? letters[index].byte : 0 }
 
     /// Whether one of these marks or letters stands there.
-    func has(_ bytes: String, at index: Int) -> Bool { bytes.utf8.contains(byte(index)) }
+    func has(_ bytes: StaticString, at index: Int) -> Bool { bytes.withUTF8Buffer { $0.contains(byte(index)) } }
 
     /// Where the run of bytes that satisfy the condition ends.
     func end(from start: Int, while condition: (UInt8) -> Bool) -> Int {
@@ -57,9 +57,7 @@ struct Tokenizer {
     }
 
     func text(_ range: Range<Int>) -> String {
-        String(
-            decoding: letters[range].lazy.map { $0.byte == Letter.foreign ? UInt8(ascii: "~") : $0.byte }, as: UTF8.self
-        )
+        String(decoding: range.map { byte($0) == Letter.foreign ? UInt8(ascii: "~") : byte($0) }, as: UTF8.self)
     }
 
     mutating func add(_ kind: Token.Kind, _ range: Range<Int>, text custom: String? = nil) {
@@ -128,8 +126,9 @@ struct Tokenizer {
     }
 
     private mutating func readLink(_ run: Range<Int>) -> Bool {
-        let word = text(run.prefix(8))
-        guard ["http://", "https://", "www."].contains(where: word.hasPrefix) else { return false }
+        guard has("hw", at: at), ["http://", "https://", "www."].contains(where: text(run.prefix(8)).hasPrefix) else {
+            return false
+        }
         add(.link, run)
         return true
     }

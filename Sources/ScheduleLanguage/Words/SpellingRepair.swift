@@ -69,8 +69,10 @@ enum SpellingRepair {
     private static func closest(
         to word: String, lengths: ClosedRange<Int>, among candidates: [[UInt8]], allowance: ([UInt8], [UInt8]) -> Int
     ) -> String? {
+        guard lengths.contains(word.utf8.count), word.utf8.allSatisfy(\.isWordLetter), !isKnown(word) else {
+            return nil
+        }
         let letters = Array(word.utf8)
-        guard lengths.contains(letters.count), letters.allSatisfy(\.isWordLetter), !isKnown(word) else { return nil }
         var best: (rank: (Int, Int), word: [UInt8])?
         for candidate in candidates
         where candidate[0] == letters[0] || candidate[0] == letters[1] && candidate[1] == letters[0] {
@@ -83,7 +85,7 @@ enum SpellingRepair {
     }
 
     private static func isKnown(_ word: String) -> Bool {
-        lookalikes.contains(word) || vocabulary.contains(Array(word.utf8)) || Lexicon.weekday(word) != nil
+        lookalikes.contains(word) || vocabulary.contains { $0.elementsEqual(word.utf8) } || Lexicon.weekday(word) != nil
             || Lexicon.month(word) != nil || Lexicon.unit(word) != nil || Lexicon.number(word) != nil
             || Lexicon.ordinal(word) != nil || Lexicon.dayPart(word) != nil || Lexicon.frequency(word) != nil
     }
