@@ -242,7 +242,7 @@ struct Parser {
             (max(0, start - 5)..<start).contains(where: {
                 reader.isWord($0, "move moved moves change changed switched shifted")
             }),
-            let end = (start + 2..<min(start + 6, reader.count)).first(where: { reader.word($0) == "to" }),
+            let end = (start + 2..<start + 6).first(where: { reader.word($0) == "to" }),
             (start + 1..<end).contains(where: {
                 reader.weekday($0) != nil || reader.ordinal($0) != nil || reader.month($0) != nil
                     || reader.isClockToken($0)
