@@ -8,6 +8,7 @@ import Testing
         ("every day at 6am", "0 6 * * *"), ("every Monday at 9am", "0 9 * * 1"), ("every hour", "0 * * * *"),
         ("every 15 minutes", "*/15 * * * *"), ("on the 1st of every month at 8am", "0 8 1 * *"),
         ("at 5pm on weekdays", "0 17 * * 1-5"), ("daily at noon", "0 12 * * *"), ("every night at 2am", "0 2 * * *"),
+        ("hourly", "0 * * * *"),
     ]
 
     /// NOUN and ADJ stand for invented words, so that no word list can pass.
@@ -23,11 +24,13 @@ import Testing
         email NOUNs who ADJed this week|check for NOUNs ADJ since January|remind me to chase NOUNs 30 days overdue
         list NOUNs ending in 3 days|bill NOUNs whose NOUN is today|delete the NOUNs that were ADJed in December
         send a list of NOUNs ADJing in the next 7 days|email last week's NOUNs|text NOUNs with a NOUN tomorrow
+        print the NOUN for next week|send the NOUNs for March|flag NOUNs ADJ since 6am
         """
     private static let unclearTasks = """
         archive NOUN ADJ for 14 days|close the NOUNs ADJ for 14 days|close NOUNs in NOUN for 3 days
         cancel NOUNs ADJed before 5pm|list NOUNs ADJed on weekends|email NOUNs who ADJed in until June
         count NOUNs ADJed between 9am and 5pm|list NOUNs due on Friday|send the NOUN for the next 7 days
+        list NOUNs with NOUNs in April|list NOUNs on NOUN until April 10|delete NOUNs from January
         """
 
     /// The crons and end dates of the jobs, or the decision. It is Tuesday, 10 March 2026.
@@ -79,5 +82,31 @@ import Testing
         ("every day at midnight (00:00 UTC)", "0 0 * * *"), ("every day at 8am UTC (3am EST)", "0 8 * * *"),
         ("cancel orders unpaid for 2 days every hour", "0 * * * *"),
         ("stop closing tickets stale for 2 days every hour", "clarify"),
+        ("every day at 6am, water the plants for 2 weeks", "0 6 * * * to 2026-03-24"),
+        ("every day at 6am, close tickets that are stale, for 14 days", "clarify"),
+        ("every day at 7:30am, text clients with appointments at 3pm", "clarify"),
+        ("list guests arriving Friday, every Monday at 9am", "0 9 * * 1"),
+        ("daily, let the hens out 7 am, shut them in 8 pm", "0 7,20 * * *"),
+        ("remind me on cup final saturday to buy beer", "clarify"), ("remind me on payday at 7pm to save", "clarify"),
+        ("every day at 7am, 15 minutes of yoga", "0 7 * * *"), ("every 60 minutes (1 hour)", "0 * * * *"),
+        ("every weekday (Mon-Fri) at 9am", "0 9 * * 1-5"), ("monthly on 5 and 20 at 7am", "0 7 5,20 * *"),
+        ("every odd hour at minute 30", "30 1-23/2 * * *"), ("every odd minute", "1-59/2 * * * *"),
+        ("every even month on the 1st", "0 9 1 2-12/2 *"), ("every hour at 10 and 40", "10,40 * * * *"),
+        ("every 30 minutes at :05 and :35", "5,35 * * * *"), ("every 30 minutes at :05 and :20", "clarify"),
+        ("every 5 minutes with an offset of 2 minutes", "2-59/5 * * * *"), ("once in a day at 4 pm", "0 16 * * *"),
+        ("at an interval of 20 minutes", "*/20 * * * *"), ("after every 10 minutes", "*/10 * * * *"),
+        ("every 5 minutes all day", "*/5 * * * *"), ("every day of the year at noon", "0 12 * * *"),
+        ("every day 2 times at 8am and 8pm", "0 8,20 * * *"), ("4th day next week", "clarify"),
+        ("remind me tomorrow that the meeting moved from", "0 9 11 3 * to 2026-03-11"),
+        ("2nd fri of feb 2027", "0 9 12 2 * to 2027-02-12"),
+        ("3rd thursday this september", "0 9 17 9 * to 2026-09-17"),
     ]) func reads(prompt: String, expected: String) { #expect(reading(prompt) == expected) }
+
+    @Test(arguments: [
+        ("blorzim the quavs every day at 6am", Decision.allow), ("swim for 20 minutes every Friday", .allow),
+        ("I want tickets stale for 14 days closed every day at 6am", .allow),
+        ("Anna blorzims the quavs every day at 6am", .clarify), ("the quavs are blorzimmed every day at 6am", .reject),
+    ]) func aRequestIsKnownByItsForm(prompt: String, decision: Decision) {
+        #expect(classify(prompt).decision == decision)
+    }
 }

@@ -51,12 +51,8 @@ struct Generator {
     private func understood(_ reader: Reader) throws(Refusal) -> [Fragment] {
         if let objection = prompt.objection { throw objection }
         let strong = try Attributes(reader: reader, fragments: prompt.fragments).settled()
-        let refusal = prompt.fragments.lazy.compactMap {
-            if case .refusal(let refusal) = $0.kind { refusal } else { nil }
-        }
-        .first
         guard strong.contains(where: \.kind.saysWhen) else {
-            throw refusal
+            throw prompt.fragments.lazy.compactMap(\.kind.refusal).first
                 ?? .clarify(
                     "request_without_time",
                     "When should that happen? Say for example 'tomorrow at 9am' or 'every Monday'.")

@@ -35,10 +35,8 @@ struct Wording {
 
     private func isFollowUp(at index: Int?) -> Bool {
         guard let index else { return false }
-        return reader.word(index) == "followup"
-            || (reader.word(index) == "follow" && (reader.word(index + 1) == "up" || reader.word(index + 2) == "up"))
-            || (reader.word(index) == "check" && ["back", "in"].contains(reader.word(index + 1)))
-            || (reader.word(index) == "circle" && reader.word(index + 1) == "back")
+        return reader.after(index, "followup|follow up|check back|check in|circle back") != nil
+            || reader.word(index) == "follow" && reader.word(index + 2) == "up"
     }
 
     private static let digests = WordSet(

@@ -101,12 +101,7 @@ struct CronSentence {
     }
 
     private static func ordinal(_ value: Int) -> String {
-        switch (value % 10, value % 100) {
-        case (1, let rest) where rest != 11: "\(value)st"
-        case (2, let rest) where rest != 12: "\(value)nd"
-        case (3, let rest) where rest != 13: "\(value)rd"
-        default: "\(value)th"
-        }
+        "\(value)" + ([1: "st", 21: "st", 31: "st", 2: "nd", 22: "nd", 3: "rd", 23: "rd"][value] ?? "th")
     }
 
     private static func list(_ items: [String]) -> String {

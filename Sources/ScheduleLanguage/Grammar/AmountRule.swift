@@ -7,9 +7,7 @@ extension Reader {
         guard var found = amountPart(start) else { return nil }
         // Parts follow from the larger to the smaller: "1 hour and 15 minutes", "1 hour 15 minutes".
         while found.amounts.count < 4, let last = found.amounts.last {
-            let place =
-                isMark(found.next, ",") || word(found.next) == "and"
-                ? skipping(found.next + (isMark(found.next, ",") ? 1 : 0), "and") : found.next
+            let place = skipping(isMark(found.next, ",") ? found.next + 1 : found.next, "and")
             let isAmount = if case .amount? = kind(place) { true } else { false }
             guard isAmount || number(place) != nil || word(place) == "a", let part = amountPart(place),
                 let first = part.amounts.first, first.unit < last.unit
@@ -27,6 +25,8 @@ extension Reader {
 
     private func amountPart(_ start: Int) -> AmountFound? {
         if case .amount(let amounts)? = kind(start) { return (amounts, start + 1) }
+        // Any other amount has a second word.
+        if isMark(start + 1), !isMark(start + 1, "-") { return nil }
         if let found = partOfUnit(start) { return found }
         var index = start
         var thousandths: Int
@@ -40,6 +40,8 @@ extension Reader {
             (thousandths, index) = (2000, end)
         } else if isWord(index, "a an") {
             (thousandths, index) = (1000, index + 1)
+        } else if after(index - 1, "every hour and|each hour and") != nil {
+            thousandths = 1000
         } else {
             return nil
         }
@@ -81,14 +83,10 @@ extension Reader {
     /// Whole units, or the same in the next smaller one; nil when it does not come out even.
     private func fraction(_ thousandths: Int, _ unit: TimeUnit) -> [Amount]? {
         if thousandths % 1000 == 0 { return [Amount(count: thousandths / 1000, unit: unit)] }
-        let (factor, smaller): (Int, TimeUnit)
-        switch unit {
-        case .minute: (factor, smaller) = (60, .second)
-        case .hour: (factor, smaller) = (60, .minute)
-        case .day: (factor, smaller) = (24, .hour)
-        case .year: (factor, smaller) = (12, .month)
-        case .second, .week, .month, .quarter: return nil
-        }
+        let parts: [TimeUnit: (Int, TimeUnit)] = [
+            .minute: (60, .second), .hour: (60, .minute), .day: (24, .hour), .year: (12, .month),
+        ]
+        guard let (factor, smaller) = parts[unit] else { return nil }
         let total = thousandths * factor
         return total % 1000 == 0 ? [Amount(count: total / 1000, unit: smaller)] : nil
     }

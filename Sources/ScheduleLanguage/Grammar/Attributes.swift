@@ -33,10 +33,8 @@ struct Attributes {
             }
             return strong
         }
-        let isWithinDay = strong.contains {
-            if case .minutes = $0.kind { true } else { $0.kind.isStep && $0.kind.isTime }
-        }
-        if isWithinDay { return strong }
+        // "every 5 minutes check the weekly report"
+        if strong.contains(where: { $0.kind.isTime && !$0.kind.isClock }) { return strong }
         // "draft the annual report"
         if case .step(let amount) = step.kind, amount.unit == .year, strong.isEmpty { return [] }
         return hasTime || strong.isEmpty ? try repeating(step) : keeping(step)
@@ -63,7 +61,12 @@ struct Attributes {
         return nil
     }
 
-    private func keeping(_ step: Fragment) -> [Fragment] { fragments.filter { !$0.isWeak || $0 == step } }
+    /// "nightly" also says a part of the day, which counts where no time is said.
+    private func keeping(_ step: Fragment) -> [Fragment] {
+        fragments.filter {
+            !$0.isWeak || $0 == step || $0.range == step.range && !fragments.contains(where: \.kind.isClock)
+        }
+    }
 
     /// The same, unless only the thing comes that often.
     private func repeating(_ step: Fragment) throws(Refusal) -> [Fragment] {

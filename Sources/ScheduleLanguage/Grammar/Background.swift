@@ -14,7 +14,8 @@ struct Background {
     /// The fragments; those of the background say nothing where the request does.
     var settled: [Fragment] {
         // "Tell them the water is off on 17 March. Send it on 16 March": an order may have its order besides.
-        let isOrder = reader.isWord(0, Verbs.all) || reader.word(0) == "let"
+        let first = (0..<reader.count).first { !isRead($0) && !reader.isMark($0) } ?? 0
+        let isOrder = reader.isWord(0, Verbs.all) || reader.word(first) == "let"
         guard let request = (1..<max(reader.count, 1)).lazy.compactMap({ start($0, isOrder: isOrder) }).first
         else { return fragments }
         let own = fragments.filter { $0.range.lowerBound >= request && !$0.isWeak }
@@ -26,27 +27,9 @@ struct Background {
         let hasDate = own.contains { $0.kind.date != nil }
         let event = hasDate ? nil : fragments.first { $0.range.lowerBound < request && $0.kind.date != nil }?.kind.date
         let result = fragments.map { fragment in
-            // "The hearing is on Wednesday 18 March, remind me on Tuesday": the one before
-            if let event, fragment.range.lowerBound >= request,
-                case .days(let names) = fragment.kind, let day = names.single
-            {
-                let before = DayReference.weekdayBeside(day, .date(event), isBefore: true)
-                return Fragment(kind: .moments([before]), range: fragment.range, isWeak: fragment.isWeak)
-            }
-            // "Perseids on 12 August, wake me on the 13th": in that month as well
-            if let event, fragment.range.lowerBound >= request,
-                case .monthDays(let days) = fragment.kind, days.scope == .unsaid || days.scope == .theMonth,
-                days.days.count == 1, case .day(let day)? = days.days.first
-            {
-                let date = CalendarDay(month: event.month, day: day, year: event.year)
-                return Fragment(kind: .dates([date], isYearly: false), range: fragment.range, isWeak: fragment.isWeak)
-            }
-            // "the call at 3pm, remind me at 2:45": in the afternoon as well
-            if let clock, fragment.range.lowerBound >= request, let own = fragment.kind.clock, own.reading == .face,
-                !hasDay,
-                let both = try? ClockReading.distributed([own, clock])
-            {
-                return Fragment(kind: .times([both[0]]), range: fragment.range, isWeak: fragment.isWeak)
+            guard fragment.range.lowerBound < request else {
+                let kind = completed(fragment.kind, by: event, and: hasDay ? nil : clock)
+                return Fragment(kind: kind, range: fragment.range, isWeak: fragment.isWeak)
             }
             // "The *nightly* build failed, run it again at 11"
             let isOther =
@@ -55,16 +38,15 @@ struct Background {
                 // "*My neighbour drills at night.* Remind me on Thursday at 9"
                 : hasTime && (fragment.isWeak || fragment.kind.isTime || hasThing && fragment.kind.isPartOfDay)
                     // "*The shop is closed until Monday*, order bread on Saturday"; not "…, order bread every day"
-                    || isOnce && hasThing && fragment.kind.isBound
-            return isOther && fragment.range.lowerBound < request
-                ? Fragment(kind: .filler, range: fragment.range) : fragment
+                    || isOnce && hasThing && !fragment.kind.saysWhen
+            return isOther ? Fragment(kind: .filler, range: fragment.range) : fragment
         }
         // The request alone says what is to be done, unless it asks to be told or speaks of the fact: "renew *it*".
         let tells = (request..<reader.count).contains { reader.isWord($0, Verbs.reminder) }
         guard hasTime, !tells, !isOrder, clause(0..<request - 1).mood == .statement else { return result }
         // "… comes on Tuesday, unlock the gate at 7:30 *that day*"
         let isSameDay = (request..<reader.count).contains { reader.after($0, "that day|same day") != nil }
-        let refersBack = (request..<reader.count).contains { reader.isWord($0, "it them him her that me us") }
+        let refersBack = reader.mentions("it them him her that me us", in: request..<reader.count)
         let fact = (0..<request).filter { place in
             !refersBack && !result.contains { $0.range.contains(place) }
         }
@@ -78,6 +60,22 @@ struct Background {
             }
     }
 
+    /// A day or time of the request, with what the fact tells about it.
+    private func completed(_ kind: Fragment.Kind, by event: CalendarDay?, and clock: WrittenClock?) -> Fragment.Kind {
+        switch (kind.singleDay, event) {
+        // "The hearing is on Wednesday 18 March, remind me on Tuesday": the one before
+        case (.coming(let day)?, let event?) where kind.isDaysOfWeek:
+            return .moments([.weekdayBeside(day, .date(event), isBefore: true)])
+        // "Perseids on 12 August, wake me on the 13th": in that month as well
+        case (.inMonth(.day(let day), nil)?, let event?) where kind.isNamedDay:
+            return .dates([CalendarDay(month: event.month, day: day, year: event.year)], isYearly: false)
+        // "the call at 3pm, remind me at 2:45": in the afternoon as well
+        default:
+            guard let clock, let own = kind.clock, own.reading == .face else { return kind }
+            return (try? ClockReading.distributed([own, clock])).map { .times([$0[0]]) } ?? kind
+        }
+    }
+
     /// Where the request with that verb begins, if it is one behind something else: "…, *please tell* us", "… so *every
     /// Tuesday at 9 remind* me".
     private func start(_ verb: Int, isOrder: Bool) -> Int? {
@@ -87,7 +85,7 @@ struct Background {
             // "Text Chloe *that she has a lesson at 10*, send it at 7"
             let isMarked =
                 reader.isMark(verb - 1, ".")
-                || reader.kind(verb - 1) == .mark
+                || reader.isMark(verb - 1)
                     && (reader.isWord(0, "tell announce") || clause(1..<verb - 1).hasFiniteVerb)
             let tellsMe =
                 reader.isMark(verb - 1, ",") && reader.isWord(verb, "tell remind") && reader.word(verb + 1) == "me"
@@ -102,7 +100,7 @@ struct Background {
         {
             start -= 1
         }
-        if reader.kind(start - 1) == .mark || reader.word(start - 1) == "so" {
+        if reader.isMark(start - 1) || reader.word(start - 1) == "so" {
             let isPlain = reader.isWord(verb, Verbs.pure) || reader.isWord(verb, Verbs.job)
             if asks || isPlain && !reader.isMark(start - 1, ",") { return start }
             return isFact(0..<start - 1, refersBack) && clause(verb..<reader.count).mood == .request ? start : nil

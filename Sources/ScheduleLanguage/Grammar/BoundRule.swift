@@ -19,7 +19,9 @@ extension Reader {
         var point = BoundPoint()
         var clock: WrittenClock?
         let isExpected = index > start || isEnd || isWord(index + 1, "tomorrow tonight")
-        if !startsDate(index), let found = try self.clock(index, allowsBareHour: isExpected) {
+        // "until 9 April": the number is a day, not an hour.
+        let isDate = number(index) != nil && month(skipping(index + 1, "of")) != nil
+        if !isDate, let found = try self.clock(index, allowsBareHour: isExpected) {
             clock = found.clock
             index = skipping(found.next, "on")
         }
@@ -55,11 +57,6 @@ extension Reader {
 
     func isClockToken(_ index: Int) -> Bool { if case .clock? = kind(index) { true } else { false } }
 
-    /// "until 9 April": the number is a day, not an hour.
-    private func startsDate(_ index: Int) -> Bool {
-        number(index) != nil && month(skipping(index + 1, "of")) != nil
-    }
-
     /// A day as people name it in a bound: also a bare weekday, month or year.
     func boundDay(_ start: Int) throws(Refusal) -> MomentFound? {
         if word(start) == "now" { return (.daysAhead(0), start + 1) }
@@ -68,7 +65,9 @@ extension Reader {
         let index = skipping(start, "the")
         let isNamed = isWord(index - 1, "the on")
         if let found = try monthDays(start).or(try isNamed ? bareMonthDay(index) : nil), found.days.days.count == 1 {
-            return monthDayMoment(found.days, found.next)
+            if let certain = certainDays(found, isOnce: true) { return (certain.days[0], certain.next) }
+            return [.unsaid, .theMonth].contains(found.days.scope)
+                ? (.inMonth(found.days.days[0], ahead: nil), found.next) : nil
         }
         if word(index) == "next", let unit = unit(index + 1), unit >= .week {
             return (.startOf(unit, ahead: 1), index + 2)
@@ -81,18 +80,6 @@ extension Reader {
             return (.inNamedMonth(.fromEnd(0), month: 12, year: year.value), year.next)
         }
         return year(index).map { (.inNamedMonth(.day(1), month: 1, year: $0.value), $0.next) }
-    }
-
-    private func monthDayMoment(_ days: MonthDays, _ next: Int) -> MomentFound? {
-        switch days.scope {
-        case .unsaid, .theMonth: (.inMonth(days.days[0], ahead: nil), next)
-        case .ahead(let months): (.inMonth(days.days[0], ahead: months), next)
-        case .months(let months):
-            months.first.map {
-                (.inNamedMonth(days.days[0], month: $0, year: year(next)?.value), year(next)?.next ?? next)
-            }
-        case .everyMonth, .everyMonths, .quarter, .year: nil
-        }
     }
 
     // MARK: Start
@@ -125,7 +112,7 @@ extension Reader {
 
     /// "*the trial* ends on the 23rd"
     private func isVerbOfThing(_ index: Int) -> Bool {
-        index > 0 && kind(index - 1) == .word && !endsPhrase(index - 1) && unit(index - 1) == nil
+        index > 0 && isWord(index - 1) && !endsPhrase(index - 1) && unit(index - 1) == nil
     }
 
     /// "after March 1": a date, not an event.
@@ -139,11 +126,11 @@ extension Reader {
     /// "starting at minute 5"
     private func startMinute(_ start: Int) -> (minutes: [Int], next: Int)? {
         let index = skipping(start, "at")
-        if word(index) == "minute", let value = number(index + 1) { return ([value], index + 2) }
-        if let value = number(index), (0...59).contains(value), word(index + 1) == "past", endsPhrase(index + 2) {
-            return ([value], index + 2)
+        if let found = minutesOfHour(index) { return found.minutes.count == 1 ? found : nil }
+        guard let value = number(index), value < 60, word(index + 1) == "past", endsPhrase(index + 2) else {
+            return nil
         }
-        return minutesOfHour(index).flatMap { $0.minutes.count == 1 ? $0 : nil }
+        return ([value], index + 2)
     }
 
     // MARK: End
@@ -169,13 +156,9 @@ extension Reader {
         let place = skipping(skipping(skipping(index + 1, "on after"), "and"), "including")
         if let refusal = unclearEnd(place, isInclusive: word(index) == "through") { throw refusal }
         var point = try boundPoint(place, isEnd: true)
-        // "until the exam on the 27th"
-        if point == nil, let day = behindEvent(place), word(day - 1) == "on" {
-            point = try boundPoint(day - 1, isEnd: true)
-        }
-        // "until we move out on 30 April"
+        // "until the exam on the 27th", "until we move out on 30 April"
         if point == nil, word(index) == "until" {
-            for on in (place + 1..<place + 7).prefix(while: { kind($0) == .word }) where word(on) == "on" {
+            for on in (place + 1..<place + 7).prefix(while: { isWord($0) }) where word(on) == "on" {
                 if let day = try boundDay(on + 1) { point = (BoundPoint(day: day.day), day.next) }
             }
         }
@@ -224,10 +207,7 @@ extension Reader {
             if let last { return ([.end(BoundPoint(day: last))], next + 1) }
         }
         if isNext, word(place) == "fortnight" { return ([.lasting(Amount(count: 2, unit: .week))], place + 1) }
-        // "the plan for the next day every evening"
-        if isNext, let unit = unit(place) {
-            return unit == .day && !repeatsWithinDay ? nil : ([.lasting(Amount(count: 1, unit: unit))], place + 1)
-        }
+        if isNext, let unit = unit(place) { return ([.lasting(Amount(count: 1, unit: unit))], place + 1) }
         // "for the next five nights"
         if let nights = number(place), isWord(place + 1, "nights mornings evenings afternoons") {
             return ([.lasting(Amount(count: nights, unit: .day))], place + 2)
@@ -242,7 +222,7 @@ extension Reader {
         return ([.lasting(found.amounts[0])], found.next)
     }
 
-    private var repeatsWithinDay: Bool {
+    var repeatsWithinDay: Bool {
         (0..<count).contains {
             isWord($0, "every each") && (unit($0 + 1) ?? unit($0 + 2)).map { $0 < .day } ?? false
                 || word($0) == "hourly"
@@ -282,6 +262,7 @@ extension Reader {
         }
         guard let count, !isWord(next, "a an per each every daily weekly monthly") else { return nil }
         if introduced == start, isWord(start - 1, "day daily everyday") {
+            if word(next) == "at" { return ([.perUnit(count: count, unit: .day)], next) }
             throw .clarify(
                 "times_not_said",
                 "\(count) times each day, or on \(count) days? Name the times, or say 'for \(count) days'.")

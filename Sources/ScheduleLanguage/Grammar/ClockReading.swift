@@ -92,11 +92,7 @@ enum ClockReading {
         guard clocks.contains(where: { $0.hour > 12 }),
             zip(clocks, clocks.dropFirst()).allSatisfy({ $0.minuteOfDay < $1.minuteOfDay })
         else { return clocks }
-        return clocks.map { clock in
-            var exact = clock
-            exact.reading = .exact
-            return exact
-        }
+        return clocks.map { WrittenClock(hour: $0.hour, minute: $0.minute, second: $0.second, reading: .exact) }
     }
 
     /// "8:30, 12:30 and 5:30": a time that goes back is meant for the afternoon, or is it?

@@ -176,7 +176,6 @@ extension Reader {
     private func partOfHour(_ index: Int) -> (minutes: Int, isSaid: Bool, next: Int)? {
         if let next = after(index, "half an hour|half an|half hour|half") { return (30, true, next) }
         if let next = after(index, "quarter") { return (15, true, next) }
-        if let next = after(index, "an hour") { return (60, true, next) }
         // "two hours after noon", "half an hour before 9am"
         if let found = amount(index), found.amounts.count == 1, found.amounts[0].unit == .hour,
             (1...11).contains(found.amounts[0].count)

@@ -14,7 +14,7 @@ extension Reader {
             // "join Tom's 9am call"
             || word(before).hasSuffix("'s") && ownTime(before) == nil
         let precedesNoun =
-            self.kind(range.upperBound) == .word && !connects(range.upperBound) && unit(range.upperBound) == nil
+            isWord(range.upperBound) && !connects(range.upperBound) && unit(range.upperBound) == nil
         switch kind {
         case .step:
             let isFrequency = frequency(range.lowerBound) != nil || word(range.lowerBound) == "nightly"
@@ -25,11 +25,18 @@ extension Reader {
         case .monthDays(let days) where days.isNamed: return precedesNoun
         // "the 24/7 vet"
         case .filler, .dayPart: return isDetermined && precedesNoun
-        case .times where isWord(before, "my our his her their your") && !isWord(range.lowerBound, "at"): return true
+        // "my 9am", "the 9 o'clock evening news"
+        case .times where isWord(before, "the my our his her their your") && !isWord(range.lowerBound, "at"):
+            return true
+        // "send the invoice for March"
+        case .months: return word(range.lowerBound) == "for" && before > 0 && WordRole.of(before, in: self) == .thing
         case .days(let names) where names.habit == .single && isName(range): return true
         case .days(let names):
             return isDetermined && names.habit == .single && precedesNoun
                 && !isWord(range.lowerBound, "on every each")
+        // "roses for Valentine's Day, every year on 7 February"
+        case .dates where word(range.lowerBound) == "for" && holiday(range.lowerBound + 1) != nil && lastMonth >= 0:
+            return true
         // "Christmas party", "turn on the Christmas lights"
         case .dates where precedesNoun:
             let name = skipping(range.lowerBound, isWord(before, "turn switch put") ? "for of on" : "for of")
@@ -37,14 +44,6 @@ extension Reader {
                 || isDetermined && !isWord(range.lowerBound, "at on in every each")
         // "the end of day report"
         case .times where isWord(range.lowerBound, "end eod") && precedesNoun: return true
-        // "the 9 o'clock evening news"
-        case .times
-        where word(before) == "the" && partOfDay(range.upperBound) != nil
-            && self.kind(range.upperBound + 1) == .word && !connects(range.upperBound + 1):
-            return true
-        // "everybody who attended the 9 am"
-        case .times where word(before) == "the" && (range.upperBound == count || isMark(range.upperBound, ".")):
-            return true
         case .times, .dates, .moments:
             return isDetermined && precedesNoun && !isWord(range.lowerBound, "at on in every each")
         default: return false
@@ -53,7 +52,7 @@ extension Reader {
 
     /// "Tuesday Smith" is somebody.
     private func isName(_ range: Range<Int>) -> Bool {
-        kind(range.upperBound) == .word && range.allSatisfy { tokens[$0].isCapitalised }
+        isWord(range.upperBound) && range.allSatisfy { tokens[$0].isCapitalised }
             && tokens[range.upperBound].isCapitalised
             && !connects(range.upperBound) && !isAllCapitalText && range.lowerBound > 0
             && !Verbs.all.contains(word(range.upperBound))
@@ -61,10 +60,7 @@ extension Reader {
 
     private var isAllCapitalText: Bool { tokens.allSatisfy { $0.kind != .word || $0.isCapitalised } }
 
-    private static let determiners = WordSet(
-        """
-        the my our your his her their its a an this that these those about for
-        """)
+    private static let determiners = WordSet("the my our your his her their its a an this that these those about for")
 
     // MARK: Fillers
 
@@ -75,19 +71,26 @@ extension Reader {
         // "the club meets on Tuesday, remind me on the day at 5pm", "…, 6:30 pm both times", "…, both on Saturday"
         let days = after(index, "on the day|both times|both days|each time")
         if let next = days ?? (isMark(index - 1, ",") ? after(index, "both") : nil),
-            next == count || kind(next) == .mark || isWord(next, "at on today tomorrow tonight") || isClockToken(next)
+            next == count || isMark(next) || isWord(next, "at on today tomorrow tonight") || isClockToken(next)
         {
             return next
         }
         // "tomorrow at 8:00, not earlier"
         if isMark(index - 1, ","), word(index) == "not", isWord(index + 1, "earlier before later") { return index + 2 }
         // "…? Many thanks, Claire"
-        if index > 1, kind(index - 1) == .mark, let next = Self.signatures.end(in: self, at: index), count - next < 4 {
+        if index > 1, isMark(index - 1), let next = Self.signatures.end(in: self, at: index), count - next < 4 {
             return count
         }
         // "at the start of every business day, 8:15"
-        if let next = after(index, "at the start of|at the beginning of"), isWord(next, "every each"),
-            dayNames(next + 1) != nil || unit(next + 1) == .day
+        if let next = after(skipping(skipping(index, "at"), "the"), "start of|begin of|beginning of"),
+            isWord(next, "every each"),
+            dayNames(next + 1) != nil || isWord(next + 1, "day week")
+        {
+            return next
+        }
+        // "every 5 minutes all day", "every hour of the day"
+        if let next = after(index, "all day|of the day")
+            ?? (number(index) == 24 ? after(index + 1, "hours a day") : nil), repeatsWithinDay
         {
             return next
         }
@@ -178,13 +181,6 @@ extension Reader {
             let isDate = try dates(next + 1) != nil
             guard word(next) != "eve", isDate || ordinal(skipping(next + 2, "the")) != nil else { throw .eventRelative }
             return ([.dayPart(part)], next + 2)
-        }
-        // "the evening before Thanksgiving"
-        if let next = after(start, "the"), let part = partOfDay(next), isWord(next + 1, "before after"),
-            let base = try dateMoment(next + 2)
-        {
-            let distance = Amount(count: word(next + 1) == "before" ? -1 : 1, unit: .day)
-            return ([.moments([.shifted(base.day, distance)]), .dayPart(part)], base.next)
         }
         if let next = Self.endOfDay.end(in: self, at: start) {
             let five = WrittenClock(hour: 17, minute: 0, reading: .exact, hasMeridiem: true)

@@ -64,7 +64,8 @@ extension Reader {
         if word(index) == "second" { return try dayFirst(index) }
         guard let month = month(index) else { return nil }
         guard var (numbers, next) = daysOfMonth(isMark(index + 1, ".") ? index + 2 : index + 1) else { return nil }
-        while let separated = listSeparator(next), !isTimeList(separated) {
+        // "March 5, 10 and 11 am" lists times after the date.
+        while let separated = listSeparator(next), meridiem(self.numbers(separated).next) == nil {
             let place = skipping(separated, "the")
             guard let day = dayOfMonth(place), !isWord(place + 1, "of"), self.month(place + 1) == nil else { break }
             numbers.append(day)
@@ -114,17 +115,6 @@ extension Reader {
             !isWord(index + 1, "am pm o'clock past minutes hours")
         else { return nil }
         return value
-    }
-
-    /// "March 5, 10 and 11 am" lists times after the date.
-    private func isTimeList(_ index: Int) -> Bool {
-        var next = index
-        while number(next) != nil {
-            if meridiem(next + 1) != nil { return true }
-            guard let separated = listSeparator(next + 1) else { return false }
-            next = separated
-        }
-        return false
     }
 
     private func dated(_ numbers: [Int], _ months: [Int], _ next: Int) throws(Refusal) -> (

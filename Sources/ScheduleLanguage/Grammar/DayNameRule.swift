@@ -20,6 +20,12 @@ extension Reader {
             // "at 9:25 Monday through Thursday, on Fridays at 10:25"
             let isTimed = isClockToken(start - 1) || meridiem(start - 1) != nil
             if isTimed, word(separated) == "on", isWord(item.next, "at") || isClockToken(item.next) { break }
+            // "list guests arriving Friday, every Monday at 9"
+            if names.habit == .single, isMark(next, ","), isWord(next + 1, "every each"),
+                !isWord(start - 1, "every each")
+            {
+                break
+            }
             // "every weekend, Saturday night at 11"
             if names.days.isStrictSuperset(of: item.names.days), isMark(separated - 1, ",") { names.days = [] }
             names.days.formUnion(item.names.days)
@@ -79,11 +85,8 @@ extension Reader {
         // "sun and fun"
         if index == 0, isWord(index + 1, "and or") { return weekday(index + 2) != nil }
         if index == 0 || endsPhrase(index - 1) || ordinal(index - 1) != nil || word(index - 1) == "last" { return true }
-        if index + 1 >= count || kind(index + 1) == .mark || isWord(index + 1, "at and or through to") {
-            return true
-        }
-        if case .clock? = kind(index + 1) { return true }
-        return weekday(index + 1) != nil || partOfDay(index + 1) != nil
+        return index + 1 >= count || isMark(index + 1) || isWord(index + 1, "at and or through to")
+            || isClockToken(index + 1) || weekday(index + 1) != nil || partOfDay(index + 1) != nil
     }
 
     /// "weekdays", "business days", "weekends", "weeknights".
@@ -91,12 +94,12 @@ extension Reader {
         func group(_ days: Set<Int>, isPlural: Bool, _ next: Int) -> DaysFound {
             (DayNames(days: days, habit: isPlural ? .always : .single, isGroup: true), next)
         }
+        guard isWord(index) else { return nil }
         let text = word(index)
         switch text {
         // "non-working days"
         case "non":
-            let place = isMark(index + 1, "-") ? index + 2 : index + 1
-            guard let working = dayGroup(place), working.names.days == Self.weekdayNumbers else { return nil }
+            guard let working = dayGroup(index + 1), working.names.days == Self.weekdayNumbers else { return nil }
             return group(Self.weekendNumbers, isPlural: working.names.habit == .always, working.next)
         case "weekday" where isWord(index - 1, "a some") && !isWord(index - 2, "every once twice times"): return nil
         case "weekday", "weekdays", "workday", "workdays", "weeknight", "weeknights":
@@ -123,23 +126,18 @@ extension Reader {
 
     /// "MWF", "TTh", "M-F", "M/W/F", "Tu/Th".
     private func letterPattern(_ index: Int) -> DaysFound? {
+        guard let initial = word(index).utf8.first, "mtwfs".utf8.contains(initial) else { return nil }
         if let days = Self.patterns[word(index)] {
             return (DayNames(days: days, habit: .always, isGroup: true), index + 1)
         }
         guard word(index).utf8.count <= 2, let first = Self.letters[word(index)] else { return nil }
-        if isMark(index + 1, "-"), isMark(index + 3, "-"), let second = Self.letters[word(index + 2)],
-            let third = Self.letters[word(index + 4)]
-        {
-            return (DayNames(days: [first, second, third], habit: .always), index + 5)
-        }
-        if isMark(index + 1, "-"), let last = Self.letters[word(index + 2)], last > first {
+        let isList = isMark(index + 3, "-") && Self.letters[word(index + 4)] != nil
+        if isMark(index + 1, "-"), !isList, let last = Self.letters[word(index + 2)], last > first {
             return (DayNames(days: Set(first...last), habit: .range, isGroup: true), index + 3)
         }
         var days: Set<Int> = [first]
         var next = index + 1
-        while isMark(next, "/,"),
-            let day = Self.letters[word(next + 1)] ?? weekday(next + 1)?.day
-        {
+        while isMark(next, isList ? "-" : "/,"), let day = Self.letters[word(next + 1)] ?? weekday(next + 1)?.day {
             days.insert(day)
             next += 2
         }

@@ -52,7 +52,8 @@ struct Edges {
         if let place = gap.first(where: { changesSchedule($0) }) ?? relation(before: gap) ?? stranger(behind: gap) {
             return place
         }
-        if gap.lowerBound > 0, gap.count > 1, reader.word(gap.lowerBound) == "of", !asksToRemind(before: reader.count) {
+        // Not "remind me tomorrow of the call", where the thing follows the day.
+        if gap.lowerBound > 0, gap.count > 1, reader.word(gap.lowerBound) == "of", !reader.mentions("remind reminder") {
             return gap.lowerBound
         }
         // What stands between commas is judged by itself; behind "that" and "about" all belongs to the thing.
@@ -110,12 +111,8 @@ struct Edges {
         if reader.isMark(index, ">"), reader.isMark(index - 1, "-"), index + 1 < roles.count, roles[index + 1] == nil {
             return true
         }
-        // "incremental on *the other days*"
-        if reader.isWord(index, "other remaining"), reader.isWord(index + 1, "days weekdays nights mornings evenings") {
-            return true
-        }
         let isBehindTime = roles[..<index].contains(nil)
-        if isBehindTime, reader.kind(index - 1) == .mark, reader.correction(index) != nil { return true }
+        if isBehindTime, reader.isMark(index - 1), reader.correction(index) != nil { return true }
         return isBehindTime && reader.word(index) == "if" && !reader.isWord(index - 1, "check see ask know")
             && (index + 1..<reader.count).contains {
                 reader.weekday($0) != nil || reader.isWord($0, "weekend holiday weekday")
@@ -126,10 +123,11 @@ struct Edges {
     /// A word right before a time that sets it in a relation no rule knows: "closest *to* the 10th", "rather *than* at 9".
     private func relation(before gap: Range<Int>) -> Int? {
         let last = gap.upperBound - 1
-        // "on patch Tuesday", "on a rainy Sunday"
+        // "on patch Tuesday", "on a rainy Sunday", "remind me on cup final Saturday"; not "work on tax returns Saturday"
+        let isFronted = gap.contains { reader.word($0) == "on" && ($0 == 0 || reader.isWord($0 - 1, "me us")) }
         if roles[last] == .thing || roles[last] == .name, !reader.isWord(last, "sale call duty air site"),
             let opener = gap.dropLast().last(where: {
-                !reader.isWord($0, "a an") && !(roles[$0] == .thing && reader.tokens[$0].isCapitalised)
+                !reader.isWord($0, "a an") && !(roles[$0] == .thing && (isFronted || reader.tokens[$0].isCapitalised))
             }), reader.isWord(opener, "on every each after before"),
             reader.weekday(last + 1)?.isPlural == false, reader.dayNames(last + 1)?.names.days.count == 1
         {
@@ -158,7 +156,7 @@ struct Edges {
     /// A word behind a time that opens neither a thing nor a deed, where the thing has been said: "at 9 *in term time*".
     private func stranger(behind gap: Range<Int>) -> Int? {
         guard gap.lowerBound > 0, let first = gap.first(where: { roles[$0] != .joint }),
-            reader.tokens[first].kind == .word || roles[first] != .thing, roles[first] != .opener,
+            reader.isWord(first) || roles[first] != .thing, roles[first] != .opener,
             !reader.isWord(first, Verbs.all), !reader.isWord(first, WordRole.openers),
             !reader.word(first).hasSuffix("ing"),
             !reader.isWord(first, "let don't"), !reader.beginsDeed(first - 1..<first),
@@ -178,14 +176,15 @@ struct Edges {
                 // "on weekdays in term time wake me"
                 || roles[first] == .name && reader.isWord(first - 1, "in on at")
                 // "remind me on the Friday closest to the 10th to pay": the thing begins behind "to".
-                || asksToRemind(before: gap.lowerBound) && gap.contains(where: { reader.isWord($0, "to that about") })
+                || reader.mentions("remind reminder", in: 0..<gap.lowerBound)
+                    && reader.mentions("to that about", in: gap)
         else { return nil }
         return first
     }
 
     /// "alarm at 5:50am, *early shift at the cafe*": set off, and without a word of time.
     private func isComment(_ gap: Range<Int>) -> Bool {
-        reader.kind(gap.lowerBound) == .mark && gap.upperBound == roles.count
+        reader.isMark(gap.lowerBound) && gap.upperBound == roles.count
             && gap.allSatisfy { roles[$0] != .name && roles[$0] != .condition && roles[$0] != .number }
     }
 
@@ -217,9 +216,6 @@ struct Edges {
                 || reader.isMark(index, "-") && !reader.tokens[index].isSpaced
         }
     }
-
-    /// "Remind me tomorrow of the call": the thing follows the day.
-    private func asksToRemind(before end: Int) -> Bool { (0..<end).contains { reader.isWord($0, "remind reminder") } }
 
     /// These change a schedule wherever they stand.
     private static let strictConditions: StaticString =

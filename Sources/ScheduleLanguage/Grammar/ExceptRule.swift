@@ -47,13 +47,10 @@ extension Reader {
             exception.window = found.window
             return found.next
         }
-        if let found = try times(start).or(try times(place)) {
-            exception.times += found.clocks
-            return found.next
-        }
-        guard let found = try clock(place, allowsBareHour: true) else { return nil }
-        exception.times.append(found.clock)
-        return found.next
+        let bare = try clock(place, allowsBareHour: true).map { (clocks: [$0.clock], next: $0.next) }
+        let found = try times(start).or(try times(place)) ?? bare
+        exception.times += found?.clocks ?? []
+        return found?.next
     }
 
     private func startsException(_ index: Int) -> Bool {

@@ -51,7 +51,8 @@ extension Fragment.Kind {
     /// The time of day, where it is one.
     var clock: WrittenClock? { if case .times(let clocks) = self, clocks.count == 1 { clocks[0] } else { nil } }
     var isStep: Bool { if case .step = self { true } else { false } }
-    var isRefusal: Bool { if case .refusal = self { true } else { false } }
+    var refusal: Refusal? { if case .refusal(let refusal) = self { refusal } else { nil } }
+    var isRefusal: Bool { refusal != nil }
 
     /// Makes a schedule recurring.
     var repeats: Bool {
@@ -60,6 +61,17 @@ extension Fragment.Kind {
         case .days(let names): names.habit != .single
         case .monthDays(let days): days.isEvery || days.scope != .unsaid
         default: false
+        }
+    }
+
+    /// How long it lasts, or how long it takes to come again.
+    var span: Amount? {
+        switch self {
+        case .step(let amount), .lasting(let amount): amount
+        case .period(let unit, _): Amount(count: 1, unit: unit)
+        case .days(let names) where repeats: Amount(count: 1, unit: names.days.count == 1 ? .week : .day)
+        case .monthDays(let days) where repeats && days.days.count == 1: Amount(count: 1, unit: .month)
+        default: nil
         }
     }
 
@@ -87,13 +99,6 @@ extension Fragment.Kind {
     var isWindow: Bool { if case .window = self { true } else { false } }
     /// "at night", "from 9 to 12"
     var isPartOfDay: Bool { isDayPart || isWindow }
-    /// Says from when or until when.
-    var isBound: Bool {
-        switch self {
-        case .start, .end, .lasting: true
-        default: false
-        }
-    }
     var isZone: Bool { if case .zone = self { true } else { false } }
 
     var isDaysOfWeek: Bool { if case .days = self { true } else { false } }

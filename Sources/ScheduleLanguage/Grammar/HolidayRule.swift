@@ -12,13 +12,8 @@ extension Reader {
 
     private static let holidayBeginnings = Set(holidays.keys.map { $0.prefix { $0 != " " } }.map(String.init))
 
-    private static let holidays: [String: CalendarDay] = {
-        var table: [String: CalendarDay] = [:]
-        for (names, day) in list {
-            for name in names { table[name] = day }
-        }
-        return table
-    }()
+    private static let holidays = Dictionary(
+        uniqueKeysWithValues: list.flatMap { names, day in names.map { ($0, day) } })
 
     private static func fixed(_ month: Int, _ day: Int) -> CalendarDay { CalendarDay(month: month, day: day) }
     private static func floating(_ holiday: FloatingHoliday) -> CalendarDay {

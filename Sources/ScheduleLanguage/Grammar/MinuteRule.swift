@@ -4,6 +4,12 @@ extension Reader {
     func minutesOfHour(_ start: Int) -> (minutes: [Int], next: Int)? {
         var index = skipping(skipping(start, "at on"), "exactly")
         if index > start, let fixed = fixedMinutes(index) { return fixed }
+        // "every 5 minutes with an offset of 2 minutes"
+        if let next = after(start, "with an offset of|with offset|offset by"), let offset = number(next),
+            (unit(next + 1) ?? .minute) == .minute
+        {
+            return ([offset], skipping(next + 1, "minutes minute mins min"))
+        }
         if let found = list(index, minuteMark) {
             return (
                 found.values, isWord(found.next, "past after") ? pastTheHour(found.next + 1) ?? found.next : found.next
@@ -30,7 +36,11 @@ extension Reader {
         if next > found.next, isWord(start, "at on"), isWord(next, "every each of"), let end = pastTheHour(next) {
             return (minutes, end)
         }
-        if next > found.next, isWord(start - 1, "hour hourly"), word(start) == "at", !isBefore, word(next) != "past" {
+        // "every hour at 10 and 40 minutes", "hourly at 10 and 40"
+        if isWord(isMark(start - 1, ",") ? start - 2 : start - 1, "hour hours hourly"), isWord(start, "at on"),
+            !isBefore,
+            word(next) != "past", next > found.next || minutes.contains(where: { $0 > 24 && $0 < 60 })
+        {
             return (minutes, next)
         }
         let isSpelledOut = next > found.next && (isMark(start - 1, ",") || word(start - 1) == "hourly")
@@ -54,7 +64,7 @@ extension Reader {
 
     /// "hourly at quarter to": nothing follows that could be the hour.
     private func endsHourless(_ index: Int) -> Bool {
-        guard index < count else { return (0..<count).contains { isWord($0, "hour hours hourly") } }
+        guard index < count else { return mentions("hour hours hourly") }
         if isMark(index, ",.") { return true }
         // "at half past run the job"; "at 9 to lock up" says what for.
         if word(index - 1) == "past", isWord(index, Verbs.all) { return true }
@@ -73,9 +83,7 @@ extension Reader {
         {
             return article
         }
-        if isWord(article, "the every each"), isWord(article + 1, "full whole"), isWord(article + 2, "hour") {
-            return article + 3
-        }
+        if let next = after(article + 1, "full hour|whole hour"), isWord(article, "the every each") { return next }
         guard isWord(article, "the every each an"), isWord(article + 1, "hour hours") else {
             return word(index) == "hour" && index > 0 && word(index - 1) == "past" ? index + 1 : nil
         }
@@ -83,12 +91,9 @@ extension Reader {
         return word(article) == "the" || word(article) == "an" ? article + 2 : article
     }
 
-    /// "every hour on the half", "hourly on the 15", "every hour on the quarter hour"
+    /// "every hour on the half", "hourly on the 15"
     private func behindHour(_ index: Int) -> (minutes: [Int], next: Int)? {
         guard word(index) == "the", isWord(index - 2, "hour hours hourly") else { return nil }
-        if isWord(index - 2, "hour hourly"), let next = after(index + 1, "quarters|quarter hour") {
-            return ([0, 15, 30, 45], next)
-        }
         guard endsPhrase(index + 2) else { return nil }
         if word(index + 1) == "half" { return ([30], index + 2) }
         return number(index + 1).flatMap { (0...59).contains($0) ? ([$0], index + 2) : nil }
@@ -107,15 +112,19 @@ extension Reader {
     private func fixedMinute(_ index: Int) -> (minutes: [Int], next: Int)? {
         if let next = after(index, "the hour") { return ([0], next) }
         if let next = after(index, "the half hour") { return ([30], next) }
+        if let next = after(index, "the quarters|the quarter hour"), isWord(index - 2, "hour hourly minutes mins") {
+            return ([0, 15, 30, 45], next)
+        }
         if let found = behindHour(index) { return found }
         let place = skipping(index, "the")
-        guard isWord(place, "top start beginning bottom"), word(place + 1) == "of" else { return nil }
+        guard isWord(place, "top start begin beginning bottom"), word(place + 1) == "of" else { return nil }
         return pastTheHour(place + 2).map { ([word(place) == "bottom" ? 30 : 0], $0) }
     }
 
-    /// ":15", "at :45"
+    /// ":15", "at :45", "xx:15"
     private func minuteMark(_ start: Int) -> (Int, Int)? {
         let index = skipping(start, "at")
+        if isWord(index, "x xx hh"), isMark(index + 1, ":") { return number(index + 2).map { ($0, index + 3) } }
         return if case .minuteMark(let minute)? = kind(index) { (minute, index + 1) } else { nil }
     }
 

@@ -29,7 +29,8 @@ extension Reader {
     func moment(_ start: Int, allowsBareWeekday: Bool = false) throws(Refusal) -> MomentFound? {
         let index = skipping(start, "on by")
         if let found = try namedDay(index) { return found }
-        if let found = try dateInYear(index) { return found }
+        // Of the rest only a day of the week can be a single word.
+        if isWord(index), isMark(index + 1, ","), weekday(index) == nil { return nil }
         if let found = countedWeekday(index) { return found }
         if let found = try weekdayBeside(index) { return found }
         if let found = try weekdayMoment(index, allowsBare: allowsBareWeekday) { return found }
@@ -59,14 +60,10 @@ extension Reader {
 
     // MARK: Weeks, months, years
 
-    /// "end of the week", "end of next month", "next month on the 5th", "the 5th of next month", "this weekend".
+    /// "end of the week", "end of next month", "this weekend".
     private func periodMoment(_ start: Int) throws(Refusal) -> MomentFound? {
         let index = skipping(skipping(start, "at by"), "the")
         if let found = try edge(index) { return found }
-        if let next = after(index, "next month|this month") {
-            guard let found = try monthDays(next), found.days.days.count == 1 else { return nil }
-            return (.inMonth(found.days.days[0], ahead: word(index) == "next" ? 1 : 0), found.next)
-        }
         if let next = after(index, "this weekend|coming weekend|next weekend") {
             return (.inWeek(weekday: 6, ahead: word(index) == "next" ? 1 : 0), next)
         }
@@ -143,14 +140,6 @@ extension Reader {
         let index = skipping(start, "of in")
         if let next = after(index, "next year") { return (1, next) }
         return after(index, "this year").map { (0, $0) }
-    }
-
-    /// "next year on March 1"
-    private func dateInYear(_ index: Int) throws(Refusal) -> MomentFound? {
-        guard let ahead = yearsAhead(index) else { return nil }
-        let place = skipping(skipping(isMark(ahead.next, ",") ? ahead.next + 1 : ahead.next, "on"), "the")
-        guard let found = try dateItem(place), found.days.count == 1 else { return nil }
-        return (.inYear(found.days[0], ahead: ahead.years), found.next)
     }
 
     // MARK: Hours and minutes from now

@@ -20,7 +20,6 @@ extension Reader {
                     isNamed: isWord(index, "month quarter year")), found.next
             )
         }
-        if let found = try dayOfMonthField(index) { return found }
         guard var item = try monthDayItem(index) else { return nil }
         var days = item.days
         while let separated = listSeparator(item.next),
@@ -32,7 +31,8 @@ extension Reader {
         var scope = monthScope(item.next)
         // "on the first day of term"
         if scope == nil, isWord(item.next - 1, "day days"), word(item.next) == "of" { return nil }
-        // "the 15th or the nearest weekday" is a rule for every month.
+        // "day-of-month 1" and "the 15th or the nearest weekday" are rules for every month.
+        if scope == nil, after(index, "day of month") != nil { scope = (.everyMonth, item.next) }
         if scope == nil, case .nearestWeekday? = days.first { scope = (.theMonth, item.next) }
         let isSaid = scope != nil || isEvery || isMonthly
         // "last Monday" alone is over.
@@ -45,8 +45,8 @@ extension Reader {
                 || ((isOn || isList || !isSpelled && (item.next >= count || isWord(item.next, "at every in")))
                     && endsPhrase(item.next))
                 // "on the 1st send invoices, on the 10th reminders"
-                || isOn && isJoint(start - 1) && isWord(start, "on") && kind(item.next) == .word
-                    && monthDayIsSaid(before: start)
+                || word(start) == "on" && isJoint(start - 1) && isWord(item.next)
+                    && (0..<start).contains(where: { ordinal($0) != nil })
                 // "Fri 20th 7:30am", "on Thursday the nineteenth at ten"
                 || weekday(start - 1) != nil && item.next <= start + 2
                     && (!isSpelled || word(start) == "the" && connects(item.next))
@@ -62,15 +62,10 @@ extension Reader {
             )
         }
         // "of every January" repeats as "every" in front does.
-        let isEach =
-            scope.map { found in (item.next..<found.next).contains { isWord($0, "every each") } } ?? false
+        let isEach = mentions("every each", in: item.next..<(scope?.next ?? item.next))
         return (
             MonthDays(days: days, scope: scope?.scope ?? .unsaid, isEvery: isEvery || isEach), scope?.next ?? item.next
         )
-    }
-
-    private func monthDayIsSaid(before end: Int) -> Bool {
-        (0..<end).contains { ordinal($0) != nil && word($0 - 1) == "the" && isWord($0 - 2, "on") }
     }
 
     /// "every second Tuesday" may mean every other week; "every first" and "every 1st and 3rd" cannot.
@@ -122,26 +117,13 @@ extension Reader {
         return .day(value)
     }
 
-    /// "day 5", "days 1 and 15", "day 1 through 7"
+    /// "day 5", "days 1 and 15", "day 1 through 7", "day-of-month 1"
     private func numberedDays(_ index: Int) throws(Refusal) -> (days: [MonthDay], next: Int)? {
         guard isWord(index, "day days date dates") else { return nil }
-        let first = skipping(index + 1, "number")
+        let first = after(index + 1, "number|of month") ?? index + 1
         guard number(first) != nil else { return nil }
         let found = numbers(first)
         return (try found.values.map { value throws(Refusal) in try monthDay(value) }, found.next)
-    }
-
-    /// "day-of-month 1 and 15", as tools that explain crons write it.
-    private func dayOfMonthField(_ start: Int) throws(Refusal) -> MonthDaysFound? {
-        var index = start
-        for word in ["day", "of", "month"] {
-            guard self.word(index) == word else { return nil }
-            index = isMark(index + 1, "-") ? index + 2 : index + 1
-        }
-        let found = numbers(index)
-        guard !found.values.isEmpty else { return nil }
-        let days = try found.values.map { value throws(Refusal) in try monthDay(value) }
-        return (MonthDays(days: days, scope: .everyMonth), found.next)
     }
 
     /// "first 5 days", "last three days"
@@ -212,7 +194,7 @@ extension Reader {
         if word(index) == "next", let next = after(index + 1, "to last") { return (-2, next) }
         // "on Monday the 23rd, first thing"
         if isWord(index + 1, "thing time") { return nil }
-        guard let value = ordinal(index) ?? listedNumber(index) ?? dayOfEach(index) else { return nil }
+        guard let value = ordinal(index) ?? plainDay(index) else { return nil }
         var next = index + 1
         if isMark(next, "-") { next += 1 }
         if isWord(next, "to from") {
@@ -223,18 +205,17 @@ extension Reader {
         return (value, index + 1)
     }
 
-    /// "the 20 of each month"
-    private func dayOfEach(_ index: Int) -> Int? {
-        let end = numbers(index).next
-        return word(end) == "of" && unit(skipping(end + 1, "each every the")) == .month ? number(index) : nil
-    }
-
-    /// The plain number of "on the 0 and 30th": only right before an ordinal of the same list.
-    private func listedNumber(_ index: Int) -> Int? {
-        guard let value = number(index), let separated = listSeparator(index + 1), ordinal(separated) != nil,
-            word(separated) != "second"
-        else { return nil }
-        return value
+    /// A plain number where it can only be a day: "the 20 of each month", "monthly on 5 and 20", "the 1 and 15th".
+    private func plainDay(_ index: Int) -> Int? {
+        guard let value = number(index) else { return nil }
+        if let next = listSeparator(index + 1), ordinal(next) != nil, word(next) != "second" { return value }
+        let (end, start) = (
+            numbers(index).next, (0..<index).last { number($0) == nil && listSeparator($0) == nil } ?? 0
+        )
+        let isBehindMonth =
+            after(start - 1, "month on|monthly on") != nil && month(end) == nil && meridiem(end) == nil
+            && unit(end) == nil
+        return isBehindMonth || word(end) == "of" && unit(skipping(end + 1, "each every the")) == .month ? value : nil
     }
 
     /// The noun that ranks belong to.

@@ -11,18 +11,30 @@ extension Reader {
         if unit(named + 1) == .month, isWord(named, "next following this current") {
             return (.ahead(isWord(named, "next following") ? 1 : 0), named + 2)
         }
+        if word(index) == "this", let month = month(index + 1) { return (.months([month]), index + 2) }
         guard hasPreposition else { return nil }
         // "for a year" says how long.
         let isDuration = word(start) == "for" || word(index - 1) == "for"
         let article = periodStart(skipping(index, "the a"))
-        switch isDuration ? nil : unit(article) {
-        case .month: return (.theMonth, article + 1)
-        case .quarter: return (.quarter, article + 1)
-        case .year: return (.year, article + 1)
-        default: break
-        }
+        if !isDuration, let scope = scope(article, month: .theMonth) { return (scope, article + 1) }
         guard let months = monthList(index), !isDayNumber(months.next) else { return nil }
         return (.months(months.months), months.next)
+    }
+
+    private func scope(_ index: Int, month: MonthDays.Scope) -> MonthDays.Scope? {
+        unit(index).flatMap { [.month: month, .quarter: .quarter, .year: .year][$0] }
+    }
+
+    /// Days of one certain month: "the last day of next month", "the 2nd Friday of May 2027"; with `isOnce` also "… of May".
+    func certainDays(_ found: MonthDaysFound, isOnce: Bool) -> (days: [DayReference], next: Int)? {
+        let (days, year) = (found.days.days, year(found.next))
+        if case .ahead(let months) = found.days.scope { return (days.map { .inMonth($0, ahead: months) }, found.next) }
+        guard case .months(let months) = found.days.scope, isOnce || year != nil || word(found.next - 2) == "this"
+        else { return nil }
+        return (
+            months.sorted().flatMap { month in days.map { .inNamedMonth($0, month: month, year: year?.value) } },
+            year?.next ?? found.next
+        )
     }
 
     /// "calendar month", "fiscal quarter"; when a fiscal year begins is not known.
@@ -33,12 +45,7 @@ extension Reader {
     /// What stands behind "of every".
     private func everyScope(_ index: Int) -> (scope: MonthDays.Scope, next: Int)? {
         let single = periodStart(skipping(index, "single"))
-        switch unit(single) {
-        case .month: return (.everyMonth, single + 1)
-        case .quarter: return (.quarter, single + 1)
-        case .year: return (.year, single + 1)
-        default: break
-        }
+        if let scope = scope(single, month: .everyMonth) { return (scope, single + 1) }
         if let months = monthList(single), !isDayNumber(months.next) { return (.months(months.months), months.next) }
         let isMonth = unit(index + 1) == .month
         if isWord(index, "other second alternate"), isMonth { return (.everyMonths(2), index + 2) }
@@ -56,12 +63,11 @@ extension Reader {
         days: [MonthDay], scope: MonthDays.Scope, isEnd: Bool, next: Int
     )? {
         if word(index) == "midmonth" { return ([.day(15)], .everyMonth, false, index + 1) }
-        if isWord(index, "month quarter year") {
-            let place = isMark(index + 1, "-") ? index + 2 : index + 1
-            guard isWord(place, "end start") else { return nil }
-            let scope: MonthDays.Scope = unit(index) == .month ? .theMonth : unit(index) == .quarter ? .quarter : .year
-            let isEnd = word(place) == "end"
-            return ([isEnd ? .fromEnd(0) : .day(1)], scope, isEnd, place + 1)
+        if isWord(index + 1, "end start"), isWord(index, "month quarter year"),
+            let scope = scope(index, month: .theMonth)
+        {
+            let isEnd = word(index + 1) == "end"
+            return ([isEnd ? .fromEnd(0) : .day(1)], scope, isEnd, index + 2)
         }
         guard isWord(index, "end start begin beginning middle close") else { return nil }
         let next = word(index + 1) == "of" ? index + 1 : index

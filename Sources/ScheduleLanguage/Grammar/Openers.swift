@@ -35,7 +35,7 @@ extension Reader {
     /// Whether a word stands there that is neither read as a time nor a courtesy.
     func namesThing(_ range: Range<Int>, besides fragments: [Fragment]) -> Bool {
         range.contains { place in
-            kind(place) == .word && !isWord(place, Self.courtesies)
+            isWord(place) && !isWord(place, Self.courtesies)
                 && !fragments.contains { $0.range.contains(place) }
         }
     }
@@ -46,14 +46,14 @@ extension Reader {
     /// "…, *it expires on 4 May*", "…, *the play starts* on Friday": behind a mark somebody or something with a verb of its
     /// own states a fact.
     func beginsComment(_ place: Int) -> Bool {
-        guard place > 1, kind(place - 1) == .mark, kind(place) == .word else { return false }
+        guard place > 1, isMark(place - 1), isWord(place) else { return false }
         if isWord(place, "it's he's she's they're we're") { return true }
         let isPronoun = isWord(place, "it he she they we")
         guard isPronoun || isWord(place, "the my our his her their") || !endsPhrase(place) && opensName(place) else {
             return false
         }
         let verb = (place + 1...place + 4).first {
-            kind($0) != .word || isWord($0, "and or to that which who if when") || isVerb($0, behindPronoun: isPronoun)
+            !isWord($0) || isWord($0, "and or to that which who if when") || isVerb($0, behindPronoun: isPronoun)
         }
         return verb.map { isVerb($0, behindPronoun: isPronoun) } ?? false
     }

@@ -1,25 +1,24 @@
-/// Odd and even days, hours and weeks: "on odd days", "every even hour".
+/// Odd and even minutes, hours, days and months: "on odd days", "every even hour".
 extension Reader {
     func parityRule(_ start: Int) -> KindsFound? {
-        guard let parity = parity(skipping(skipping(start, "on during every each at"), "the")) else { return nil }
-        if isWord(parity.next, "day days date dates") {
-            let days = (1...31).filter { $0 % 2 == parity.remainder }.map(MonthDay.day)
-            let scope = monthScope(parity.next + 1)
-            return (
-                [.monthDays(MonthDays(days: days, scope: scope?.scope ?? .everyMonth))], scope?.next ?? parity.next + 1
-            )
+        guard let parity = parity(skipping(skipping(start, "on in during every each at"), "the")) else { return nil }
+        func values(_ all: ClosedRange<Int>) -> [Int] { all.filter { $0 % 2 == parity.remainder } }
+        let next = parity.next + 1
+        switch isWord(parity.next, "date dates") ? .day : unit(parity.next) {
+        case .minute: return ([.minutes(values(0...59))], next)
+        case .hour:
+            let clocks = values(0...23).map { WrittenClock(hour: $0, minute: 0, reading: .exact) }
+            return ([.step(Amount(count: 1, unit: .day)), .times(clocks)], next)
+        case .day:
+            let (scope, end) = monthScope(next) ?? (.everyMonth, next)
+            return ([.monthDays(MonthDays(days: values(1...31).map(MonthDay.day), scope: scope))], end)
+        case .month: return ([.months(MonthNames(months: Set(values(1...12)), isRecurring: true, isEvery: true))], next)
+        default: return nil
         }
-        guard isWord(parity.next, "hour hours") else { return nil }
-        let hours = (0...23).filter { $0 % 2 == parity.remainder }
-        let clocks = hours.map { WrittenClock(hour: $0, minute: 0, reading: .exact) }
-        return ([.step(Amount(count: 1, unit: .day)), .times(clocks)], parity.next + 1)
     }
 
     func parity(_ index: Int) -> (remainder: Int, next: Int)? {
         guard isWord(index, "odd uneven even") else { return nil }
-        var next = index + 1
-        if isMark(next, "-"), word(next + 1) == "numbered" { next += 2 }
-        next = skipping(skipping(next, "numbered"), "calendar")
-        return (word(index) == "even" ? 0 : 1, next)
+        return (word(index) == "even" ? 0 : 1, skipping(skipping(index + 1, "numbered"), "calendar"))
     }
 }

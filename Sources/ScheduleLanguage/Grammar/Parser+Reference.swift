@@ -38,7 +38,7 @@ extension Parser {
         let next = article + 3
         guard reader.word(article) == "the", let day = reader.weekday(article + 1),
             reader.word(article + 2) == "before",
-            next == reader.count || reader.isWord(next, "at to") || reader.kind(next) == .mark,
+            next == reader.count || reader.isWord(next, "at to") || reader.isMark(next),
             let place = fragments.lastIndex(where: { $0.kind.singleDay != nil }),
             let event = fragments[place].kind.singleDay
         else { return false }
@@ -49,11 +49,12 @@ extension Parser {
         return true
     }
 
-    /// "Remind them *24 hours before the webinar on March 25 at 6pm*": the event's day and time follow.
+    /// "Remind them *24 hours before the webinar on March 25 at 6pm*", "*the evening before Thanksgiving*".
     private mutating func countBackFromEvent(_ start: Int) throws(Refusal) -> Bool {
         guard let found = reader.dayBefore(start) ?? reader.amount(start), found.amounts.count == 1,
             reader.isWord(found.next, "before after"),
-            let place = reader.behindEvent(found.next + 1),
+            case let isDate = try reader.dateMoment(found.next + 1) != nil && reader.partOfDay(start + 1) != nil,
+            let place = isDate ? found.next + 1 : reader.behindEvent(found.next + 1),
             let day = try readDays(reader.word(place - 1) == "on" ? place - 1 : place), day.kinds.count == 1
         else { return false }
         var amount = found.amounts[0]
@@ -99,7 +100,7 @@ extension Parser {
     mutating func settleVagueParts() {
         for index in fragments.indices where fragments[index].kind.isRefusal && isToldBehind(index) {
             let end = fragments[index + 1].range.lowerBound
-            let clause = fragments[index].range.lowerBound..<(reader.kind(end - 1) == .mark ? end - 1 : end)
+            let clause = fragments[index].range.lowerBound..<(reader.isMark(end - 1) ? end - 1 : end)
             fragments[index] = Fragment(kind: .filler, range: clause)
         }
         for index in fragments.indices.reversed() {
@@ -116,7 +117,7 @@ extension Parser {
                 isToldBefore || next.kind.isClock || next.kind.isWindow
                     || next.kind == .filler && index + 2 < fragments.count,
                 (part.range.upperBound..<max(next.range.lowerBound, part.range.upperBound)).allSatisfy({
-                    reader.tokens[$0].kind == .mark || reader.isWord($0, "say and")
+                    reader.isMark($0) || reader.isWord($0, "say and")
                 })
             else { continue }
             fragments[index].kind = .filler
@@ -136,10 +137,10 @@ extension Parser {
         case "on":
             let clause = range.lowerBound..<next.range.lowerBound - 1
             return next.kind.date != nil && reader.isMark(clause.upperBound, ",")
-                && clause.allSatisfy { reader.kind($0) != .mark && reader.partOfDay($0) == nil }
+                && clause.allSatisfy { !reader.isMark($0) && reader.partOfDay($0) == nil }
         // "after closing, 19:00"
         case "before", "after", "at", "closing":
-            return reader.kind(range.upperBound) == .mark && next.range.lowerBound == range.upperBound + 1
+            return reader.isMark(range.upperBound) && next.range.lowerBound == range.upperBound + 1
                 && (next.kind.isClock
                     || next.kind.isNamedDay && fragments[(index + 1)...].contains(where: \.kind.isClock))
         case "when":
@@ -192,7 +193,7 @@ extension Reader {
         guard start < end else { return nil }
         return (max(start, end - 6, 0)..<end).first { place in
             isCorrection(place..<end)
-                && (place == start || kind(place) == .mark
+                && (place == start || isMark(place)
                     || word(place) != "say" && correction(place).map { $0 > place + 1 || $0 < end } ?? false)
         }
         .map { $0..<end }
@@ -204,7 +205,7 @@ extension Reader {
         while index < gap.upperBound {
             if let next = correction(index) {
                 (index, isFound) = (next, true)
-            } else if tokens[index].kind == .mark || isFound && isWord(index, "just only") {
+            } else if isMark(index) || isFound && isWord(index, "just only") {
                 index += 1
             } else {
                 return false
@@ -229,7 +230,7 @@ extension Reader {
             after(found.next, "before that|in advance|warning|notice")
             ?? (isWord(found.next, "before earlier beforehand prior ahead") ? found.next + 1 : found.next)
         guard next > found.next,
-            next == count || tokens[next].kind == .mark || isWord(next, "at to that about please thanks so both")
+            next == count || isMark(next) || isWord(next, "at to that about please thanks so both")
                 || isWord(next, "every each") && (next + 1 == count || (unit(next + 1) ?? .second) >= .month)
         else {
             return nil

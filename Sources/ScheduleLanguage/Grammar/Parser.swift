@@ -19,7 +19,7 @@ struct Parser {
             if parser.at <= start { parser.at = start + 1 }
         }
         parser.settleVagueParts()
-        parser.settleTimesOfThings()
+        parser.settleTimesOfWeakDays()
         parser.settleWeekend()
         return parser.corrected(parser.fragments)
     }
@@ -33,7 +33,7 @@ struct Parser {
         // "on Friday and a week later", "… the next day"
         let isRelative =
             reader.word(next - 1) == "later"
-            || reader.after(next - 2, "next day") != nil && reader.word(start - 1) != "for"
+            || reader.after(next - 2, "next day") != nil && !reader.mentions("for", in: start - 1..<start + 1)
         if isRelative, fragments.contains(where: { $0.kind.isDay || $0.kind.isTime }) { throw .eventRelative }
         add(kinds, start..<next)
     }
@@ -45,26 +45,12 @@ struct Parser {
         let last = fragments.last?.range.upperBound ?? range.lowerBound
         let isCorrection = reader.correction(before: range.lowerBound, behind: last) != nil
         for kind in kinds {
-            // "every night and keep it for 14 days", "every day at 3, retry 3 times"
-            if kind.isLength, strong.contains(where: \.kind.isStep), isOfSecondDeed(range.lowerBound, strong) {
-                let question = "What goes on for that time, the schedule or what it does? Say when the schedule ends."
-                fragments.append(Fragment(kind: .refusal(.clarify("ambiguous_end", question)), range: range))
-                continue
-            }
-            // "on Thursday for the match on Friday *at 7pm*"
-            let isOfThing =
-                (kind.isTime || kind.isPartOfDay) && strong.contains(where: \.kind.isNamedDay)
-                && fragments.last.map {
-                    $0.isWeak && $0.kind.isNamedDay
-                        && ($0.range == range || $0.range.upperBound == range.lowerBound)
-                } ?? false
             let isWeak =
-                isAttribute || isOfThing || isAside(kind, range, strong)
+                isAttribute || isAside(kind, range, strong)
                 || !isCorrection
                     && (isBehindComplement(range.lowerBound, kind)
                         || (kind.isClock || kind.isNamedDay) && isBehindAim(range.lowerBound, kind))
             fragments.append(Fragment(kind: kind, range: range, isWeak: isWeak))
-            if isWeak, kind.isDay { leaveTimes(to: range.lowerBound) }
         }
     }
 
@@ -97,12 +83,31 @@ struct Parser {
         }
     }
 
-    /// "… that I have to be there at 5:30 on Saturday": the time goes with the day of the same clause.
-    private mutating func leaveTimes(to day: Int) {
-        guard let opener = openers.complement, opener < day else { return }
-        for place in fragments.indices where fragments[place].range.lowerBound > opener && fragments[place].kind.isTime
-        {
-            fragments[place].isWeak = true
+    /// "on Thursday for the match on Friday *at 7pm*": a time goes with the day that it touches, unless the schedule
+    /// touches it too.
+    private mutating func settleTimesOfWeakDays() {
+        guard fragments.contains(where: { $0.isWeak && $0.kind.isNamedDay }),
+            let day = fragments.firstIndex(where: { !$0.isWeak && $0.kind.isDay })
+        else { return }
+        for index in day..<fragments.count where fragments[index].kind.isTime || fragments[index].kind.isPartOfDay {
+            let range = fragments[index].range
+            let days = fragments.filter {
+                $0.kind.isDay && $0.range.overlaps(range.lowerBound - 1..<range.upperBound + 1)
+            }
+            if !days.isEmpty, days.allSatisfy({ $0.isWeak && $0.kind.isNamedDay }) { fragments[index].isWeak = true }
+        }
+    }
+
+    /// "this weekend at 8am and 6pm": on both its days.
+    private mutating func settleWeekend() {
+        guard
+            fragments.count(where: \.kind.isClock) > 1
+                || fragments.contains(where: { $0.kind.isClock && $0.kind.clock == nil })
+        else { return }
+        for index in fragments.indices where reader.word(fragments[index].range.upperBound - 1) == "weekend" {
+            if case .moments(let days) = fragments[index].kind, case .inWeek(weekday: 6, let ahead)? = days.first {
+                fragments[index].kind = .moments([.inWeek(weekday: 6, ahead: ahead), .inWeek(weekday: 0, ahead: ahead)])
+            }
         }
     }
 
@@ -116,7 +121,7 @@ struct Parser {
         let before = fragments.filter { !$0.isWeak && $0.range.upperBound <= opener }
         // "text her that the order is ready at 5": when to text is not said; "remind me that rent is due on Friday" says it.
         if before.isEmpty, reader.word(opener) == "that",
-            (opener..<index).contains(where: { reader.isWord($0, "is are was will") }),
+            reader.mentions("is are was will", in: opener..<index),
             (0..<opener).contains(where: {
                 reader.isWord($0, Verbs.reminder) && (kind.isClock || !reader.isWord($0, "remind reminder"))
             })
@@ -130,12 +135,9 @@ struct Parser {
         let isTimeless = before.contains(where: \.kind.isElapsed)
         // "on Monday that the trial ends in 3 days"
         let isOwnVerb = reader.isWord(index, "ends starts begins stops")
-        let isOfDay =
-            (kind.isTime || kind.isPartOfDay)
-            && fragments.last.map { $0.isWeak && $0.kind.isDay && $0.range.upperBound == index } ?? false
         // "tell them at 11:40 that the lorry is here at 12"
         if kind.isClock, hasTime, reader.word(opener) == "that" { return true }
-        return hasDay && (hasTime || kind.isDay || isOfDay) || (hasDay || hasTime) && isOwnVerb || isTimeless
+        return hasDay && (hasTime || kind.isDay) || (hasDay || hasTime) && isOwnVerb || isTimeless
     }
 
     /// "Poll it every 3 minutes and ping me if it is down": the condition is that of the second deed alone.
@@ -182,7 +184,9 @@ struct Parser {
     private func read(_ i: Int) throws(Refusal) -> Reader.KindsFound? {
         switch reader.kind(i) {
         case .timestamp(let stamp): return ([.stamp(stamp)], i + 1)
-        case .mark: return try readBehindMark(i)
+        // A mark begins only an exception or a zone: ", except Mondays", "(UTC)".
+        case .mark where reader.isMark(i, "("): return try zone(i)
+        case .mark: return try reader.except(i).map { ([.except($0.exception)], $0.next) }
         default: break
         }
         if let next = reader.filler(i) { return ([.filler], next) }
@@ -190,30 +194,23 @@ struct Parser {
             return ([.filler], next)
         }
         if let found = try reader.except(i) { return ([.except(found.exception)], found.next) }
-        if let found = reader.minutesOfHour(i) { return ([.minutes(found.minutes)], found.next) }
-        if let found = reader.parityRule(i) {
+        // Most rules read several words, so a word before a comma need not be shown to them.
+        let goesOn = !reader.isWord(i) || !reader.isMark(i + 1, ",")
+        if goesOn, let found = reader.minutesOfHour(i) { return ([.minutes(found.minutes)], found.next) }
+        if goesOn, let found = reader.parityRule(i) {
             // "every 2 hours, on the odd hours"
             let isStepped = fragments.contains { $0.kind.isStep && $0.kind.isTime }
             return (isStepped ? found.kinds.filter { !$0.isStep } : found.kinds, found.next)
         }
         if let found = try reader.step(i) { return found }
         if let found = try reader.window(i) { return ([.window(found.window)], found.next) }
-        if let found = try rangeOfDays(i) { return found }
-        if let found = try reader.bound(i) { return found }
+        if goesOn, let found = try rangeOfDays(i) { return found }
+        if goesOn, let found = try reader.bound(i) { return found }
         if let found = try readDays(i) { return found }
-        if let found = try reader.elapsed(i) { return ([.elapsed(seconds: found.seconds)], found.next) }
-        if let found = try reader.openWindow(i) { return ([.window(found.window)], found.next) }
+        if goesOn, let found = try reader.elapsed(i) { return ([.elapsed(seconds: found.seconds)], found.next) }
+        if goesOn, let found = try reader.openWindow(i) { return ([.window(found.window)], found.next) }
         if let found = try reader.times(i) { return ([.times(found.clocks)], found.next) }
-        if let found = try reader.zone(i, followsTime: followsTime(i)) {
-            return ([.zone(found.identifier)], found.next)
-        }
-        return reader.unclear(i).map { ([.refusal($0.refusal)], $0.next) }
-    }
-
-    /// A mark begins only an exception or a zone: ", except Mondays", "(UTC)".
-    private func readBehindMark(_ i: Int) throws(Refusal) -> Reader.KindsFound? {
-        if let found = try reader.except(i) { return ([.except(found.exception)], found.next) }
-        return try reader.zone(i, followsTime: followsTime(i)).map { ([.zone($0.identifier)], $0.next) }
+        return try zone(i) ?? reader.unclear(i).map { ([.refusal($0.refusal)], $0.next) }
     }
 
     /// "from Monday to Friday", "from June to August", "between the 1st and the 7th of each month" repeat; only ranges
@@ -222,16 +219,14 @@ struct Parser {
         guard reader.isWord(i, "from between") else { return nil }
         if let next = try changedDay(i) { return ([.filler], next) }
         if let found = reader.namedDays(i) {
-            if let last = fragments.last, last.range.upperBound == i, reader.isWord(i, "from between"),
-                last.kind == .dayPart(.night) || reader.word(i - 1) == "midnight"
-            {
+            if fragments.last?.range.upperBound == i, reader.isWord(i - 1, "night midnight") {
                 throw .clarify("two_days", "Is that the night between those days? Name the day and the time.")
             }
             return found
         }
         if let found = reader.monthRange(i) { return ([.months(found.names)], found.next) }
         if let found = try reader.monthDays(i), found.days.scope != .unsaid || reader.endsWithLast(found.next) {
-            return ([monthDayKind(found.days)], found.next)
+            return monthDays(found)
         }
         return nil
     }
@@ -239,9 +234,7 @@ struct Parser {
     /// "training has moved *from Tuesday to* Wednesday": the one before "to" no longer holds.
     private func changedDay(_ start: Int) throws(Refusal) -> Int? {
         guard
-            (max(0, start - 5)..<start).contains(where: {
-                reader.isWord($0, "move moved moves change changed switched shifted")
-            }),
+            reader.mentions("move moved moves change changed switched shifted", in: max(0, start - 5)..<start),
             let end = (start + 2..<start + 6).first(where: { reader.word($0) == "to" }),
             (start + 1..<end).contains(where: {
                 reader.weekday($0) != nil || reader.ordinal($0) != nil || reader.month($0) != nil
@@ -261,7 +254,7 @@ struct Parser {
             return ([.dates(found.days, isYearly: found.isYearly)], found.next)
         }
         if let found = try reader.momentList(i) { return ([.moments(found.days)], found.next) }
-        if let found = try reader.monthDays(i) { return ([monthDayKind(found.days)], found.next) }
+        if let found = try reader.monthDays(i) { return monthDays(found) }
         if let found = reader.namedDays(i) { return found }
         if let found = reader.monthNames(i) { return ([.months(found.names)], found.next) }
         if let found = try reader.dayPart(i) {
@@ -272,19 +265,19 @@ struct Parser {
         return nil
     }
 
-    private func followsTime(_ index: Int) -> Bool {
-        guard let last = fragments.last,
-            last.range.upperBound == index || (reader.isMark(index - 1, ",") && last.range.upperBound == index - 1)
-        else { return false }
-        switch last.kind {
-        case .times, .window, .end, .start, .stamp: return true
-        default: return false
-        }
+    private func zone(_ index: Int) throws(Refusal) -> Reader.KindsFound? {
+        let before = reader.isMark(index - 1, ",") ? index - 1 : index
+        let followsTime =
+            switch fragments.last(where: { (before...index).contains($0.range.upperBound) })?.kind {
+            case .times?, .window?, .end?, .start?, .stamp?: true
+            default: false
+            }
+        return try reader.zone(index, followsTime: followsTime).map { ([.zone($0.identifier)], $0.next) }
     }
 
-    /// "the last day of next month" is a day of a certain month: a moment.
-    private func monthDayKind(_ days: MonthDays) -> Fragment.Kind {
-        if case .ahead(let months) = days.scope { return .moments(days.days.map { .inMonth($0, ahead: months) }) }
-        return .monthDays(days)
+    private func monthDays(_ found: Reader.MonthDaysFound) -> Reader.KindsFound {
+        reader.certainDays(found, isOnce: false).map { ([.moments($0.days)], $0.next) } ?? (
+            [.monthDays(found.days)], found.next
+        )
     }
 }

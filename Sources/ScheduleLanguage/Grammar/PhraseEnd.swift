@@ -14,7 +14,6 @@ extension Reader {
     /// "at 9 call Bob" is a time; "at 12 Oak Street" and "at 30 degrees" are not.
     func bareHourMayEnd(_ index: Int) -> Bool {
         if endsPhrase(index) { return true }
-        guard index < count else { return true }
         switch tokens[index].kind {
         case .word: return !Self.counted.contains(word(index)) && unit(index) == nil && !isAddress(index)
         case .opaque, .email: return true
@@ -23,7 +22,7 @@ extension Reader {
     }
 
     private func isAddress(_ index: Int) -> Bool {
-        tokens[index].isCapitalised && index + 1 < count && isWord(index + 1, Self.streets)
+        tokens[index].isCapitalised && isWord(index + 1, "street st avenue ave road rd lane blvd drive square park")
     }
 
     /// Whether the word there joins a phrase to the rest of the sentence, and is no noun that the phrase describes.
@@ -35,11 +34,6 @@ extension Reader {
             || Lexicon.dayPart(word) != nil || Lexicon.frequency(word) != nil || Lexicon.clockWord(word) != nil
             || ZoneNames.abbreviation(word) != nil
     }
-
-    private static let streets = WordSet(
-        """
-        street st avenue ave road rd lane blvd drive square park
-        """)
 
     static let counted = WordSet(
         """
@@ -59,7 +53,5 @@ extension Reader {
 
     /// Verbs behind a time: "at 9 call Bob"; "the 9am call" is a noun.
     private static let verbs = WordSet(
-        """
-        remind send run email call ping text post check report update review tell wake buy pay
-        """)
+        "remind send run email call ping text post check report update review tell wake buy pay")
 }

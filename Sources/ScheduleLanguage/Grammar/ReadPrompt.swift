@@ -34,7 +34,7 @@ final class ReadPrompt {
         case .notAScheduleRequest where CodeSigns.found(in: reader):
             .reject("code", "That looks like code, not like a schedule in words.")
         // "every second" and "the laundry reminder" ask for something, if not for enough.
-        case .notAScheduleRequest: fragments.isEmpty && !mentions("reminder remind") ? Self.chatter : nil
+        case .notAScheduleRequest: fragments.isEmpty && !reader.mentions("reminder remind") ? Self.chatter : nil
         case .timeWithoutRequest: isGreeting || isAboutTime ? Self.chatter : question
         case .requestWithTime, .requestWithoutTime: question
         }
@@ -45,8 +45,6 @@ final class ReadPrompt {
         fragments.first.map { $0.range.lowerBound == 0 && reader.isWord($0.range.upperBound, "is was") } ?? false
     }
 
-    private func mentions(_ words: StaticString) -> Bool { (0..<reader.count).contains { reader.isWord($0, words) } }
-
     /// "I need to leave at 5" leaves open whether it asks for something.
     private func isIntention(_ verb: Int) -> Bool {
         reader.isWord(verb, "must should need want gotta ought") || reader.after(verb, "have to") != nil
@@ -54,7 +52,7 @@ final class ReadPrompt {
 
     private var isGreeting: Bool {
         reader.isWord(0, Self.greetings) && !reader.isMark(1, "-")
-            && !(1..<4).contains { reader.isWord($0, "message text email mail call post card note announcement") }
+            && !reader.mentions("message text email mail call post card note announcement", in: 1..<4)
             || reader.after(0, "have a") != nil && reader.isWord(2, "nice good great lovely wonderful happy fun safe")
     }
 

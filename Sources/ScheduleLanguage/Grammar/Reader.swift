@@ -39,38 +39,43 @@ struct Reader: Sendable {
 
     var count: Int { tokens.count }
 
+    /// Whether any word stands there.
+    func isWord(_ index: Int) -> Bool { index >= 0 && index < starts.count && letters[starts[index]] != .space }
+
     /// The word at that place, or an empty string when there is none.
-    func word(_ index: Int) -> String {
-        index >= 0 && index < tokens.count && tokens[index].kind == .word ? tokens[index].text : ""
-    }
+    func word(_ index: Int) -> String { isWord(index) ? tokens[index].text : "" }
 
     /// Whether one of a few words stands there; they are written with a space between them.
     func isWord(_ index: Int, _ words: StaticString) -> Bool { after(index, words, separator: .space) != nil }
 
     /// Whether one of many words stands there.
-    func isWord(_ index: Int, _ words: WordSet) -> Bool {
-        index >= 0 && index < tokens.count && tokens[index].kind == .word && words.contains(tokens[index].text)
+    func isWord(_ index: Int, _ words: WordSet) -> Bool { isWord(index) && words.contains(tokens[index].text) }
+
+    /// Whether one of a few words stands anywhere in a range, by default in the whole prompt.
+    func mentions(_ words: StaticString, in range: Range<Int>? = nil) -> Bool {
+        (range ?? 0..<count).contains { isWord($0, words) }
     }
+
+    /// Whether any mark stands there.
+    func isMark(_ index: Int) -> Bool { index >= 0 && index < marks.count && marks[index] != 0 }
 
     /// Whether one of those marks, of one byte each, stands there.
     func isMark(_ index: Int, _ anyOf: StaticString) -> Bool {
-        index >= 0 && index < marks.count && marks[index] != 0 && anyOf.withUTF8Buffer { $0.contains(marks[index]) }
+        isMark(index) && anyOf.withUTF8Buffer { $0.contains(marks[index]) }
     }
 
     /// The place after the first of some phrases that stands there; they are written with "|" between them.
     func after(_ index: Int, _ phrases: StaticString, separator: UInt8 = UInt8(ascii: "|")) -> Int? {
-        guard index >= 0, index < starts.count, letters[starts[index]] != .space else { return nil }
+        guard isWord(index) else { return nil }
+        let first = letters[starts[index]]
         return phrases.withUTF8Buffer { list in
-            var place = 0
-            while place < list.count {
-                var (letter, next) = (starts[index], index + 1)
+            for start in list.indices where list[start] == first && (start == 0 || list[start - 1] == separator) {
+                var (place, letter, next) = (start, starts[index], index + 1)
                 while place < list.count, list[place] != separator, list[place] == letters[letter] {
                     if list[place] == .space { next += 1 }
                     (place, letter) = (place + 1, letter + 1)
                 }
                 if letters[letter] == .space, place == list.count || list[place] == separator { return next }
-                while place < list.count, list[place] != separator { place += 1 }
-                place += 1
             }
             return nil
         }
@@ -111,12 +116,17 @@ struct Reader: Sendable {
         // "put the seedlings out in the sun"
         !weekdays.indices.contains(index) || after(index - 1, "the sun") != nil ? nil : weekdays[index]
     }
+    /// By its form alone: "tickets", "people", "anything".
+    func isPlural(_ index: Int) -> Bool {
+        isWord(index, "anything everything anyone everyone anybody everybody people children men women")
+            || word(index).hasSuffix("s") && !["ss", "us", "'s"].contains(where: word(index).hasSuffix)
+    }
     /// "morning", "nights"
-    func partOfDay(_ index: Int) -> DayPart? { Lexicon.dayPart(word(index)) }
+    func partOfDay(_ index: Int) -> DayPart? { isWord(index) ? Lexicon.dayPart(word(index)) : nil }
     /// "noon", "midnight"
     func clockWord(_ index: Int) -> WrittenClock? { Lexicon.clockWord(word(index)) }
     /// "daily", "weekly"
-    func frequency(_ index: Int) -> Amount? { Lexicon.frequency(word(index)) }
+    func frequency(_ index: Int) -> Amount? { isWord(index) ? Lexicon.frequency(word(index)) : nil }
 
     /// What a rule reads, alone or in a list: "X, X and X".
     func list<Item>(_ start: Int, _ item: (Int) -> (Item, Int)?) -> (values: [Item], next: Int)? {
@@ -169,7 +179,7 @@ struct Reader: Sendable {
     func mayBegin(_ index: Int) -> Bool {
         switch tokens[index].kind {
         case .channel, .email, .link: false
-        case .mark: isMark(index, ",(") && index + 1 < count && tokens[index + 1].kind != .mark
+        case .mark: isMark(index, ",(") && index + 1 < count && !isMark(index + 1)
         default: true
         }
     }

@@ -16,7 +16,9 @@ extension Reader {
         }
         if isWord(index, "alternate alternating"), dayNames(index + 1) != nil { _ = try repeated(index) }
         let isOnce = word(start) == "once"
-        if isOnce { index += 1 }
+        // "once in a day", "after every 10 minutes"
+        if isOnce { index = skipping(index + 1, "in") }
+        if word(index) == "after", amount(index + 2) != nil { index += 1 }
         let isAlternate = !isOnce && isWord(index, "alternate alternating") && unit(index + 1) != nil
         guard isAlternate || isWord(index, "every each per") || isOnce && isWord(index, "a an") else { return nil }
         if !isAlternate { index += 1 }
@@ -45,15 +47,19 @@ extension Reader {
         guard let found = amount(index) ?? unit(index).map({ ([Amount(count: 1, unit: $0)], index + 1) }) else {
             return nil
         }
-        if let found = hourAndHalf(found) { return ([.step(found.amount)], found.next) }
-        // "every day of the week", "every day-of-week"
-        if found.amounts == [Amount(count: 1, unit: .day)] {
-            let next = after(found.next, "of the week|of week")
-            let isHyphenated =
-                isMark(found.next, "-") && after(found.next + 1, "of") != nil && isWord(found.next + 3, "week")
-            if next != nil || isHyphenated { return ([.step(found.amounts[0])], next ?? found.next + 4) }
+        // "every day of the week"
+        if found.amounts == [Amount(count: 1, unit: .day)],
+            let next = after(found.next, "of the week|of week|of the month|of the year")
+        {
+            return ([.step(found.amounts[0])], next)
         }
-        return ([.step(try total(found.amounts))], found.next)
+        // "every 60 minutes (1 hour)"
+        let step = try total(found.amounts)
+        let restated = isMark(found.next, "(") ? amount(found.next + 1) : nil
+        return (
+            [.step(step)],
+            restated.flatMap { $0.amounts.map(\.minutes) == [step.minutes] ? $0.next : nil } ?? found.next
+        )
     }
 
     /// "every second Friday", "every month end": other rules read these.
@@ -65,19 +71,7 @@ extension Reader {
             return true
         }
         if word(index) == "day", dayGroup(index) != nil { return true }
-        let edge = isMark(index + 1, "-") ? index + 2 : index + 1
-        return isWord(index, "month quarter year") && isWord(edge, "end start")
-    }
-
-    /// "every hour and a half"
-    private func hourAndHalf(_ found: AmountFound) -> (amount: Amount, next: Int)? {
-        guard found.amounts == [Amount(count: 1, unit: .hour)] else { return nil }
-        if let next = after(found.next, "and a half") { return (Amount(count: 90, unit: .minute), next) }
-        // "every hour and 15 minutes"
-        guard word(found.next) == "and", let rest = amount(found.next + 1), rest.amounts.count == 1,
-            rest.amounts[0].unit == .minute, rest.amounts[0].count < 60, rest.amounts[0].count > 0
-        else { return nil }
-        return (Amount(count: 60 + rest.amounts[0].count, unit: .minute), rest.next)
+        return isWord(index, "month quarter year") && isWord(index + 1, "end start")
     }
 
     /// One interval of several parts: "every 1 hour and 30 minutes".
@@ -121,7 +115,7 @@ extension Reader {
     /// "daily", "hourly", "nightly"; also "once daily".
     private func frequencyWord(_ start: Int) throws(Refusal) -> KindsFound? {
         // "keep 14 daily and 8 weekly snapshots"
-        if number(start - 1) != nil, (0..<start).contains(where: { isWord($0, "keep retain store") }) { return nil }
+        if number(start - 1) != nil, mentions("keep retain store", in: 0..<start) { return nil }
         let index = word(start) == "once" ? start + 1 : start
         let text = word(index)
         switch text {
@@ -136,13 +130,15 @@ extension Reader {
         default: break
         }
         guard let amount = Lexicon.frequency(text) else { return nil }
-        let next = text == "everyday" ? index + 1 : isMark(index + 1, ":") ? index + 2 : index + 1
-        return ([.step(amount)], next)
+        return ([.step(amount)], text != "everyday" && isMark(index + 1, ":") ? index + 2 : index + 1)
     }
 
-    /// "at 10 minute intervals", "5 minutes apart"
+    /// "at 10 minute intervals", "5 minutes apart", "at an interval of 20 minutes"
     private func intervals(_ start: Int) throws(Refusal) -> KindsFound? {
-        let index = skipping(skipping(start, "at in on"), "a an")
+        let index = skipping(skipping(start, "at in on with"), "a an")
+        if let next = after(index, "interval of|intervals of"), let found = amount(next) {
+            return ([.step(try total(found.amounts))], found.next)
+        }
         guard !isWord(index - 1, "every each"), let found = amount(index), found.amounts.count == 1,
             isWord(found.next, "intervals interval") || index == start && word(found.next) == "apart"
         else { return nil }

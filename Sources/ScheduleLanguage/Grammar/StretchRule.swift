@@ -11,7 +11,7 @@ extension Reader {
             !isWord(word(start - 1) == "the" ? start - 2 : start - 1, "of from starting until")
         else { return nil }
         let ahead = isWord(index, "next following coming") ? 1 : 0
-        if isWord(index + 2, "after on 's") && unit != .week || word(index + 2) == "end" { return nil }
+        if word(index + 2) == "after" && unit != .week || word(index + 2) == "end" { return nil }
         return ([.period(unit, ahead: ahead)], index + 2)
     }
 
@@ -50,7 +50,7 @@ extension Reader {
         guard isWord(start, "the my our his her their your") else { return nil }
         var index = start + 1
         while index < min(start + 5, count),
-            kind(index) == .word && !endsPhrase(index) && unit(index) == nil
+            isWord(index) && !endsPhrase(index) && unit(index) == nil
                 || isMark(index, "-") && !tokens[index].isSpaced
         {
             index += 1

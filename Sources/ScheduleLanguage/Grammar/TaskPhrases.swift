@@ -13,12 +13,22 @@ struct TaskPhrases {
 
     init(reader: Reader, fragments: [Fragment]) {
         self.reader = reader
-        self.fragments = fragments.filter { !reader.isAttributive($0.kind, $0.range) }
+        let said = fragments.filter {
+            !reader.isAttributive($0.kind, $0.range) || reader.month($0.range.upperBound - 1) != nil
+        }
+        // "*daily* close tickets …": with no other schedule, a word of frequency in front is one.
+        let hasOther = said.contains { $0.kind.repeats && !reader.word($0.range.lowerBound - 1).hasSuffix("ed") }
+        let isFronted = !hasOther && (reader.isWord(1, Verbs.all) || reader.isPlural(2))
+        self.fragments = (isFronted ? fragments.filter { $0.range == 0..<1 && !said.contains($0) } : []) + said
         let runs = self.fragments.indices.filter { self.fragments[$0].kind.repeats }.prefix(12).map(run)
         schedule = runs.first { $0.contains(where: \.kind.isTime) } ?? runs.first ?? []
         guard let start = schedule.first?.range.lowerBound, let end = schedule.last?.range.upperBound else { return }
+        for aside in self.fragments
+        where !schedule.contains(aside) && isNoun(aside.range.lowerBound - 1) && isTooShort(aside.kind) {
+            ranges.append(aside.range)
+        }
         // A sentence that opens with its subject is a statement, whose verb must stay visible.
-        if isPlural(0) && start > 0 || reader.isWord(0, Sentence.determiners) && start > 0 { return }
+        if reader.isPlural(0) && start > 0 || reader.isWord(0, Sentence.determiners) && start > 0 { return }
         // "list orders placed *on weekends* every day"
         if schedule.count(where: \.kind.repeats) > 1, schedule.first?.kind.isDaysOfWeek == true, isParticiple(start - 1)
         {
@@ -45,8 +55,8 @@ struct TaskPhrases {
     /// Whether a fragment supplies something that the schedule still lacks.
     private func completes(_ kind: Fragment.Kind, _ run: ArraySlice<Fragment>) -> Bool {
         switch kind {
-        case .times, .minutes, .dayPart: !run.contains(where: \.kind.isClock)
-        case .window, .step: !run.contains(where: \.kind.isTime)
+        case .minutes, .dayPart: !run.contains(where: \.kind.isClock)
+        case .times, .window, .step: !run.contains(where: \.kind.isTime)
         case .zone, .except: true
         case .days, .monthDays, .dates:
             !run.contains(where: \.kind.isNamedDay)
@@ -66,7 +76,7 @@ struct TaskPhrases {
         guard let modifier else {
             if part.prefix(upTo: time).contains(where: isNoun), cannotLimit(time..<end) {
                 ranges.append(time..<end)
-            } else if kind.isLength, mayDescribeObject(time, in: part) {
+            } else if mayDescribeObject(kind, at: time, in: part) {
                 ask(time..<end)
             }
             return
@@ -94,10 +104,13 @@ struct TaskPhrases {
     private func beginsModifier(_ index: Int, in part: Range<Int>) -> Bool {
         if reader.isWord(index, "if when whenever whether") { return true }
         guard index > part.lowerBound + 1, isNoun(index - 1) else { return false }
-        if isClause(index) || reader.isWord(index, "ending coming") && isPlural(index - 1) { return true }
-        guard isNoun(index), !isPlural(index), !reader.isWord(index, "out off back") else { return false }
+        if isClause(index) || reader.isWord(index, "ending coming") && reader.isPlural(index - 1) { return true }
+        guard isNoun(index) || reader.isWord(index, "early late"), !reader.isPlural(index),
+            !reader.isWord(index, "out off back outside inside"),
+            !reader.word(index).hasSuffix("ly")
+        else { return false }
         return isParticiple(index) || reader.isWord(index - 2, "any every each")
-            || isPlural(index - 1) && !reader.isWord(index, Sentence.wanted)
+            || reader.isPlural(index - 1) && !reader.isWord(index, Sentence.wanted)
     }
 
     /// Whether the phrase looks back, compares, measures the activity or names what the object is for.
@@ -109,31 +122,51 @@ struct TaskPhrases {
             return reader.isWord(start, "for in") || reader.isWord(start - 1, "for of")
                 || reader.word(start - 3) == "with"
                 || isNoun(start - 1) && !reader.isJoint(start - 2) && schedule.contains(where: \.kind.isDay)
-        case .lasting(let length)?:
-            return schedule.contains {
-                if case .step(let step) = $0.kind { length.isShorter(than: step) } else { false }
-            }
+        case .period(_, ahead: 1)?, .months?: return reader.word(start) == "for" && isNoun(start - 1)
         case .refusal? where reader.word(start) == "for": return false
         case nil, .refusal?:
             return phrase.contains {
                 reader.isWord($0, "yesterday") || reader.lengthOfTime($0) != nil || isYear($0)
                     || reader.isWord($0, "last past previous") && reader.unit($0 + 1) != nil
             } && !phrase.contains { reader.isWord($0, "before after of every") && !isYear($0 + 1) }
-        default: return false
+        case let kind?: return isTooShort(kind)
         }
     }
 
-    /// "archive mail stale *for 14 days*", "close tickets in review *for 3 days*"; not "take the pills *for 14 days*".
-    private func mayDescribeObject(_ time: Int, in part: Range<Int>) -> Bool {
-        guard time > part.lowerBound + 2, isNoun(time - 1) else { return false }
+    /// Over before a second run: "swim *for 20 minutes* every Friday", "every Friday send the menu *for next week*".
+    private func isTooShort(_ kind: Fragment.Kind) -> Bool {
+        guard let length = kind.span, !kind.repeats,
+            let interval = schedule.filter(\.kind.repeats).compactMap(\.kind.span?.minutes).min()
+        else { return false }
+        return length.minutes <= interval
+    }
+
+    /// "archive mail stale *for 14 days*", "list people with birthdays *in April*", "… and keep it *for 14 days*"; not
+    /// "take the pills *for 14 days*".
+    private func mayDescribeObject(_ kind: Fragment.Kind, at time: Int, in part: Range<Int>) -> Bool {
+        let isBehindTask = (schedule.first?.range.lowerBound ?? 0) > 0 || kind.span == nil
+        let isOtherDeed =
+            reader.beginsDeed(part) || isBehindTask && reader.isWord(part.lowerBound, Verbs.all) && part.lowerBound > 0
+        if kind.isLength, isOtherDeed || time == part.lowerBound && (0..<time).contains(where: isClause) { return true }
+        guard time > part.lowerBound + 1, isNoun(time - 1) else { return false }
+        let preposition = (part.lowerBound..<time).last {
+            reader.isPlural($0 - 1) && reader.isWord($0, "in on under with")
+        }
+        if case .start = kind {
+            return reader.isPlural(time - 1) && reader.month(time + 1) != nil && fragment(at: time)?.range.count == 2
+        }
+        guard kind.isLength else {
+            return preposition == time - 2 && kind != .filler || reader.after(time, "for this") != nil
+        }
         let isBare = isNoun(time - 2) && !reader.isWord(time - 2, Verbs.pure) && !hasArticle(before: time, in: part)
-        return reader.after(time, "for the") != nil || isBare && !isPlural(time - 1)
-            || (part.lowerBound..<time).contains { isPlural($0) && reader.isWord($0 + 1, "in on under with") }
+        return time > part.lowerBound + 2
+            && (reader.after(time, "for the") != nil || isBare && !reader.isPlural(time - 1) || preposition != nil)
     }
 
     /// Whether the schedule, or another one, continues here.
     private func resumesSchedule(_ index: Int, isFirst: Bool) -> Bool {
-        if reader.word(index) == "at", reader.isClockToken(index + 1) { return true }
+        let isOfNoun = isFirst && isNoun(index - 1) && schedule.contains(where: \.kind.isClock)
+        if reader.word(index) == "at", reader.isClockToken(index + 1) { return !isOfNoun }
         guard let found = fragment(at: index), found.range.lowerBound == index else { return false }
         return completes(found.kind, schedule) || reader.isJoint(index - 1) && (found.kind.repeats || found.kind.isTime)
             || reader.isWord(index, "every each") || !isFirst && reader.isWord(index, "until starting")
@@ -156,19 +189,14 @@ struct TaskPhrases {
     }
 
     private func isNoun(_ index: Int) -> Bool {
-        reader.kind(index) == .word && fragment(at: index) == nil && WordRole.of(index, in: reader) == .thing
-    }
-
-    private func isPlural(_ index: Int) -> Bool {
-        reader.isWord(index, "anything everything anyone everyone anybody everybody people")
-            || reader.word(index).hasSuffix("s") && !["ss", "us", "'s"].contains(where: reader.word(index).hasSuffix)
+        reader.isWord(index) && fragment(at: index) == nil && WordRole.of(index, in: reader) == .thing
     }
 
     private func isParticiple(_ index: Int) -> Bool {
-        reader.word(index).hasSuffix("ed") && !reader.word(index).hasSuffix("eed") && !isPlural(index + 1)
-            || reader.word(index).hasSuffix("ing") && isPlural(index - 1) || reader.word(index).hasSuffix("due")
+        reader.word(index).hasSuffix("ed") && !reader.word(index).hasSuffix("eed") && !reader.isPlural(index + 1)
+            || reader.word(index).hasSuffix("ing") && reader.isPlural(index - 1) || reader.word(index).hasSuffix("due")
             || reader.isWord(index, "bought sold sent paid made left taken written held")
-            || reader.word(index).hasPrefix("un") && !reader.word(index).hasPrefix("uni") && !isPlural(index + 1)
+            || reader.word(index).hasPrefix("un") && !reader.word(index).hasPrefix("uni") && !reader.isPlural(index + 1)
     }
 
     private func hasArticle(before index: Int, in part: Range<Int>) -> Bool {

@@ -5,13 +5,10 @@ extension Reader {
     func times(_ start: Int) throws(Refusal) -> TimesFound? {
         var index = after(start, "on the dot of") ?? start
         var isIntroduced = index > start
-        if word(index) == "by", number(index + 1) != nil, index + 2 == count || isMark(index + 2, ",") {
-            // "every Friday by 12"
-            (isIntroduced, index) = (true, index + 1)
-        } else if word(index) == "for", isWord(index - 1, "alarm reminder"), unit(index + 2) == nil,
-            !isWord(index + 2, "to")
+        // "every Friday by 12", "set an alarm for 7"
+        if word(index) == "by" && number(index + 1) != nil && (index + 2 == count || isMark(index + 2, ","))
+            || after(index - 1, "alarm for|reminder for") != nil && unit(index + 2) == nil && !isWord(index + 2, "to")
         {
-            // "set an alarm for 7"
             (isIntroduced, index) = (true, index + 1)
         } else if isWord(index, "at around about approximately circa exactly") {
             let isAt = word(index) == "at"
@@ -37,9 +34,10 @@ extension Reader {
 
     /// "at 9, no, 10"; not "in two hours, no, three"
     private func correctsHour(_ index: Int) -> Bool {
-        correction(before: index, behind: -1).map { words in
-            (0..<words.lowerBound).contains { isClockToken($0) || isWord($0, "at am pm") }
-        } ?? false
+        !isWord(index)
+            && correction(before: index, behind: -1).map { words in
+                (0..<words.lowerBound).contains { isClockToken($0) || isWord($0, "at am pm") }
+            } == true
     }
 
     /// "tomorrow 9", "Mondays 8, Fridays 10": a bare hour right behind a day.
@@ -55,7 +53,7 @@ extension Reader {
             weekday(index - 1) != nil || dayGroup(index - 1) != nil || unit(index - 1) == .month
             || month(index - 1) != nil
         // "backup 0100 and 1300", "Mondays 1500", "1500 daily"
-        if isHourOfDay(index) {
+        if isHourOfDay(index), month(index - 1) == nil || year(index) == nil {
             let opens = index == 0 || isJoint(index - 1) || isMark(index - 1, ":") || word(index - 1) == "job"
             if tokens[index].text.utf8.first == UInt8(ascii: "0") || isBehindWeekday
                 || opens && isWord(index + 1, "daily every each on weekdays")
@@ -104,7 +102,7 @@ extension Reader {
         }
         // "feed the cat 6 tomorrow morning", not "clean room 6 tomorrow"
         if index > 0, let hour = number(index), (1...12).contains(hour), isWord(index + 1, "today tomorrow tonight"),
-            kind(index - 1) == .word, !isWord(index - 1, Self.numbered),
+            isWord(index - 1), !isWord(index - 1, Self.numbered),
             !isWord(index - 1, "level step version for of to and the in"), !isClockToken(index + 2),
             !isWord(index + 2, "at")
         {
@@ -130,14 +128,10 @@ extension Reader {
             start == 0 || endsPhrase(start - 1) || isWord(start - 1, "job backup me report task"),
             !isWord(start - 1, "every each in the my of on")
         else { return false }
-        var index = start
-        while let value = number(index), (0...24).contains(value) {
-            if index > start, meridiem(index + 1) != nil || word(index + 1) == "o'clock" { return true }
-            guard let separated = listSeparator(index + 1) else { return false }
-            index = separated
-        }
-        if case .clock(let clock)? = kind(index) { return index > start && clock.hasMeridiem }
-        return false
+        let (hours, next) = numbers(start)
+        guard hours.allSatisfy({ $0 <= 24 }), rangeSeparator(start + 1) == nil else { return false }
+        if case .clock(let clock)? = listSeparator(next).flatMap(kind) { return clock.hasMeridiem }
+        return hours.count > 1 && isWord(next, "am pm o'clock")
     }
 
     /// The next time of a list: ", 10", "and 6pm", "and at 8".
@@ -151,14 +145,16 @@ extension Reader {
         // "every night at 1, 16 to 27 March"
         if number(place) != nil, place < lastMonth, try dateItem(place) != nil { return nil }
         let isSpelledAt = place > separated
-        guard let found = try clock(place, allowsBareHour: true) else { return nil }
+        guard let found = try clock(place, allowsBareHour: true), number(place) == nil || unit(found.next) == nil else {
+            return nil
+        }
         // "every day at 2am and also at 2pm on Mondays"
         if word(separated) == "also", word(found.next) == "on", dayNames(found.next + 1) != nil { return nil }
         // "at 9am and 2 pills": a bare number in a list must end there.
         let isBare = found.clock.reading == .face && found.next == place + 1
         if isBare, !isSpelledAt, !endsPhrase(found.next) { return nil }
         // "… and one for Friday"
-        if isBare, unit(found.next) != nil || isWord(found.next, "for at") && tokens[place].text == "one" { return nil }
+        if isBare, isWord(found.next, "for at"), tokens[place].text == "one" { return nil }
         if isOr { throw .clarify("choice_of_times", "The prompt offers a choice of times; say which one is meant.") }
         return found
     }

@@ -21,13 +21,22 @@ extension Reader {
         {
             return (.unknownDays(quote(index + 1..<last + 1)), last + 1)
         }
+        // "on payday", "on my birthday", where no date says which day that is
+        let named = skipping(index + 1, "my our his her their")
+        if word(index) == "on", ["day", "days"].contains(where: word(named).hasSuffix),
+            WordRole.of(named, in: self) == .thing,
+            endsPhrase(named + 1) || isWord(named + 1, Verbs.all),
+            !(0..<count).contains(where: { month($0) ?? ordinal($0) != nil })
+        {
+            return (.unknownDays(word(named)), named + 1)
+        }
         // "every school night", "each match day"
         if isWord(index, "every each"), !word(index + 1).isEmpty, isWord(index + 2, "day night evening morning") {
             return (.unknownDays(quote(index + 1..<index + 3)), index + 3)
         }
         // "Could you move the Friday sync to Thursday?"
         if word(index) == "to", index > 1, weekday(index + 1) != nil || isClockToken(index + 1),
-            (0..<index).contains(where: { isWord($0, "move change shift reschedule postpone") })
+            mentions("move change shift reschedule postpone", in: 0..<index)
         {
             return (.changeOfSchedule, index + 2)
         }
@@ -117,12 +126,6 @@ extension Reader {
         if word(index) == "later", isWord(index + 1, "tonight this") { return nil }
         // "some Tuesday in May"
         if word(index) == "some", weekday(index + 1)?.isPlural == false { return (.vague, index + 2) }
-        // "a random recipe"
-        if word(index) == "random", isWord(index - 1, "a the some"), unit(index + 1) == nil, weekday(index + 1) == nil,
-            !isWord(index + 1, "time times moment")
-        {
-            return nil
-        }
         if isWord(index, Self.vagueWords) { return isWord(index - 1, "for until too") ? nil : (.vague, index + 1) }
         // "in summer": other months in other countries
         if isWord(index, "in next this every each during"), isWord(index + 1, "summer winter spring autumn"),
@@ -139,12 +142,12 @@ extension Reader {
         """
         soon later sometime sometimes regularly periodically occasionally often frequently eventually someday asap \
         whenever continuously constantly intermittently infrequently rarely seldom shortly anytime repeatedly \
-        routinely recently randomly random
+        routinely recently randomly
         """)
 
     private static let vaguePhrases = PhraseTable(
         """
         from time to time|now and then|now and again|once in a while|every so often|at some point|some time|as needed
-        at random|as usual|same time|at this time|the usual time|at your convenience|in due course|or so|at times|last thing|closing time
+        at random|as usual|same time|at this time|the usual time|at your convenience|in due course|or so|at times|last thing|closing time|random time|random times|random moment
         """)
 }

@@ -70,8 +70,6 @@ extension Reader {
                 skipping(from.next + 1, "at"),
                 isIntroduced: isIntroduced || isDash || from.clock.reading != .face || followsDays(start))
         else { return nil }
-        // "from 1 to 20 April"
-        if month(to.next) != nil, number(to.next - 1) != nil { return nil }
         if !isIntroduced, from.clock.reading == .face, to.clock.reading == .face, !followsDays(start) { return nil }
         var last = to.clock
         // "past every hour from 8 through 18": with the whole of the last hour.

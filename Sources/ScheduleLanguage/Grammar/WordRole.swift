@@ -36,18 +36,16 @@ enum WordRole {
         case .word: break
         }
         let word = reader.word(index)
-        // "well no. 9"
-        if word == "no", reader.isMark(index + 1, "."), reader.number(index + 2) != nil { return .thing }
         // "Mo, Mi, Fr": days in another language
-        if reader.isWord(index, "mo di mi do fr sa su tu th"), reader.kind(index - 1) == .mark,
-            reader.kind(index + 1) == .mark
+        if reader.isWord(index, "mo di mi do fr sa su tu th"), reader.isMark(index - 1),
+            reader.isMark(index + 1)
         {
             return .name
         }
         // "year 11"
         if word == "year", reader.number(index + 1) != nil { return .thing }
-        // "the X-ray archive"
-        if word == "x", reader.isMark(index + 1, "-") { return .thing }
+        // "the X-ray archive", "swim x 20 mins"
+        if word == "x", reader.isMark(index + 1, "-") || reader.lengthOfTime(index + 1) != nil { return .thing }
         if index == 0, reader.isWord(0, Sentence.courtesies) { return .joint }
         // "scale the pool down *to* 3", "turn the heating up to 21", "preheat the oven to 200"
         let level = word == "up" && reader.word(index + 1) == "to" ? index + 2 : index + 1
@@ -62,10 +60,6 @@ enum WordRole {
         if word == "each", index > 0, reader.number(index - 1) != nil || reader.kind(index - 1) == .opaque {
             return .thing
         }
-        // "the early shift"
-        if reader.isWord(index, "early late"), reader.endsPhrase(index + 1) == false, reader.unit(index + 1) == nil {
-            return .thing
-        }
         // "start it up again"
         if reader.isWord(index, "start end"), reader.isWord(index + 1, "it them") { return .thing }
         // "the failed jobs from yesterday"
@@ -76,7 +70,7 @@ enum WordRole {
         if word == "but", reader.isWord(index + 1, Verbs.all) || reader.isWord(index + 1, Sentence.pronouns) {
             return .joint
         }
-        if word == "since", index == 0 || reader.kind(index - 1) == .mark { return .opener }
+        if word == "since", index == 0 || reader.isMark(index - 1) { return .opener }
         // "10 minutes of Spanish"
         if word == "of", reader.unit(index - 1) != nil, reader.number(index - 2) != nil { return .article }
         if reader.beginsComment(index) { return .opener }
@@ -105,7 +99,7 @@ enum WordRole {
     private static let joints = WordSet(
         """
         of in on at for by to with from as up than over under and or then also plus n just only please thanks it is are be \
-        again me us him them exactly around though lol
+        again me us him them exactly around though too lol
         """)
     private static let names = WordSet(
         """

@@ -60,18 +60,12 @@ extension Reader {
         // "at 12:30 eat something"
         if isWord(index, Verbs.all), !tokens[index].isCapitalised { return nil }
         let next = afterZoneNoun(index + 1)
-        let isLong = ["eastern", "central", "mountain", "pacific", "zulu"].contains(word(index))
         // "est", "ct", "art", "eat" and "west" are words too: they need a time before them or "time" behind them.
         // "HST remittance" is a tax
         let isAlone = index == 0 || isClockToken(index - 1) || endsPhrase(next)
-        guard followsTime || next > index + 1 || !isLong && isAllCapitals(index) && isAlone && index > 0 else {
-            return nil
-        }
-        if isLong, !followsTime, next == index + 1 { return nil }
-        return (identifier, next)
+        let isCapitals = tokens[index].isCapitalised && word(index).utf8.count <= 4 && word(index) != "zulu"
+        return followsTime || next > index + 1 || isCapitals && isAlone && index > 0 ? (identifier, next) : nil
     }
-
-    private func isAllCapitals(_ index: Int) -> Bool { tokens[index].isCapitalised && word(index).utf8.count <= 4 }
 
     /// "time", "standard time", "daylight time", "timezone" behind a zone.
     private func afterZoneNoun(_ start: Int) -> Int {

@@ -3,7 +3,7 @@ extension Sentence {
     /// The place behind what stands there, if that is said in front of the sentence.
     func skipped(_ index: Int) -> Int? {
         if signal.covers(index) { return frontedTimeEnd(index) }
-        if reader.tokens[index].kind == .mark || reader.tokens[index].kind == .opaque && index == range.lowerBound {
+        if reader.isMark(index) || reader.tokens[index].kind == .opaque && index == range.lowerBound {
             return index + 1
         }
         if let next = Self.courtesyPhrases.end(in: reader, at: index) { return next }
@@ -16,10 +16,12 @@ extension Sentence {
         let end = (start..<range.upperBound).first { !signal.covers($0) } ?? range.upperBound
         let isAdverb = reader.isWord(start, Self.timeOpeners) || reader.number(start) != nil || end > start + 2
         let isFollowed =
-            end == range.upperBound || reader.tokens[end].kind == .mark
+            end == range.upperBound || reader.isMark(end)
             || [Verbs.pure, Verbs.finite, Verbs.finiteOrPlural, Self.pronouns, Self.courtesies]
                 .contains { reader.isWord(end, $0) }
-            || reader.isWord(end, Verbs.all) && reader.isWord(end + 1, Self.determiners)
+            || reader.isWord(end + 1, Self.determiners)
+            // "daily *close tickets* stale for 14 days": two signs of an order
+            || [reader.isWord(end, Verbs.all), reader.isPlural(end + 1), hasTaskPhrase].count(where: \.self) > 1
         return isAdverb || isFollowed ? end : nil
     }
 
@@ -31,7 +33,7 @@ extension Sentence {
             }), !reader.isWord(index, Verbs.all)
         else { return nil }
         let isName = (index..<end).allSatisfy { place in
-            reader.kind(place) == .word && !signal.covers(place) && !reader.isWord(place, Self.speaking)
+            reader.isWord(place) && !signal.covers(place) && !reader.isWord(place, Self.speaking)
                 && !reader.isWord(place, Self.pronouns) && !reader.word(place).hasSuffix("ing")
         }
         return isName ? end + 1 : nil

@@ -6,9 +6,7 @@ extension Sentence {
             return isVerbForm(next) || reader.word(next).hasSuffix("ed") || reader.word(next) == "met"
         }
         // "Let Bob know on Friday"
-        if reader.word(index) == "let", (index + 2...index + 4).contains(where: { reader.word($0) == "know" }) {
-            return true
-        }
+        if reader.word(index) == "let", reader.mentions("know", in: index + 2..<index + 5) { return true }
         // "the nurse said to lie down at 1pm each day", "I want you send me the list"
         let told = (index..<index + 5).lazy.compactMap { Self.told.end(in: reader, at: $0) }.first
         if let told, isOrder(told), reader.word(told) != "back" { return true }
@@ -23,9 +21,9 @@ extension Sentence {
 
     /// The place behind "can you", "I want you to", "would you mind" and their like.
     func politeEnd(_ index: Int) -> Int? {
-        guard var next = [Self.asking, Self.polite].compactMap({ $0.end(in: reader, at: index) }).max() else {
-            return nil
-        }
+        // Not in `asking`, because the subject of the job keeps them.
+        let kept: StaticString = "make sure that|make sure|let me know|could we have"
+        guard var next = Self.asking.end(in: reader, at: index) ?? reader.after(index, kept) else { return nil }
         while reader.isWord(next, "please kindly possibly maybe just also perhaps") {
             next += 1
         }
@@ -40,18 +38,13 @@ extension Sentence {
         it would be great if you could|if you could|can i get|can i have|could i get|could i have|may i have|can we get|can we have|could we get|don't forget
         do not forget|don't forget to|do not forget to|don't let me|do not let me|be sure to|make sure to|make sure you|remember to|go ahead and|try to
         you should|you must|you need to
-        """)
-
-    /// Also said before it, but kept in the subject of the job.
-    private static let polite = PhraseTable(
-        """
         can u|could u|shall we|may we|can someone|could someone|can somebody|would you be able to|are you able to|would you be so kind as to
         i need you guys to|i want you guys to|i need someone to|we need someone to|we'd like you to|need you to|want you to|is it possible for you to
         any chance you could|any chance you can|is there a way to|i was wondering if you could|i was wondering if you can|i wonder if you could
         i was hoping you could|i'd appreciate it if you could|it would be nice if you could|it would be helpful if you could|it'd be great if you could
-        if you would|i'd be grateful if you could|do me a favor and|may i get|could we have|can i please get|can i set|can i schedule|can i book|dont forget
-        never forget|dont let me|don't let us|make sure|make sure that|feel free to|help me remember|help me schedule|help me set|help me plan
-        help me to remember|don't fail to|let me know|you have to|can you help me|don't miss|do not miss|let me remember|see to it that|don't hesitate to
+        if you would|i'd be grateful if you could|do me a favor and|may i get|can i please get|can i set|can i schedule|can i book|dont forget
+        never forget|dont let me|don't let us|feel free to|help me remember|help me schedule|help me set|help me plan
+        help me to remember|don't fail to|you have to|can you help me|don't miss|do not miss|let me remember|see to it that|don't hesitate to
         i want that you|i need that you|i'd like that you|is possible to|it is possible to|would be possible to
         """)
 
@@ -61,15 +54,13 @@ extension Sentence {
     private func wantsSomething(_ index: Int) -> Bool {
         guard let next = Self.wishes.end(in: reader, at: index) else { return false }
         if reader.word(next) == "to" { return Self.wishedDeeds.end(in: reader, at: next) != nil }
-        if wantsRun(next) { return true }
-        // "I'd like the KPI deck in my inbox every Sunday"
-        if reader.isWord(next - 1, "like need want"), reader.isWord(next, Self.determiners),
-            (next..<range.upperBound).contains(where: {
-                signal.covers($0) && (reader.isWord($0, "every each") || Lexicon.weekday(reader.word($0)) != nil)
-            })
-        {
-            return true
+        // A thing with a verb and a time, or anything again and again: "I need the probe to run at 7", "I want bills paid monthly".
+        let times = (next..<range.upperBound).filter(signal.covers)
+        let hasVerb = times.contains {
+            Verbs.isPast(reader.word($0 - 1)) || reader.mentions("to down", in: $0 - 4..<$0)
         }
+        if hasVerb, reader.isWord(next, "the my our") { return true }
+        if times.contains(where: { reader.isWord($0, "every each") || reader.frequency($0) != nil }) { return true }
         // The thing must be near: "a daily summary of sales".
         return (next..<min(next + 6, range.upperBound)).contains { reader.isWord($0, Self.wanted) }
     }
@@ -86,25 +77,6 @@ extension Sentence {
         invoice invoices appointment booking standup recap cron snapshot statement list timer reservation report's slot sent emailed delivered \
         reminded notified reminding
         """)
-
-    /// "I need the probe to run every 7 minutes", "we'd like the lights to be switched off at 10"
-    private func wantsRun(_ thing: Int) -> Bool {
-        guard reader.isWord(thing, Self.determiners) else { return false }
-        return (thing + 2..<max(range.upperBound, thing + 2)).contains { index in
-            // "we want the test servers shut down at 19:00"
-            if signal.covers(index),
-                Verbs.isPast(reader.word(index - 1)) || reader.after(index - 2, "shut down") != nil
-            {
-                return true
-            }
-            guard reader.word(index - 1) == "to" else { return false }
-            if reader.isWord(index, "be get") {
-                return Verbs.isPast(reader.word(index + 1)) || reader.isWord(index + 1, "sent run")
-            }
-            return reader.isWord(index, "run start happen repeat fire trigger execute")
-                || reader.word(index) == "go" && reader.isWord(index + 1, "on off out up live")
-        }
-    }
 
     private static let wishes = PhraseTable(
         """
@@ -123,8 +95,9 @@ extension Sentence {
 
     /// An imperative: a verb without a subject.
     private func isOrder(_ index: Int) -> Bool {
-        guard !signal.covers(index), reader.isWord(index, Verbs.all), !isBareAuxiliary(index) else { return false }
+        guard !signal.covers(index), !isBareAuxiliary(index) else { return false }
         let next = index + 1
+        guard reader.isWord(index, Verbs.all) else { return index == opening && isUnknownVerb }
         if reader.isWord(index, "talk speak chat"), reader.isWord(next, "to with"), reader.word(next + 1) == "you" {
             return false
         }
@@ -135,13 +108,8 @@ extension Sentence {
         {
             return false
         }
-        if reader.word(index) == "write", !signal.isFound,
-            (next..<min(next + 3, range.upperBound)).contains(where: {
-                reader.isWord($0, "poem story essay song code function haiku joke script")
-            })
-        {
-            return false
-        }
+        let isProse = reader.mentions("poem story essay song code function haiku joke script", in: next..<next + 3)
+        if reader.word(index) == "write", isProse, !signal.isFound { return false }
         // "Schedule meeting tomorrow", "plan day", "run job" are orders; "book club", "call center", "test drive" things.
         if reader.isWord(next, Self.compoundHeads), !reader.isWord(index, Verbs.pure) || reader.word(index) == "book" {
             return !reader.isWord(index, "book call report test play release") && reader.word(next) != "of"
@@ -149,6 +117,14 @@ extension Sentence {
         }
         if reader.isWord(index, Verbs.alsoNouns) { return takesObject(next) }
         return !isVerbForm(next) || reader.isWord(index, "remind go send get put take bring give")
+    }
+
+    /// "*anonymise* the records every night": only a verb stands before an article where no other verb follows.
+    private var isUnknownVerb: Bool {
+        signal.isFound && reader.isWord(opening + 1, "the my our all") && !signal.covers(opening + 1)
+            && opensWithoutSubject
+            && !["s", "ing", "ed"].contains(where: reader.word(opening).hasSuffix)
+            && !reader.isWord(opening, Verbs.finite)
     }
 
     /// Ask for an answer at once, not for a schedule.
@@ -172,9 +148,7 @@ extension Sentence {
                 range.contains(next) && reader.tokens[next].isCapitalised
                 || range.contains(next + 1) && reader.isWord(next + 1, Verbs.all)
             // "have a summary emailed to me"
-            let isOrdered = (next..<range.upperBound).contains {
-                reader.isWord($0, "sent emailed mailed posted delivered")
-            }
+            let isOrdered = reader.mentions("sent emailed mailed posted delivered", in: next..<range.upperBound)
             return !isOrdered && reader.isWord(next, "a an")
                 || !isSomebody && !reader.isWord(next, Self.determiners)
         case "do", "be": return !reader.isWord(next, Self.determiners)
@@ -196,7 +170,7 @@ extension Sentence {
         // "Review weekly numbers", "check tomorrow's list": the time belongs to the object.
         let isAttribute =
             (Lexicon.frequency(reader.word(index)) != nil || reader.word(index).hasSuffix("'s"))
-            && reader.kind(index + 1) == .word && !signal.covers(index + 1) && !reader.endsPhrase(index + 1)
+            && reader.isWord(index + 1) && !signal.covers(index + 1) && !reader.endsPhrase(index + 1)
         if isTime && !isAttribute || reader.isWord(index, Self.nounFollowers) { return false }
         // "call grandpa on Sundays, he loves that": up to the time
         // and "reassign tickets nobody answered" up to the clause about them
@@ -218,18 +192,11 @@ extension Sentence {
                 reader.isWord(index + 1, "me us")
             else { return false }
             // "the party is at 6pm can you remind me"
-            if reader.word(index - 1) == "you", reader.isWord(index - 2, "can could will would") { return true }
-            // "so every Tuesday at 9pm tell me"
-            if signal.covers(index - 1),
-                reader.word(index) == "remind"
-                    || (range.lowerBound..<index).contains(where: { reader.word($0) == "so" })
-            {
-                return true
-            }
-            return index == opening + 1 && reader.tokens[opening].isCapitalised
-                && !reader.isWord(opening, Self.pronouns)
+            if reader.word(index - 1) == "you" { return reader.isWord(index - 2, "can could will would") }
+            return signal.covers(index - 1)
+                || index == opening + 1 && !reader.isWord(opening, Self.pronouns) && !isFinite(index)
                 || reader.isWord(opening, Self.subordinators)
-                    && !reader.isWord(index - 1, "to will would should can could they we you i and don't didn't")
+                    && !reader.isWord(index - 1, "to will would should can could they we i and don't didn't")
         }
     }
 

@@ -3,8 +3,6 @@ extension Sentence {
     /// "The meeting is …", "We ship …", "Will called …". A time alone is no subject: "tomorrow works".
     var isStatement: Bool {
         if reader.isWord(opening, Self.subordinators) { return hasStatementBehindComma }
-        // "every day at 8, sorry, I meant 8:30"
-        if reader.correction(opening) != nil { return false }
         if reader.isWord(opening, Self.pronouns) { return opening + 1 < range.upperBound }
         return hasFiniteVerb || isAboutTime
     }
@@ -15,9 +13,9 @@ extension Sentence {
             let verb = (opening..<range.upperBound).first(where: { !signal.covers($0) }),
             reader.isWord(verb, "is was isn't wasn't")
         else { return false }
-        return !(verb + 1...verb + 3).contains {
-            reader.isWord($0, "fine good great ok okay better best perfect possible works alright ideal free open")
-        }
+        return !reader.mentions(
+            "fine good great ok okay better best perfect possible works alright ideal free open",
+            in: verb + 1..<verb + 4)
     }
 
     /// "When it rains, we stay at home on Mondays", "When it rains, the kids are at home".
@@ -45,7 +43,7 @@ extension Sentence {
             if isRelative { continue }
             // "The meeting's at 3", "Bob's out"; not "dinner at Mario's on Friday"
             if reader.word(index).hasSuffix("'s"),
-                !(index - 2..<index).contains(where: { reader.isWord($0, "at to from by near") }),
+                !reader.mentions("at to from by near", in: index - 2..<index),
                 reader.isWord(index + 1, "at on in out off not always usually coming going here over due been every")
             {
                 return true
@@ -54,7 +52,7 @@ extension Sentence {
                 return false
             }
             if isFinite(index), hasSubject { return true }
-            if reader.tokens[index].kind != .mark { hasSubject = true }
+            if !reader.isMark(index) { hasSubject = true }
         }
         return false
     }
@@ -71,10 +69,6 @@ extension Sentence {
                     || reader.isWord(index + 1, Verbs.all) || reader.isWord(index + 1, Verbs.plain)
                     || signal.covers(index + 1))
         }
-        // "the boards"
-        if reader.isWord(index, "boards docks lands sets"), !range.contains(index + 1) { return false }
-        // "choir practice, always on Thursdays"
-        if word == "always", signal.covers(index + 1) { return false }
         if Verbs.finite.contains(word) { return !reader.isWord(index - 1, "to the a an my") }
         if Verbs.isThirdPerson(word) || Verbs.finiteOrPlural.contains(word)
             || reader.isWord(index, "covers drives notes")
@@ -95,7 +89,7 @@ extension Sentence {
         // "archive completed", "flush expired sessions"
         if index == opening + 1, reader.isWord(opening, Verbs.all) {
             let isBeforeNoun =
-                reader.kind(index + 1) == .word && !signal.covers(index + 1)
+                reader.isWord(index + 1) && !signal.covers(index + 1)
                 && !reader.isWord(index + 1, "at on in by for to with from after before without successfully again")
             if isBeforeNoun || reader.isWord(opening, Verbs.pure) { return true }
         }
@@ -127,7 +121,7 @@ extension Sentence {
         if isNote, reader.word(index + 1) == "to", reader.isWord(index, sent) { return false }
         if reader.isWord(index + 1, "the a an my our your his her me us him them it to up out off down") { return true }
         return reader.isWord(index, Verbs.finiteOrPlural)
-            && (!range.contains(index + 1) || reader.tokens[index + 1].kind == .mark || signal.covers(index + 1)
+            && (!range.contains(index + 1) || reader.isMark(index + 1) || signal.covers(index + 1)
                 || reader.isWord(index + 1, "at on in for with from by"))
     }
 
@@ -135,11 +129,8 @@ extension Sentence {
     private func isBehindPlural(_ index: Int) -> Bool {
         let before = reader.word(index - 1)
         guard index > opening, !before.isEmpty, !signal.covers(index - 1) else { return false }
-        let isPlural =
-            before.hasSuffix("s") && !before.hasSuffix("ss") && !before.hasSuffix("'s") && before.utf8.count > 3
-            || reader.isWord(index - 1, "people children men women kids folks staff police feet mice data")
         let isPair = index - 3 >= opening && reader.word(index - 2) == "and" && reader.tokens[index - 1].isCapitalised
-        return isPlural && !Self.pronouns.contains(before) || isPair
+        return reader.isPlural(index - 1) && before.utf8.count > 3 && !Self.pronouns.contains(before) || isPair
             || reader.isWord(index - 1, "we they i you") && index - 1 > opening
                 && !reader.isWord(index - 2, "that which if when what how")
     }

@@ -55,9 +55,11 @@ struct Sentence {
     }
 
     /// "*revoke* tokens unused for 90 days daily": with no subject, what precedes the words that `TaskPhrases` hid is a verb.
-    var isRecurringTask: Bool {
-        range.contains { reader.tokens[$0].text.isEmpty } && range.contains(opening) && !hasFiniteVerb
-            && WordRole.of(opening, in: reader) == .thing && !isYesNoQuestion && !reader.isWord(opening, Self.pronouns)
+    var isRecurringTask: Bool { hasTaskPhrase && opensWithoutSubject }
+    var hasTaskPhrase: Bool { range.contains { reader.tokens[$0].text.isEmpty } }
+
+    var opensWithoutSubject: Bool {
+        range.contains(opening) && WordRole.of(opening, in: reader) == .thing && !isStatement && !isYesNoQuestion
     }
 
     /// "please" asks, unless it introduces a statement: "Please note that …".

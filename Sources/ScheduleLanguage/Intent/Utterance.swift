@@ -22,6 +22,9 @@ struct Utterance {
         let asked = (0..<reader.count).first {
             reader.isWord($0, "remind wake nudge ping") && reader.isWord($0 + 1, "me us")
                 || reader.word($0) == "reminder" && $0 < 3
+                // "My rent is late, so email me"
+                || reader.isWord($0 - 1, "so you") && reader.isWord($0 + 1, "me us him her them")
+                    && reader.isWord($0, Verbs.all)
         }
         verbIndex = asked ?? openingVerb
     }
@@ -44,16 +47,15 @@ struct Utterance {
         reader.word(index) == "let" && reader.word(index + 2) == "know"
             || reader.isWord(
                 index, "set add create make schedule give get put send need have want let forget remember reminder")
-                && (index...index + 4).contains {
-                    reader.isWord($0, "reminder reminders alarm alert forget reminded miss remember")
-                }
+                && reader.mentions(
+                    "reminder reminders alarm alert forget reminded miss remember", in: index..<index + 5)
     }
 
     /// "book the room", "schedule a meeting": what takes its time.
     var isBooking: Bool { verbIndex.map { reader.isWord($0, "book block reserve schedule plan meet have") } ?? false }
 
     /// "wake me at 6", "alarm 6.40"
-    var isAlarm: Bool { (0..<reader.count).contains { reader.isWord($0, "wake alarm") } }
+    var isAlarm: Bool { reader.mentions("wake alarm") }
 
     /// Whether it is about something that people do or are told by day; not "clear /tmp on srv3".
     var isOfPeople: Bool {
@@ -76,7 +78,7 @@ struct Utterance {
 
     /// The words that are left and carry something by themselves.
     private var significant: [Int] {
-        (0..<reader.count).filter { !taken[$0] && reader.tokens[$0].kind != .mark && !reader.isWord($0, Self.glue) }
+        (0..<reader.count).filter { !taken[$0] && !reader.isMark($0) && !reader.isWord($0, Self.glue) }
     }
 
     private static let glue = WordSet(
@@ -92,51 +94,26 @@ struct Utterance {
     private var openingVerb: Int? {
         var index = 0
         while index < reader.count {
-            if taken[index] || reader.tokens[index].kind == .mark {
+            // "Hey Bob, …": the name goes with the greeting.
+            let isName =
+                reader.isWord(index - 1, "hey hi hello dear") && reader.isMark(index + 1, ",")
+                && !reader.isWord(index, Verbs.all)
+            if taken[index] || reader.isMark(index) || isName {
                 index += 1
-            } else if let next = courtesyEnd(index) ?? requestBehindReason(index)
-                ?? Sentence.asking.end(in: reader, at: index) ?? Self.openers.end(in: reader, at: index)
-            {
+            } else if let next = Sentence.asking.end(in: reader, at: index) ?? Self.openers.end(in: reader, at: index) {
                 index = next
             } else {
-                return reader.tokens[index].kind == .word ? index : nil
+                return reader.isWord(index) ? index : nil
             }
         }
         return nil
     }
 
-    private func courtesyEnd(_ index: Int) -> Int? {
-        // "Hey Bob, remind me": the name goes with the greeting.
-        if reader.isWord(index, "hey hi hello dear"), reader.isMark(index + 2, ","),
-            !reader.isWord(index + 1, Verbs.all)
-        {
-            return index + 3
-        }
-        // Not "first", "great" or "right", which may begin the name of the thing: "first aid course".
-        let isCourtesy = reader.isWord(
-            index, "please hey hi hello ok okay so well and also kindly just dear yo alright then thanks the but now")
-        return isCourtesy ? index + 1 : nil
-    }
-
-    /// "I keep forgetting the bins, can you remind me …", "My rent is late, so email me …": the request behind the reason
-    /// for it, when the reason says nothing of when.
-    private func requestBehindReason(_ index: Int) -> Int? {
-        guard reader.isWord(index, Sentence.pronouns) || reader.isWord(index, "my our his her their") else {
-            return nil
-        }
-        for mark in (index..<reader.count).prefix(while: { !taken[$0] })
-        where reader.isMark(mark, ",.;") {
-            let clause = reader.skipping(mark + 1, "so then and please")
-            let isSaidSo = clause > mark + 1 && reader.isWord(clause, Verbs.send)
-            let asksYou = reader.isWord(clause, "can could would will") && reader.word(clause + 1) == "you"
-            if asksYou || isSaidSo || reader.isWord(clause, "remind nudge ping wake alert notify") { return clause }
-        }
-        return nil
-    }
-
+    /// Not "first", "great" or "right", which may begin the name of the thing: "first aid course".
     private static let openers = PhraseTable(
         """
         dont forget to|never forget to|make sure that you|i need|i want|i'd like|i would like|we need|we want|we'd like|we would like
         i wanna|i'd love|why don't you|i wish you to|to|a|an|you to|if possible|help me|want to
+        please|hey|hi|hello|ok|okay|so|well|and|also|kindly|just|dear|yo|alright|then|thanks|the|but|now
         """)
 }

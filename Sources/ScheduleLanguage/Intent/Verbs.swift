@@ -66,12 +66,12 @@ enum Verbs {
     static let finite = WordSet(
         """
         is are was were has had does did isn't aren't wasn't weren't hasn't hadn't doesn't didn't won't can't cannot \
-        will've can could would ain't rises sets seems lands boils docks boards appears exists lies belongs owns \
+        will've can could would ain't rises sets seems lands boils appears exists lies belongs owns \
         loves lives rings beats am be's will happens begins opens closes gets occurs leaves arrives departs lasts \
         repeats sends fires triggers executes wants likes hates feels means makes gives keeps says tells knows \
         thinks sounds eats sleeps wakes rains snows expires fails crashes became becomes sits airs resets renews reopens resumes turns \
         publishes ships bakes pays broke went came got met ran slept ate woke saw said told thought felt made gave \
-        took left sent forgot lost found won bought sold paid began spoke wrote prefer prefers usually always \
+        took left sent forgot lost found won bought sold paid began spoke wrote prefer prefers usually \
         arrived crashed departed died ended enjoyed failed happened missed rained received remembered snowed worked
         """)
 

@@ -9,25 +9,18 @@ enum CivilCalendar {
         switch day {
         case .day(let number): return number <= last ? first.adding(days: number - 1) : nil
         case .fromEnd(let distance): return distance < last ? first.adding(days: last - 1 - distance) : nil
-        case .nthWeekday(let rank, let weekday): return nthWeekday(rank, weekday, first: first, last: last)
-        case .businessDay(let rank): return businessDay(rank, first: first, last: last)
+        case .nthWeekday(let rank, let weekday):
+            return nth(rank, of: Array(stride(from: (weekday - first.weekday + 7) % 7, to: last, by: 7))).map(
+                first.adding(days:))
+        case .businessDay(let rank):
+            return nth(rank, of: (0..<last).filter { (1...5).contains((first.weekday + $0) % 7) }).map(
+                first.adding(days:))
         case .nearestWeekday(let number): return nearestWeekday(min(number, last), first: first, last: last)
         }
     }
 
-    private static func nthWeekday(_ rank: Int, _ weekday: Int, first: CivilDate, last: Int) -> CivilDate? {
-        let offset: Int
-        if rank > 0 {
-            offset = (weekday - first.weekday + 7) % 7 + 7 * (rank - 1)
-        } else {
-            let lastWeekday = first.adding(days: last - 1).weekday
-            offset = last - 1 - (lastWeekday - weekday + 7) % 7 - 7 * (-rank - 1)
-        }
-        return (0..<last).contains(offset) ? first.adding(days: offset) : nil
-    }
-
-    private static func businessDay(_ rank: Int, first: CivilDate, last: Int) -> CivilDate? {
-        let days = (0..<last).map { first.adding(days: $0) }.filter { (1...5).contains($0.weekday) }
+    /// 1 is the first of the days, -1 the last.
+    private static func nth(_ rank: Int, of days: [Int]) -> Int? {
         let index = rank > 0 ? rank - 1 : days.count + rank
         return days.indices.contains(index) ? days[index] : nil
     }

@@ -8,10 +8,7 @@ enum DateList {
         var (year, month) = (first.year, first.month)
         let maximumMonths = days.dates.isEmpty ? 12 * 60 : 12 * 120
         for _ in 0..<maximumMonths where result.count < limit {
-            for date in inMonth(days, year: year, month: month) where date >= first && (last.map { date <= $0 } ?? true)
-            {
-                result.append(date)
-            }
+            result += inMonth(days, year: year, month: month).filter { $0 >= first && $0 <= last ?? $0 }
             (year, month) = month == 12 ? (year + 1, 1) : (year, month + 1)
             if let last, (year, month) > (last.year, last.month) { break }
         }

@@ -50,7 +50,7 @@ extension FrameBuilder {
     }
 
     private mutating func addDays(_ names: DayNames, _ index: Int) throws(Refusal) {
-        guard var known = frame.days else {
+        guard var known = frame.days, !known.isGroup || known.days != names.days else {
             frame.days = names
             return
         }
@@ -120,7 +120,7 @@ extension FrameBuilder {
     /// "9am 5pm", "on at 9am and off at 5pm"; not "at 9am (10am on weekends)", "3am, that's 4am for us".
     private func isDirect(_ index: Int) -> Bool {
         let gap = gap(before: index)
-        return gap.isEmpty || gap.contains { reader.isWord($0, "and n") }
+        return gap.isEmpty || reader.mentions("and n", in: gap)
             || reader.isMark(gap.lowerBound, ",") && !reader.isWord(gap.lowerBound + 1, Sentence.pronouns)
     }
 

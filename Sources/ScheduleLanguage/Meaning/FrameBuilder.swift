@@ -113,7 +113,7 @@ struct FrameBuilder {
             case .monthDays, .dates: frame.days != nil
             default: false
             }
-        if isOtherSort { return gap.contains { reader.isWord($0, "and plus also") } }
+        if isOtherSort { return reader.mentions("and plus also", in: gap) }
         guard case .days = kind else { return false }
         return frame.dayStep == Amount(count: 1, unit: .day) && reader.beginsDeed(gap)
     }

@@ -84,13 +84,9 @@ enum FrameSharing {
                 frames[index].monthDays == nil
             else { continue }
             let before = frames[index - 1]
-            let date: DayReference? =
-                if let date = before.dates.last, !before.isYearly {
-                    .date(date)
-                } else if let monthDay = before.monthDays,
-                    monthDay.scope == .unsaid, !monthDay.isEvery, let day = monthDay.days.last
-                { .inMonth(day, ahead: nil) } else { nil }
-            guard let date else { continue }
+            let monthDay = before.monthDays.flatMap { $0.scope == .unsaid && !$0.isEvery ? $0.days.last : nil }
+            let named = before.isYearly ? nil : before.dates.last.map(DayReference.date)
+            guard let date = named ?? monthDay.map({ .inMonth($0, ahead: nil) }) else { continue }
             frames[index].moments = [.weekdayBeside(day, date, isBefore: false)]
             frames[index].days = nil
         }

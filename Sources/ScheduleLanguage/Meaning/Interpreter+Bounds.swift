@@ -22,7 +22,7 @@ extension Interpreter {
         if lasting.unit < .day {
             // "every day at 9 for an hour", "stretch for 10 minutes every 2 hours": how long each run takes says
             // nothing about when it runs.
-            guard let step = frame.timeStep, !lasting.isShorter(than: step) else { return }
+            guard let step = frame.timeStep, lasting.minutes >= step.minutes else { return }
             guard frame.windows.isEmpty, frame.start == nil else {
                 throw .clarify("ambiguous_end", "Does that stretch come once or every day? Say from when to when.")
             }
@@ -100,9 +100,7 @@ extension Interpreter {
             return try calendar.instant(local.date, minute: stamp.hour * 60 + stamp.minute)
                 + .seconds(Int64(stamp.second))
         }
-        guard case .unique(let instant) = Zone.utc.resolve(local) else {
-            throw .impossibleDate("\(stamp.year)-\(stamp.month)-\(stamp.day)")
-        }
-        return instant - .seconds(Int64(offset))
+        let seconds = local.date.daysSinceEpoch * 86_400 + stamp.hour * 3600 + stamp.minute * 60 + stamp.second
+        return Instant(seconds: Int64(seconds - offset))
     }
 }

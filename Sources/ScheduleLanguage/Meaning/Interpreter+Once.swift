@@ -51,7 +51,10 @@ extension Interpreter {
             }
             return frame.moments
         }
-        if !frame.dates.isEmpty { return try checkedWeekday(frame.dates.map(DayReference.date), frame.days) }
+        // "next year on March 1"
+        let years = frame.period.flatMap { $0.unit == .year ? $0.ahead : nil }
+        let dates = frame.dates.map { day in years.map { DayReference.inYear(day, ahead: $0) } ?? .date(day) }
+        if !dates.isEmpty { return try checkedWeekday(dates, frame.days) }
         if let monthDays = frame.monthDays { return try monthReferences(monthDays) }
         if let days = frame.days {
             if let day = frame.start?.day { return [day] }
@@ -72,7 +75,8 @@ extension Interpreter {
     private func monthReferences(_ monthDays: MonthDays) throws(Refusal) -> [DayReference] {
         var result: [DayReference] = []
         for day in monthDays.days {
-            switch monthDays.scope {
+            // "next month on the 5th"
+            switch frame.period.flatMap({ $0.unit == .month ? .ahead($0.ahead) : nil }) ?? monthDays.scope {
             case .months(let months):
                 for month in months.sorted() { result.append(.inNamedMonth(day, month: month, year: nil)) }
             case .ahead(let months): result.append(.inMonth(day, ahead: months))

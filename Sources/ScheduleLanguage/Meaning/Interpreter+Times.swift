@@ -20,9 +20,7 @@ extension Interpreter {
                 try ClockReading.applying(part, to: clock).minuteOfDay
             }
         }
-        var minutes: [Int] = []
-        for clock in frame.times { minutes.append(try settled(clock).minuteOfDay) }
-        return minutes
+        return try frame.times.map { clock throws(Refusal) in try settled(clock).minuteOfDay }
     }
 
     /// The half of the day where neither am nor pm was said.
@@ -84,6 +82,11 @@ extension Interpreter {
             return try within(minutes)
         }
         if !frame.minutes.isEmpty {
+            // "every odd hour at minute 30"
+            if frame.times.count == 12 {
+                return try within(
+                    MinutesOfDay(frame.times.flatMap { hour in frame.minutes.map { hour.hour * 60 + $0 } }))
+            }
             guard frame.times.isEmpty else { throw .twoTimes }
             return try within(hourly(1))
         }
@@ -136,7 +139,8 @@ extension Interpreter {
         guard 1440 % minutes == 0 else { throw .inexact("every \(minutes) minutes") }
         // "every 20 minutes from 9:10": the first run is at the time said.
         let isWindowed = minutes < 60 && frame.windows.first?.from != nil
-        let first = frame.minutes.count == 1 && !isWindowed ? frame.minutes[0] : windowStart?.minuteOfDay ?? 0
+        let first = (isWindowed ? nil : frame.minutes.first) ?? windowStart?.minuteOfDay ?? 0
+        guard frame.minutes.allSatisfy({ ($0 - frame.minutes[0]) % minutes == 0 }) else { throw .twoTimes }
         return MinutesOfDay(stride(from: first % minutes, to: 1440, by: minutes))
     }
 

@@ -72,9 +72,7 @@ extension Interpreter {
 
     private func range(_ window: Window) throws(Refusal) -> MinutesOfDay {
         let from = window.from?.minuteOfDay ?? 0
-        guard let to = window.to else {
-            return .range(from: from, to: 0).union(from == 0 ? MinutesOfDay(0..<1440) : MinutesOfDay())
-        }
+        guard let to = window.to else { return MinutesOfDay(from..<1440) }
         var end = to.minuteOfDay
         guard from != end else { throw .clarify("empty_window", "A window needs two different ends.") }
         // 16:59 means up to and with that minute, as tools write it.
@@ -90,11 +88,8 @@ extension Interpreter {
         }
         for clock in exception.times {
             let settled = try ClockReading.alone(clock)
-            if frame.timeStep?.unit == .minute, settled.minute == 0 {
-                minutes = minutes.subtracting(.range(from: settled.minuteOfDay, to: (settled.minuteOfDay + 60) % 1440))
-            } else {
-                minutes.remove(settled.minuteOfDay)
-            }
+            let length = frame.timeStep?.unit == .minute && settled.minute == 0 ? 60 : 1
+            minutes = minutes.subtracting(.range(from: settled.minuteOfDay, to: (settled.minuteOfDay + length) % 1440))
         }
     }
 }

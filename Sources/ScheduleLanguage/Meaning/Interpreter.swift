@@ -45,6 +45,8 @@ struct Interpreter {
         guard days.count(where: \.self) < 2, frame.months == nil || frame.moments.isEmpty && frame.dates.isEmpty else {
             throw .twoDays
         }
+        // "the 4th day next week"
+        if frame.period?.unit == .week, frame.monthDays != nil, frame.days == nil { throw .twoDays }
         // "every day at 6 and at 18 on Sunday"
         if frame.dayStep == Amount(count: 1, unit: .day), let days = frame.days, days.habit == .single, !days.isGroup {
             throw .clarify("two_days", "Every day, or only on the day that is named? Both were said.")
@@ -150,9 +152,7 @@ struct Interpreter {
 
     /// A bare clock is the next such time for what is asked for, and daily where nothing is: "at 9".
     private func timesRecur() throws(Refusal) -> Bool {
-        if !frame.windows.isEmpty, frame.times.isEmpty {
-            throw .clarify("interval_not_said", "How often in that time? Say for example 'every 30 minutes'.")
-        }
+        if !frame.windows.isEmpty, frame.times.isEmpty { return true }
         guard !frame.times.isEmpty || !frame.dayParts.isEmpty else { throw .noTime }
         switch utterance.verb {
         case .none:

@@ -17,11 +17,6 @@ public struct MinutesOfDay: Hashable, Sendable {
         (0..<1440).contains(minute) && hours[minute / 60] & 1 << UInt64(minute % 60) != 0
     }
 
-    mutating func remove(_ minute: Int) {
-        guard (0..<1440).contains(minute) else { return }
-        hours[minute / 60] &= ~(1 << UInt64(minute % 60))
-    }
-
     func union(_ other: MinutesOfDay) -> MinutesOfDay { combined(other) { $0 | $1 } }
     func intersection(_ other: MinutesOfDay) -> MinutesOfDay { combined(other) { $0 & $1 } }
     func subtracting(_ other: MinutesOfDay) -> MinutesOfDay { combined(other) { $0 & ~$1 } }
@@ -54,12 +49,6 @@ public struct MinutesOfDay: Hashable, Sendable {
 
     /// From the first minute up to but without the last; wraps past midnight.
     static func range(from: Int, to: Int) -> MinutesOfDay {
-        var result = MinutesOfDay()
-        var minute = from
-        for _ in 0..<1440 where minute != to {
-            result.insert(minute)
-            minute = (minute + 1) % 1440
-        }
-        return result
+        MinutesOfDay((0..<(to - from + 1440) % 1440).lazy.map { (from + $0) % 1440 })
     }
 }

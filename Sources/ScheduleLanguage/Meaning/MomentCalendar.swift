@@ -77,7 +77,9 @@ struct MomentCalendar {
                 return try adding(amount, to: try self.date(of: .inYear(day, ahead: 1), minute: nil))
             }
             return date
-        case .businessDaysAhead(let days): return businessDays(days)
+        case .businessDaysAhead(let days):
+            let dates = (1...).lazy.map { today.adding(days: $0) }.filter { (1...5).contains($0.weekday) }
+            return Array(dates.prefix(min(days, 1000))).last ?? today
         case .weekdayBeside(let weekday, let base, let isBefore):
             let day = try date(of: base, minute: nil)
             let distance = (weekday - day.weekday + 7) % 7
@@ -120,15 +122,5 @@ struct MomentCalendar {
         case .year: return date.adding(months: 12 * amount.count)
         case .second, .minute, .hour: return date
         }
-    }
-
-    private func businessDays(_ days: Int) -> CivilDate {
-        var date = today
-        var left = min(days, 1000)
-        while left > 0 {
-            date = date.adding(days: 1)
-            if (1...5).contains(date.weekday) { left -= 1 }
-        }
-        return date
     }
 }

@@ -59,10 +59,10 @@ struct Amount: Hashable, Sendable {
     /// "1 day", "90 minutes"
     var words: String { "\(count) \(unit.word)\(count == 1 ? "" : "s")" }
 
-    /// Of two amounts within a day.
-    func isShorter(than other: Amount) -> Bool {
-        guard let seconds = unit.seconds, let others = other.unit.seconds else { return false }
-        return count * seconds < other.count * others
+    /// Roughly, to compare amounts: a month has 30 days.
+    var minutes: Int {
+        let days: [TimeUnit: Int] = [.week: 7, .month: 30, .quarter: 90, .year: 365]
+        return count * (unit.seconds ?? 86_400 * days[unit, default: 1]) / 60
     }
 }
 

@@ -32,11 +32,7 @@ extension Tokenizer {
     }
 
     private mutating func readMinuteMark() {
-        guard let minute = digits(at + 1), minute.count == 2 else {
-            at += 1
-            return
-        }
-        add(.minuteMark(minute.value), at..<minute.end)
+        if let minute = digits(at + 1), minute.count == 2 { add(.minuteMark(minute.value), at..<minute.end) }
     }
 
     // MARK: Clocks

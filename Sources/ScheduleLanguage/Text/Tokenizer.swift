@@ -182,10 +182,6 @@ struct Tokenizer {
         let stop = letters.indices[(at + 1)...].first { place in
             letters[place].byte == quote && (quote == UInt8(ascii: "\"") || isBoundary(place + 1))
         }
-        guard let stop, stop > at + 1 else {
-            at += 1
-            return
-        }
-        add(.opaque, at..<stop + 1)
+        if let stop, stop > at + 1 { add(.opaque, at..<stop + 1) }
     }
 }

@@ -8,8 +8,8 @@ enum CompoundWords {
             var token = tokens[index]
             let isHyphenated = index + 1 < tokens.count && tokens[index + 1].isHyphen
             let next = isHyphenated ? index + 2 : index + 1
-            if isHyphenated, ["every", "each"].contains(token.text) || isSpokenTime(tokens, index, next) {
-                // "every-Monday", "half-past", "nine-thirty"
+            if isHyphenated, isPhrase(tokens, index, next) {
+                // "every-Monday", "day-of-month", "half-past", "nine-thirty"
                 index = next
             } else if token.kind == .word, next < tokens.count, tokens[next].kind == .word,
                 compounds[token.text]?.contains(tokens[next].text) == true
@@ -28,14 +28,20 @@ enum CompoundWords {
         return result
     }
 
-    private static func isSpokenTime(_ tokens: [Token], _ index: Int, _ next: Int) -> Bool {
+    private static func isPhrase(_ tokens: [Token], _ index: Int, _ next: Int) -> Bool {
+        if ["every", "each"].contains(tokens[index].text) { return true }
         guard tokens[index].kind == .word, next < tokens.count, tokens[next].kind == .word else { return false }
         let (first, second) = (tokens[index].text, tokens[next].text)
-        if ["half", "quarter"].contains(first) { return ["past", "to"].contains(second) }
+        if second == "numbered" || phrases[first]?.contains(second) == true { return true }
         guard let hour = Lexicon.number(first), (1...12).contains(hour) else { return false }
         let isInterval = index > 0 && ["every", "each"].contains(tokens[index - 1].text)
         return !isInterval && ["fifteen", "thirty", "forty", "fifty", "oh"].contains(second)
     }
+
+    private static let phrases: [String: WordSet] = [
+        "half": ["past", "to"], "quarter": ["past", "to", "end", "start"], "month": ["end", "start"],
+        "year": ["end", "start"], "day": ["of"], "of": ["week", "month"], "non": ["working", "business", "work"],
+    ]
 
     private static let compounds: [String: WordSet] = [
         "bi": ["weekly", "monthly", "annually", "annual", "yearly", "hourly"],

@@ -6,14 +6,13 @@ enum NumberWords {
         var index = 0
         while index < tokens.count {
             var token = tokens[index]
-            if let (kind, next) = number(in: tokens, at: index) {
+            let found = token.kind == .word ? number(in: tokens, at: index) : nil
+            if let (kind, next) = found {
                 token.kind = kind
                 token.text = tokens[index..<next].map(\.text).joined(separator: " ")
                 token.source = token.source.lowerBound..<tokens[next - 1].source.upperBound
-                index = next
-            } else {
-                index += 1
             }
+            index = found?.next ?? index + 1
             result.append(token)
         }
         return result

@@ -5,7 +5,7 @@
 enum SpellingRepair {
     static func repaired(_ tokens: [Token]) -> [Token] {
         var result = tokens
-        for (index, token) in tokens.enumerated() {
+        for (index, token) in tokens.enumerated() where token.kind != .mark {
             let word = token.text
             let before = index > 0 ? tokens[index - 1] : nil
             let next = index + 1 < tokens.count ? tokens[index + 1] : nil

@@ -19,7 +19,8 @@ struct PhraseTable: Sendable {
 
     /// The place behind the longest phrase that stands at that place.
     func end(in reader: Reader, at index: Int) -> Int? {
-        phrases[reader.word(index)]?.filter { phrase in
+        guard reader.kind(index) == .word else { return nil }
+        return phrases[reader.word(index)]?.filter { phrase in
             phrase.indices.allSatisfy { reader.word(index + $0) == phrase[$0] }
         }
         .map { index + $0.count }.max()
