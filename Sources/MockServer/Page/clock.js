@@ -126,7 +126,7 @@ async function move(to = state.aim?.at) {
     const result = !sum.fired ? "Nothing ran" : `Ran ${many(sum.fired, "run")}${sum.failed ? "," : ", all succeeded"}`;
     const failed = sum.failed ? h("span", { class: "bad" }, `${sum.failed.toLocaleString("en")} failed`) : "";
     state.said = [(Date.parse(sum.to) < to ? "Stopped. " : "") + result, failed];
-    speak(`The clock stands at ${fullText(Date.parse(sum.to))}. ${result} ${sum.failed} failed.`);
+    speak(`The clock is at ${fullText(Date.parse(sum.to))}. ${result} ${sum.failed} failed.`);
   } catch (error) { fail(error); }
   state.moving = null;
   drawSay(); drawClock(); drawComing(); glide(); load("clock", "jobs", "timeline", "journal");
@@ -161,10 +161,10 @@ function drawSay() {
   else if (aim?.held) say.replaceChildren(
     h("span", { class: "sum" }, `${aim.total === undefined ? "…" : many(aim.total, "run")} until ${when(aim.at)}`),
     act("Move the clock", "↵", () => move(), "main"), act("Cancel", "Esc", letGo));
-  else if (isUnread) say.replaceChildren("No such time to come. Try Monday 9am, 1 April 18:00, in 2 hours");
+  else if (isUnread) say.replaceChildren("Not a future time. Try Monday 9am, 1 April 18:00, in 2 hours");
   else if (said) say.replaceChildren(...said.filter(Boolean).map(part => h("span", {}, part)), state.undo ? act("Undo", "", undo) : "");
   else say.replaceChildren(!online && state.loaded ? "The clock can be moved once the connection is back"
-    : clock && clock.mode !== "frozen" ? "It runs; moving it stops it there" : "Or drag the line on the timetable");
+    : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable");
 }
 
 // ---- the buttons: a look at one previews, a click moves ----------------------------------------------------------------

@@ -17,7 +17,7 @@ async function openRun(id, at, isPlanned) {
   try {
     const { deliveries } = await call("GET", `deliveries?job=${encodeURIComponent(id)}&near=${iso(Math.round(at))}`);
     const key = deliveries.length ? `delivery-${deliveries.at(-1).id}` : `job-${id}`;
-    if (!deliveries.length) { state.said = ["No webhook of this run is on record"]; drawSay(); }
+    if (!deliveries.length) { state.said = ["The delivery log has no webhook for this run"]; drawSay(); }
     if (state.open !== key) open(key);
   } catch (error) { fail(error); }
 }
@@ -100,21 +100,21 @@ const DETAILS = {
         "aria-pressed": String(other.id === row.id), onclick: () => other.id !== row.id && open(`delivery-${other.id}`),
       }, i && other.attempt <= deliveries[i - 1].attempt ? `Sent again ${minuteText(Date.parse(other.at))}` : `Attempt ${other.attempt}`))) : "",
       facts(["Sent", `${fullText(Date.parse(row.at))} to ${row.url}`],
-        ["Answered", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${row.milliseconds} ms`)],
+        ["Result", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${row.milliseconds} ms`)],
         ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
-      ...message("Request", row.request), ...message("Answer", row.answer)];
+      ...message("Request", row.request), ...message("Response", row.answer)];
   },
   async request(id) {
     const row = await call("GET", `requests/${id}`), notes = [...row.violations, ...row.differences];
     const list = all => all.length ? h("ul", {}, ...all.map(text => h("li", { class: "odd" }, text))) : "";
     return [`${row.method} ${row.path}`, [copy(row.curl)],
-      facts(["Received", fullText(Date.parse(row.at))], ["Answered", `${row.status} after ${row.milliseconds} ms`], ["Operation", row.operation], ["Query", row.query],
+      facts(["Received", fullText(Date.parse(row.at))], ["Result", `${row.status} after ${row.milliseconds} ms`], ["Operation", row.operation], ["Query", row.query],
         ["Violation", list(row.violations.map(note => `${note.in}: ${note.pointer} ${note.sentence}`))],
         ["Ignored", list(row.ignored.map(note => capital(note.sentence)))],
         ["Difference", list(row.differences.map(note => `${note.name}: ${note.sentence}`))],
         ["Hint", capital(row.hint ?? "")], ["Nearest", list(row.nearest)], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
       ...message("Request", row.request, notes.filter(note => note.in === "request")),
-      ...message("Answer", row.answer, notes.filter(note => note.in === "answer"))];
+      ...message("Response", row.answer, notes.filter(note => note.in === "answer"))];
   },
 };
 /** `moved`: other details than before, not the same once more. */
@@ -128,7 +128,7 @@ async function drawDetails(moved) {
     content = [h("div", { class: "title" }, h("h2", { class: "cut" }, title), ...actions, close), ...parts];
   } catch (error) {
     if (error.isOffline && !moved) return;
-    content = [h("div", { class: "title" }, h("h2", {}, error.isOffline ? "Not here yet" : "Not here"), button("Close", () => open(state.open), "plain")),
+    content = [h("div", { class: "title" }, h("h2", {}, error.isOffline ? "Not loaded yet" : "Not found"), button("Close", () => open(state.open), "plain")),
       h("p", { class: "soft" }, [error.message, error.hint].filter(Boolean).join(". "))];
   }
   const focused = box.contains(document.activeElement) && document.activeElement;

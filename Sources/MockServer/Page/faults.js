@@ -1,7 +1,7 @@
 "use strict";
 // Every odd answer by name: switch it on, see it count, switch it off.
 
-const hits = fault => `Hit ${many(fault.applied, "time")}${fault.left != null ? `, ${fault.left} left` : ""}`;
+const hits = fault => `Applied ${many(fault.applied, "time")}${fault.left != null ? `, ${fault.left} left` : ""}`;
 /** The catalogue is written for a page of text, too: what stands between backquotes is code. */
 const prose = text => (text ?? "").split("`").map((part, i) => i % 2 ? h("code", {}, part) : part);
 const entryOf = name => state.catalog.find(fault => fault.name === name);
@@ -11,11 +11,13 @@ function listFaults() {
   const isOn = new Set(state.faults.map(fault => fault.name)), off = state.catalog.filter(fault => !isOn.has(fault.name));
   return [...state.faults.length ? [h("h2", { class: "kind" }, "On now"), ...state.faults.map(on => row(on.name, entryOf(on.fault)?.sees, on))] : [],
     ...[...Map.groupBy(off, fault => fault.kind)].flatMap(([kind, faults]) =>
-      [h("h2", { class: "kind" }, kind), ...faults.map(fault => row(fault.name, fault.sees))])];
+      [h("h2", { class: "kind" }, HEADINGS[kind] ?? kind), ...faults.map(fault => row(fault.name, fault.sees))])];
 }
 
+const HEADINGS = { "An answer": "Responses", "The wire": "Connections", "The cluster": "Cluster" };
+
 /** What narrows a fault down, and how often it applies: the fields that every fault has. */
-const OFTEN = { times: ["How often", "always"], after: ["First let through", "none"], for: ["For how long, as PT10M", "without end"] };
+const OFTEN = { times: ["How often", "always"], after: ["Skip the first", "none"], for: ["Duration, such as 10m", "unlimited"] };
 const ABOUT = {
   method: "Only method", path: "Only path", operation: "Only operation", job: "Only job", executor: "Only executor", task: "Only task",
 };
@@ -36,7 +38,7 @@ DETAILS.fault = async name => {
   }
   const path = `faults/${encodeURIComponent(name)}`, set = () => change("PUT", path, body());
   return [name, on ? [button("Change", set), button("Switch off", () => change("DELETE", path))] : [button("Switch on", set, "main")], h("p", {}, ...prose(entry.sees)),
-    facts(["Real server", entry.realServer ? h("span", {}, ...prose(capital(entry.realServer))) : "Was never seen to do this"], ["Now", on && h("span", { class: "odd" }, hits(on))]),
+    facts(["Real server", entry.realServer ? h("span", {}, ...prose(capital(entry.realServer))) : "Not known to do this"], ["Now", on && h("span", { class: "odd" }, hits(on))]),
     h("div", { class: "fields" },
       ...Object.entries(entry.parameters).map(([key, value]) => field(key, capital(key.replace(/[A-Z]/g, letter => ` ${letter.toLowerCase()}`)), on?.[key], value)),
       ...Object.entries(OFTEN).map(([key, [words, standard]]) => field(key, words, on?.[key], standard)),

@@ -62,7 +62,7 @@ function drawJobs() {
   $("timetable").style.setProperty("--id", `${widest + 0.5}ch`);
   arrange(list);
   if (!list.length) $("jobs").replaceChildren(h("li", { class: "nothing" }, state.jobs.length ? "No job matches this filter."
-    : `No jobs yet. Give your client the base URL ${home}, or say below when something should run.`));
+    : `No jobs yet. Give your client the base URL ${home}, or create one under New job.`));
   drawComing();
 }
 /** Puts the rows into their order; they keep their place while the pointer or the focus is among them. */

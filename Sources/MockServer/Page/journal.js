@@ -80,8 +80,8 @@ const change = (method, path, body) => call(method, path, body).then(() => load(
 
 function listDeliveries() {
   const { deliveries, only, totals } = state;
-  if (!deliveries.length) return nothing(only === "failed" ? "No delivery failed." : only ? "Nothing of this job is on record."
-    : state.jobs.some(job => job.last) ? "No webhook is on record. The log is kept in memory, so it is empty after a restart, and it lists only runs that sent a webhook."
+  if (!deliveries.length) return nothing(only === "failed" ? "No delivery failed." : only ? "No delivery is logged for this job."
+    : state.jobs.some(job => job.last) ? "No webhook is logged. The log is kept in memory, so it is empty after a restart, and it lists only runs that sent a webhook."
     : "Nothing was sent yet. Move the clock to the next run, and its webhook shows up here.");
   return deliveries.map((row, i) => line(`delivery-${row.id}`, ...stamp(row, deliveries[i - 1]), dot(row.outcome),
     cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : row.reason ?? row.status, row.reason ? "bad" : ""),
@@ -108,7 +108,7 @@ function listTasks() {
   if (!state.tasks) return [];
   const STATES = ["Waiting", "Running", "Done", "Failed"], { mode, tasks } = state.tasks;
   const say = (task, body, words) => h("button", { class: "act", onclick: () => change("POST", `tasks/${task.requestId}`, body) }, words);
-  const paces = { immediate: "at once", after: "after 5 seconds", manual: "when you say so" };
+  const paces = { immediate: "immediately", after: "after 5 seconds", manual: "manually" };
   const pace = h("select", {
     "aria-label": "Async tasks finish", onchange: event => change("PUT", "tasks", { mode: event.target.value, ...event.target.value === "after" && { delay: "PT5S" } }),
   }, ...Object.entries(paces).map(([value, words]) => h("option", { value, selected: value === mode }, words)));
@@ -157,7 +157,7 @@ function reading(text, { spans, jobs, next }) {
   async function make() {
     try {
       for (const job of jobs) await call("POST", "jobs", job.spec === text ? job : { data: text, ...job });
-      state.said = [jobs.length > 1 ? `${jobs.length} jobs made` : "Job made"];
+      state.said = [jobs.length > 1 ? `${jobs.length} jobs created` : "Job created"];
       drawSay(); speak(state.said[0]); load("jobs", "timeline", "clock");
       $("sentence").value = "";
       $("sentence").dispatchEvent(new Event("input"));
@@ -166,5 +166,5 @@ function reading(text, { spans, jobs, next }) {
   return [h("p", { class: "sentence" }, ...words, text.slice(at)),
     h("p", {}, ...jobs.flatMap((job, i) => [i ? " and " : "", job.spec ? h("code", {}, job.spec) : "once"]), ` in ${jobs[0].timezone}`),
     h("ol", {}, ...next.map(t => h("li", {}, fullText(Date.parse(t))))),
-    h("button", { class: "main", onclick: make }, jobs.length > 1 ? `Make it ${jobs.length} jobs` : "Make it a job")];
+    h("button", { class: "main", onclick: make }, jobs.length > 1 ? `Create ${jobs.length} jobs` : "Create job")];
 }

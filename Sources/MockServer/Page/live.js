@@ -174,7 +174,7 @@ async function isThere() {
   document.body.classList.toggle("nowhere", !is);
   if (!is) {
     online = false; put($("link"), "No such world yet"); drawClock();
-    $("jobs").replaceChildren(h("li", { class: "nothing" }, `There is no world “${here}” yet. The first call of a client to ${home} makes it, and it shows up here.`));
+    $("jobs").replaceChildren(h("li", { class: "nothing" }, `There is no world “${here}” yet. The first request to ${home} creates it, and it shows up here.`));
   }
   return is;
 }
@@ -199,7 +199,7 @@ $("filter").value = state.filter;
 $("filter").addEventListener("input", event => { state.filter = event.target.value; remember(); drawJobs(); draw(); reach(); });
 
 const KEYS = {
-  N: "next run", "H D W": "an hour, a day, a week on (again: further)", T: "type a time", "↵": "move the clock there", Esc: "cancel, close",
+  N: "next run", "H D W": "add an hour, a day, a week", T: "type a time", "↵": "move the clock there", Esc: "cancel, close",
   "/": "filter jobs", "J K ↓ ↑": "next, previous row", "← →": "in a job's row: its runs", "+ −": "zoom",
   "1 – 5": "deliveries, requests, faults, tasks, new job", "?": "this list",
 };
@@ -210,10 +210,10 @@ function drawHelp() {
   letters.addEventListener("change", () => localStorage.setItem("letters", letters.checked ? "on" : "off"));
   $("keys").append(h("h2", { id: "keysTitle" }, "Marks"),
     h("dl", {}, ...Object.entries(OUTCOMES).flatMap(([kind, words]) => [h("dt", {}, mark(kind)), h("dd", {}, words)]),
-      h("dt", {}, h("span", { class: "band" })), h("dd", {}, "idle time, folded")),
+      h("dt", {}, h("span", { class: "band" })), h("dd", {}, "idle time, collapsed")),
     h("h2", {}, "Keys"),
     h("dl", {}, ...Object.entries(KEYS).flatMap(([keys, words]) => [h("dt", {}, ...keys.split(" ").map(key => h("kbd", {}, key))), h("dd", {}, words)])),
-    h("form", { method: "dialog" }, h("label", {}, letters, "Letters are keys"), h("button", { class: "act" }, "Close")));
+    h("form", { method: "dialog" }, h("label", {}, letters, "Single-letter shortcuts"), h("button", { class: "act" }, "Close")));
 }
 $("save").addEventListener("click", async () => {
   try {

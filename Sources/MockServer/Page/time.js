@@ -64,7 +64,7 @@ async function call(method, path, body) {
 }
 function askForToken() {
   if ($("token").open) return;
-  put($("tokenSays"), sessionStorage.getItem("token") ? "That is not its token." : "");
+  put($("tokenSays"), sessionStorage.getItem("token") ? "Incorrect token." : "");
   $("token").showModal();
 }
 
