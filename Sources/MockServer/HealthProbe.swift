@@ -38,7 +38,7 @@ public struct HealthProbe: Sendable {
         do throws(HTTPClient.Failure) {
             let answer = try await client.send(
                 HTTPClient.Request("GET", "\(baseURL)/api/v1/healthcheck"), within: max(.milliseconds(1), limit))
-            return answer.status == 200 ? nil : "it answers \(answer.status)"
+            return answer.status == 200 ? nil : "it returned \(answer.status)"
         } catch {
             return "\(error)"
         }

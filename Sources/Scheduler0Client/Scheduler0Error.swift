@@ -50,10 +50,10 @@ extension Scheduler0Error: CustomStringConvertible, LocalizedError {
     public var description: String {
         switch self {
         case .refused(let refusal): "\(refusal.status): \(refusal.message)"
-        case .redirected(let place): "sent on to \(place), which is one time too many"
+        case .redirected(let place): "too many redirects, the last to \(place)"
         case .undecodable(let status, let reason, let body): "\(status), but \(reason): \(body)"
-        case .unreachable(let reason): "no answer: \(reason)"
-        case .timedOut(let limit): "no answer within \(limit)"
+        case .unreachable(let reason): "no response: \(reason)"
+        case .timedOut(let limit): "no response within \(limit)"
         case .taskFailed(let task): "task \(task.requestID) failed: \(task.output)"
         case .cancelled: "cancelled"
         case .invalidBaseURL(let text): "\"\(text)\" is not an http or https URL"

@@ -19,7 +19,7 @@ public enum NetworkErrorWords {
             error.connectionErrors.first.map { describe($0.error) } ?? "its name is not known"
         case is SocketAddressError.UnknownHost: "its name is not known"
         case SocketAddressError.unixDomainSocketPathTooLong: "the path is too long for a socket (107 bytes at most)"
-        case is UnixDomainSocketPathWrongType: "there is a file of that name that is no socket"
+        case is UnixDomainSocketPathWrongType: "the path exists and is not a socket"
         case ChannelError.connectTimeout: "it did not accept a connection in time"
         case ChannelError.ioOnClosedChannel: "the connection was closed"
         case let error as IOError: describe(errno: error.errnoCode) ?? error.description

@@ -63,7 +63,8 @@ public struct TrustRoots: Sendable {
         }
         let certificates = (try? NIOSSLCertificate.fromPEMFile(path)) ?? []
         guard !certificates.isEmpty else {
-            throw Fault(description: "\(path) holds no certificate: a PEM file begins with -----BEGIN CERTIFICATE-----")
+            throw Fault(
+                description: "\(path) contains no certificate: a PEM file begins with -----BEGIN CERTIFICATE-----")
         }
         return certificates
     }

@@ -8,8 +8,9 @@ struct Scheduler0Mock: ParsableCommand {
         commandName: "scheduler0-mock",
         abstract: "A stateful mock server of the Scheduler0 REST API.",
         discussion: """
-            Every option can also be given as an environment variable: SCHEDULER0_MOCK_PORT for --port, and so on.
-            Exit codes: 0 fine, 1 a check failed, 2 wrong use or cannot start.
+            A world is an isolated copy of the mock, with its own data and clock; a seed is its initial data.
+            Options can also be set as environment variables: SCHEDULER0_MOCK_PORT for --port, and so on.
+            Exit codes: 0 success, 1 a check failed, 2 invalid usage or input, or the server cannot start.
             """,
         version: mockServerVersion,
         groupedSubcommands: [

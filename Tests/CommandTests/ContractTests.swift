@@ -41,11 +41,11 @@ struct ContractTests {
         ),
         (
             ["--base-url", "http://127.0.0.1:1", "--report", "pdf=a"] + login,
-            "--report: 'pdf=a' is no report: write junit=FILE, json=FILE, html=FILE, text=FILE or github"
+            "--report: 'pdf=a' is not a report format: use junit=FILE, json=FILE, html=FILE, text=FILE or github"
         ),
         (
             ["--base-url", "http://127.0.0.1:1", "--report", "json=/nonsense/a"] + login,
-            "--report: /nonsense/a cannot be written: there is no folder /nonsense"
+            "--report: /nonsense/a cannot be written: there is no directory /nonsense"
         ),
     ])
     func whatCannotRunIsToldInOneLine(arguments: [String], line: String) async throws {

@@ -14,8 +14,8 @@ struct DifferenceTests {
         #expect(
             result.errorLines == [
                 "scheduler0-mock exec: 1 requests served, 0 contract violations",
-                "scheduler0-mock exec: the real server would have done otherwise:",
-                "  unknown-executor-is-zero (1): the real server answers 200: an executor with id 0 and empty values",
+                "scheduler0-mock exec: differences from the real server:",
+                "  unknown-executor-is-zero (1): the real server returns 200: an executor with id 0 and empty values",
                 "    Treat an executor with id 0 as not found.",
             ])
         #expect(result.exitCode == 0)
@@ -31,7 +31,7 @@ struct DifferenceTests {
         #expect(result.exitCode == 2)
         #expect(
             result.errorLines == [
-                "scheduler0-mock: --no-quirk: there is no quirk cron; scheduler0-mock differences lists them"
+                "scheduler0-mock: --no-quirk: unknown quirk cron; scheduler0-mock differences lists them"
             ])
     }
 

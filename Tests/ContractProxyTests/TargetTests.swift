@@ -17,12 +17,12 @@ struct TargetTests {
     @Test(arguments: [
         ("127.0.0.1:7070", "is not an http or https URL, such as http://127.0.0.1:7070"),
         ("ftp://a", "is not an http or https URL, such as http://127.0.0.1:7070"),
-        ("http://", "names no host"),
+        ("http://", "has no host"),
         ("http://a:0", "has a port that is not 1 to 65535"),
         ("http://a:x", "has a port that is not 1 to 65535"),
         ("http://a/?b=c", "must not have a query or a fragment"),
-        ("http://u:p@a", "must not have a user; the proxy passes on the Authorization of each request"),
-        ("http://a/ü", "holds a character that must be percent-encoded"),
+        ("http://u:p@a", "must not contain a login; the proxy forwards each request's Authorization header"),
+        ("http://a/ü", "contains a character that must be percent-encoded"),
     ])
     func theseAreNone(_ text: String, _ reason: String) {
         let fault = #expect(throws: ProxyTarget.Fault.self) { try ProxyTarget(parsing: text) }

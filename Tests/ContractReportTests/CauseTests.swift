@@ -115,7 +115,7 @@ struct CauseTests {
         third.baseline = baseline
         third.add(mismatch(5))
         third.noteWhatIsGone()
-        #expect(third.notes.count == 1 && third.notes[0].hasPrefix("gone, and no longer to be accepted: "))
+        #expect(third.notes.count == 1 && third.notes[0].hasPrefix("no longer occurs; remove it from the baseline: "))
         #expect(TerminalReport(third).text.hasSuffix("GREEN: nothing new; 1 accepted\n"))
     }
 

@@ -95,7 +95,8 @@ struct HARTests {
         #expect(report.exchangeCount == 1)
         #expect(
             report.unchecked == [
-                "a browser's CORS preflight": 1, "no answer was recorded": 1, "an answer that a fault has touched": 1,
+                "a browser's CORS preflight": 1, "no response was recorded": 1,
+                "the response was changed by an injected fault": 1,
             ])
     }
 
@@ -112,7 +113,7 @@ struct HARTests {
     @Test(arguments: [
         ("", "empty; expected a HAR file"),
         ("{\n  \"log\": }", "line 2, column"),
-        ("[]", "/log: a HAR is an object with the member log"),
+        ("[]", "/log: expected a HAR file"),
         (#"{"log":{}}"#, "/log/entries: expected a list, found none"),
         (#"{"log":{"version":"2.0","entries":[]}}"#, "/log/version: version 2.0 is not 1.1 or 1.2"),
         (#"{"log":{"entries":[]}}"#, "/log/entries: no entries, so nothing to check"),

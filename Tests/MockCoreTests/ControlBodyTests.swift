@@ -12,9 +12,9 @@ import WireJSON
             "clock", #"{"mode":"frozen","now":"2026-02-30T00:00:00Z"}"#,
             "now \"2026-02-30T00:00:00Z\" is not a date"
         ),
-        ("clock", "[]", "the body is []: an object with mode, now, rate is needed"),
+        ("clock", "[]", "the body must be an object with mode, now, rate, not []"),
         ("tasks", #"{"mode":"after"}"#, "delay is missing: how long a task stays in each state, such as PT5S"),
-        ("tasks", #"{"mode":"manual","delay":"PT5S"}"#, "delay does not go with manual"),
+        ("tasks", #"{"mode":"manual","delay":"PT5S"}"#, "delay cannot be used with manual"),
         (
             "executors/456/outcomes", #"{"outcomes":{"result":"success"}}"#,
             "outcomes {\"result\":\"success\"} is not a list"
@@ -37,7 +37,7 @@ import WireJSON
         ),
         (
             "executors/456/outcomes", #"{"outcomes":[{"result":"timeout","delay":"PT1S"}]}"#,
-            "outcomes[0].delay does not go with timeout"
+            "outcomes[0].delay cannot be used with timeout"
         ),
         ("sinks/a", #"{"answers":[{"status":200,"delay":"PT6M"}]}"#, "answers[0].delay \"PT6M\" is longer than PT5M"),
         ("sinks/a", #"{"answers":[{"status":200},{}]}"#, "answers[1].status is missing: a status from 200 to 599"),
@@ -55,7 +55,7 @@ import WireJSON
     @Test(arguments: [
         (
             #"{"by":"PT1H","to":"2026-01-02T00:00:00Z"}"#,
-            "an advance goes `by` a duration, `to` a date or to the `next` run, not several of these"
+            "an advance takes only one of `by`, `to` and `next`"
         ),
         (#"{"by":"P1M"}"#, "by \"P1M\" is not a duration"),
         (#"{"by":"-PT1H"}"#, "by \"-PT1H\" is not a duration"),

@@ -6,7 +6,7 @@ import WireJSON
 /// What follows from the document of the control API alone.
 @Suite struct ControlDocumentTests {
     /// Health, worlds and record are the server's own; they are tested there.
-    private static let tagsOfTheServer: [JSON] = ["Server", "Record", "Sweep"]
+    private static let tagsOfTheServer: [JSON] = ["Server", "Logs", "Sweep"]
     /// Takes a second caller, and with it a server.
     private static let endOfAnAdvance = "endAdvance"
 
@@ -50,17 +50,19 @@ import WireJSON
     func aMisspeltPathIsToldTheNearest(_ method: String, _ path: String, _ hint: String) throws {
         let reply = try TestWorld().control(method, path)
         #expect(reply.status == 404)
-        #expect(reply.json["error"] == .string("there is no control call /__admin/\(path)"))
+        #expect(reply.json["error"] == .string("unknown control API path /__admin/\(path)"))
         #expect(reply.json["hint"]?.stringValue?.contains(hint) == true, "\(reply.text)")
     }
 
     @Test func aMisspeltNameIsToldTheNearest() throws {
         let test = try TestWorld()
         let member = test.control("PUT", "clock", ["mode": "frozen", "nwo": "2026-01-01T00:00:00Z"])
-        #expect(member.json["hint"] == "did you mean now? known are mode, now, rate")
+        #expect(member.json["hint"] == "did you mean now? expected one of mode, now, rate")
         let parameter = test.control("GET", "jobs/1/schedule", query: [(name: "cuont", value: "3")])
         #expect(
-            parameter.json == ["error": "unknown parameter \"cuont\"", "hint": "did you mean count? known are count"])
+            parameter.json == [
+                "error": "unknown parameter \"cuont\"", "hint": "did you mean count? expected one of count",
+            ])
     }
 
     @Test func parametersAndBodiesAreWhatTheDocumentSays() throws {

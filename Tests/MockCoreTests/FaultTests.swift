@@ -107,14 +107,14 @@ import WireJSON
     }
 
     @Test(arguments: [
-        ("statsu", "{}", #"there is no fault "statsu""#, "did you mean status? "),
-        ("mine", #"{"fault":"stall","bytes":1}"#, "bytes does not go with stall", "stall takes no parameters"),
+        ("statsu", "{}", #"unknown fault "statsu""#, "did you mean status? "),
+        ("mine", #"{"fault":"stall","bytes":1}"#, "bytes cannot be used with stall", "stall takes no parameters"),
         ("status", #"{"tiems":1}"#, #"unknown member "tiems""#, "did you mean times? "),
         ("status", #"{"times":0}"#, "times 0 is not a number from 1 up", ""),
         ("status", #"{"chance":2}"#, "chance 2 is not a number from 0 to 1", ""),
-        ("slow", #"{"delay":"2"}"#, #"delay "2" is not a duration"#, "write it as in 90s"),
+        ("slow", #"{"delay":"2"}"#, #"delay "2" is not a duration"#, "for example 90s"),
         (
-            "status", #"{"where":{"job":7}}"#, "where.job does not go with status",
+            "status", #"{"where":{"job":7}}"#, "where.job cannot be used with status",
             "it can filter by method, path, operation"
         ),
         ("status", #"{"where":{"path":"/job"}}"#, "where matches nothing: no API has /job", "did you mean"),
@@ -123,12 +123,12 @@ import WireJSON
             "where matches nothing: no API has PATCH /jobs", "did you mean"
         ),
         (
-            "status", #"{"where":{"operation":"listJob"}}"#, #"there is no operation "listJob""#,
+            "status", #"{"where":{"operation":"listJob"}}"#, #"unknown operation "listJob""#,
             "did you mean listJobs? "
         ),
         (
             "task-fails", #"{"where":{"task":"createJob"}}"#, #"no task has the service "createJob""#,
-            "there are create_job"
+            "expected one of create_job"
         ),
         (
             "no-leader", #"{"where":{"method":"GET"}}"#,

@@ -41,7 +41,7 @@ import WireJSON
         let reply = test.call("GET", "/executors/99")
         #expect(reply.headers.first { $0.name == "X-Mock-Differs" }?.value == "unknown-executor-is-zero")
         #expect(
-            reply.differences.map(\.sentence) == ["the real server answers 200: an executor with id 0 and empty values"]
+            reply.differences.map(\.sentence) == ["the real server returns 200: an executor with id 0 and empty values"]
         )
         _ = test.call("GET", "/executors/98")
         let told = test.control("GET", "differences").json["differences"]
@@ -127,7 +127,7 @@ import WireJSON
         let test = try TestWorld()
         let reply = test.control("PUT", "state", ["settings": ["quirks": ["cron": true]]])
         #expect(reply.status == 400)
-        #expect(reply.json["error"] == "at /settings: there is no quirk \"cron\"")
+        #expect(reply.json["error"] == "at /settings: unknown quirk \"cron\"")
         #expect(test.call("GET", "/projects/123").status == 200)
     }
 
@@ -142,7 +142,7 @@ import WireJSON
     @Test(
         arguments: [
             (["profile": "real"], "profile \"real\" is not one of documented, server"),
-            (["quirks": ["cron": true]], "there is no quirk \"cron\""),
+            (["quirks": ["cron": true]], "unknown quirk \"cron\""),
             (["quirks": ["zero-dates": 1]], "quirks.zero-dates is not true or false"),
             (["level": "1.2"], "unknown member \"level\""),
         ] as [(JSON, String)])

@@ -133,7 +133,7 @@ import WireJSON
         (#"{"raftIndex":"x"}"#, "/raftIndex", "is not a whole number"),
         (#"{"raftIndex":9223372036854775807}"#, "/raftIndex", "is not a number from 0"),
         (#"{"createdAt":"x"}"#, "/createdAt", "neither a date"),
-        (#"{"faults":[{"name":"strom"}]}"#, "/faults/0", "there is no fault"),
+        (#"{"faults":[{"name":"strom"}]}"#, "/faults/0", "unknown fault"),
         (
             #"{"accounts":[{"id":1,"name":"a"},{"id":2,"name":"b"}],"projects":[{"id":7,"accountId":2,"name":"p"}],"jobs":[{"id":1,"accountId":1,"projectId":7,"spec":"0 9 * * *"}]}"#,
             "/jobs/0/projectId", "7 belongs to account 2, not to 1"

@@ -65,7 +65,7 @@ struct RecordTests {
             let rows = try await rows(server, "requests")
             #expect(rows.prefix(3).map { $0["status"] } == [200, 200, 400])
             #expect(rows[1]["differences"]?[0]?["name"] == "patch-needs-trigger")
-            #expect(rows[2]["hint"] == "the body is no JSON")
+            #expect(rows[2]["hint"] == "the body is not valid JSON")
         }
     }
 

@@ -71,7 +71,7 @@ struct StartTests {
         let error = await #expect(throws: StartError.self) {
             try await withServer({ $0.unixSocketPath = path }) { _ in }
         }
-        #expect(error?.description == "cannot listen on \(path): there is a file of that name that is no socket")
+        #expect(error?.description == "cannot listen on \(path): the path exists and is not a socket")
         #expect(try String(decoding: Data(contentsOf: URL(fileURLWithPath: path)), as: UTF8.self) == "precious")
         try FileManager.default.removeItem(atPath: path)
     }

@@ -149,7 +149,7 @@ struct WireLimitTests {
                     try await Task.sleep(for: .milliseconds(10))
                 }
             }
-            try await expectRefusal(connection, 408, "head did not arrive within 0.2 s")
+            try await expectRefusal(connection, 408, "headers did not arrive within 0.2 s")
             dripping.cancel()
         }
     }

@@ -71,7 +71,7 @@ struct WorldsTests {
                 #expect(try await server.send("DELETE", "/__admin/worlds/a").status == 204)
                 let end = try await advancing.response()
                 #expect(end.status == 410)
-                #expect(end.json?["error"] == "the world was dropped")
+                #expect(end.json?["error"] == "the world was deleted")
             }
         }
     }

@@ -5,8 +5,8 @@ import WireJSON
 /// Documents that cannot be used are refused with place and reason.
 @Suite struct BrokenDocumentTests {
     private static let heads: [(text: String, pointer: String, message: String)] = [
-        ("{", "#", "no JSON: unexpected end of JSON input (byte 1)"),
-        ("openapi: 3.1.0", "#", "no JSON: invalid character 'o'"),
+        ("{", "#", "invalid JSON: unexpected end of JSON input (byte 1)"),
+        ("openapi: 3.1.0", "#", "invalid JSON: invalid character 'o'"),
         ("[]", "#", "must be an object, not empty array"),
         ("{}", "#/openapi", "must be a version"),
         (#"{"swagger":"2.0"}"#, "#/openapi", "Swagger 2.0, which is not supported"),
@@ -40,7 +40,7 @@ import WireJSON
         (#"{"/a":{"get":{"responses":{"200":1}}}}"#, "#/paths/~1a/get/responses/200", "must be an object"),
         (
             #"{"/a":{"get":{"operationId":"x","responses":{}},"put":{"operationId":"x","responses":{}}}}"#,
-            "#/paths/~1a/put/operationId", "also that of #/paths/~1a/get"
+            "#/paths/~1a/put/operationId", "also used by #/paths/~1a/get"
         ),
         (
             #"{"/a":{"get":{"responses":{},"parameters":[{"name":"b","in":"query"},{"name":"b","in":"query"}]}}}"#,
@@ -57,9 +57,9 @@ import WireJSON
         ),
         (
             ##"{"/a":{"get":{"responses":{},"parameters":[{"$ref":"#/components/parameters/B"}]}}}"##,
-            "#/paths/~1a/get/parameters/0/$ref", "\"#/components/parameters/B\" leads nowhere"
+            "#/paths/~1a/get/parameters/0/$ref", "\"#/components/parameters/B\" cannot be resolved"
         ),
-        (##"{"/a":{"$ref":"#/paths/~1b"},"/b":{"$ref":"#/paths/~1a"}}"##, "#/paths/~1a", "circle"),
+        (##"{"/a":{"$ref":"#/paths/~1b"},"/b":{"$ref":"#/paths/~1a"}}"##, "#/paths/~1a", "circular"),
         (
             ##"{"/a":{"get":{"responses":{"200":{"description":"","content":{"application/json":{"schema":{"$ref":"#/nowhere"}}}}}}}}"##,
             "#/paths/~1a/get/responses/200/content/application~1json/schema/$ref", "leads nowhere"

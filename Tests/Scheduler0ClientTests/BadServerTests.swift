@@ -30,14 +30,14 @@ struct BadServerTests {
     ]) func whatIsNoAnswerIsToldInWords(bytes: String, words: String) async throws {
         try await OddServer.with(bytes, then: .close) { url in
             let description = try await error(url)?.description ?? ""
-            #expect(description.hasPrefix("no answer: \(words)"), "\(description)")
+            #expect(description.hasPrefix("no response: \(words)"), "\(description)")
         }
     }
 
     @Test func aServerWithoutTLSIsToldInWords() async throws {
         try await OddServer.with("HTTP/1.1 400 Bad Request\r\n\r\n", then: .close) { url in
             let description = try await error("https\(url.dropFirst(4))")?.description
-            #expect(description == "no answer: it does not speak TLS")
+            #expect(description == "no response: it does not speak TLS")
         }
     }
 

@@ -133,9 +133,10 @@ struct TimePhraseTests {
     @Test(
         "what no calendar or clock shows is told of, and the next business day is taken",
         arguments: [
-            ("on February 30", "February 30 is no date"), ("on 2026-13-40", "2026-13-40 is no date"),
-            ("at 25:00", "25:00 is no time of day"), ("at 10:75", "10:75 is no time of day"),
-            ("by 13/45", nil), ("at 0pm", "0 pm is no time of day"), ("on 2/30/2027", "2/30/2027 is no date"),
+            ("on February 30", "February 30 is not a valid date"), ("on 2026-13-40", "2026-13-40 is not a valid date"),
+            ("at 25:00", "25:00 is not a valid time"), ("at 10:75", "10:75 is not a valid time"),
+            ("by 13/45", nil), ("at 0pm", "0 pm is not a valid time"),
+            ("on 2/30/2027", "2/30/2027 is not a valid date"),
             ("in 9999 years", "the date lies beyond the year 9999"),
         ] as [(String, String?)])
     func impossible(phrase: String, reason: String?) throws {

@@ -96,7 +96,7 @@ class DiskTests(unittest.TestCase):
         self.serve(on_small_disk=True)
         ballast = self.disk / "ballast"
         self.at_third = lambda: ballast.write_bytes(bytes(shutil.disk_usage(self.disk).free))
-        self.assertRegex(self.advance(1, status=503)["error"], "stands at 2026-01-01T03:00:00Z.*disk is full")
+        self.assertRegex(self.advance(1, status=503)["error"], "stopped at 2026-01-01T03:00:00Z.*disk is full")
         ballast.unlink()
         self.expect_each_run_once(days=1)
 
@@ -104,6 +104,6 @@ class DiskTests(unittest.TestCase):
         self.serve(on_small_disk=False)
         other = sqlite3.connect(self.disk / "mock.db", isolation_level=None, check_same_thread=False)
         self.at_third = lambda: other.execute("BEGIN IMMEDIATE")
-        self.assertRegex(self.advance(1, status=503)["error"], "stands at 2026-01-01T03:00:00Z.*locked")
+        self.assertRegex(self.advance(1, status=503)["error"], "stopped at 2026-01-01T03:00:00Z.*locked")
         other.close()
         self.expect_each_run_once(days=1)

@@ -108,7 +108,7 @@ def test_an_older_server_is_checked_as_far_as_it_goes(cluster, login):
         older_server(cluster), *login, "--only", "paging,projects,jobs,executors,authentication", "--report", "text=-")
     assert result.returncode == 1
     for once in ["probably an older version", "missing routes: ", "lists require limit and offset"]:
-        assert len([line for line in result.stdout.splitlines() if once in line and "met before" not in line]) == 1
+        assert sum(once in line and "already reported" not in line for line in result.stdout.splitlines()) == 1
     assert "/executors" in re.search("missing routes: .*", result.stdout)[0]
     assert "found 404" not in result.stdout and "header names are read" not in result.stdout
     assert any(r.method == "POST" and r.path == "/jobs" and b"spec" in r.body for r in requests)

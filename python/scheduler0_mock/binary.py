@@ -27,7 +27,7 @@ def find_program(given: Optional[str] = None) -> str:
     if found:
         return found
     looked = ", ".join(map(str, places))
-    raise ServerError(f"no {NAME} found in {looked} or on the path: install the wheel, or name the program's file")
+    raise ServerError(f"no {NAME} found in {looked} or on the PATH: install the wheel, or set SCHEDULER0_MOCK_BINARY")
 
 
 def _places() -> Iterator[Path]:

@@ -241,7 +241,7 @@ _RFC3339 = re.compile(r"(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d{1,6})
 def instant(text: str) -> datetime:
     found = _RFC3339.fullmatch(text)
     if not found:
-        raise ValueError(f"{text!r} is no RFC 3339 date")
+        raise ValueError(f"{text!r} is not an RFC 3339 date")
     year, month, day, hour, minute, second = map(int, found.groups()[:6])
     fraction, sign, hours, minutes = found.groups("0")[6:]
     offset = timedelta(hours=int(hours), minutes=int(minutes)) * (-1 if sign == "-" else 1)

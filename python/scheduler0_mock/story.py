@@ -35,7 +35,7 @@ def breaches(world: World) -> Dict[str, List[str]]:
 def _breaches(world: World) -> Iterator[str]:
     met = breaches(world)
     if met:
-        yield "the real server, or the OpenAPI document, has it otherwise:"
+        yield "differences from the real server, and contract violations:"
     for name, words in met.items():
         yield f"  {name}: " + "\n      ".join(words)
 
@@ -49,7 +49,7 @@ def _ignored(world: World) -> Iterator[str]:
 
 def _clock(world: World) -> Iterator[str]:
     clock = world.clock()
-    due = f"next run {text(clock.next_due)}" if clock.next_due else "no run to come"
+    due = f"next run {text(clock.next_due)}" if clock.next_due else "no upcoming run"
     yield f"clock: {clock.mode}, {text(clock.now)}; {due}"
     if not clock.next_due:
         yield from (f"  job {job.id}, `{job.spec}`: {job.reason}" for job in world.jobs()[:WEBHOOKS] if job.reason)

@@ -24,7 +24,7 @@ def add_options(parser: pytest.Parser) -> None:
         help="rerun passing tests under lost responses, duplicate webhooks and awkward dates",
     )
     add("--scheduler0-mock-sweep-all", action="store_true", help="sweep with every fault at every call and run")
-    add("--scheduler0-mock-sweep-budget", type=count, metavar="N", help="the most variants per test (default: 200)")
+    add("--scheduler0-mock-sweep-budget", type=count, metavar="N", help="maximum variants per test (default: 200)")
     add(
         "--scheduler0-mock-sweep-timeout",
         type=seconds,

@@ -29,7 +29,7 @@ def pytest_configure(config: pytest.Config) -> None:
     options = SweepOptions(config)
     if options.is_on and (options.variant or _IS_UNDER_COMMAND):
         raise pytest.UsageError(
-            "--scheduler0-mock-sweep excludes --scheduler0-mock-variant and `scheduler0-mock sweep`"
+            "--scheduler0-mock-sweep cannot be used with --scheduler0-mock-variant or `scheduler0-mock sweep`"
         )
     if options.is_on and not config.option.collectonly:
         config.pluginmanager.register(_Sweep(config, options))

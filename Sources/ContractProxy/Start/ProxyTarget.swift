@@ -24,13 +24,13 @@ public struct ProxyTarget: Sendable, Hashable {
             throw refuse("is not an http or https URL, such as http://127.0.0.1:7070")
         }
         guard parts[1].utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7f }) else {
-            throw refuse("holds a character that must be percent-encoded")
+            throw refuse("contains a character that must be percent-encoded")
         }
         let authority = parts[1].prefix { $0 != "/" && $0 != "?" && $0 != "#" }
         let rest = parts[1][authority.endIndex...]
         guard !rest.contains("?"), !rest.contains("#") else { throw refuse("must not have a query or a fragment") }
         guard !authority.contains("@") else {
-            throw refuse("must not have a user; the proxy passes on the Authorization of each request")
+            throw refuse("must not contain a login; the proxy forwards each request's Authorization header")
         }
         (host, port) = try Self.hostAndPort(authority, defaultPort: usesTLS ? 443 : 80, refuse)
         self.text = text
@@ -48,13 +48,15 @@ public struct ProxyTarget: Sendable, Hashable {
         if authority.hasPrefix("["), let close = authority.firstIndex(of: "]") {
             host = authority[authority.index(after: authority.startIndex)..<close]
             let rest = authority[authority.index(after: close)...]
-            guard rest.isEmpty || rest.hasPrefix(":") else { throw refuse("has no port behind its address") }
+            guard rest.isEmpty || rest.hasPrefix(":") else {
+                throw refuse("must have :PORT or nothing after its IPv6 address")
+            }
             portText = rest.isEmpty ? nil : rest.dropFirst()
         } else if let colon = authority.firstIndex(of: ":") {
             host = authority[..<colon]
             portText = authority[authority.index(after: colon)...]
         }
-        guard !host.isEmpty else { throw refuse("names no host") }
+        guard !host.isEmpty else { throw refuse("has no host") }
         guard let portText else { return (String(host), defaultPort) }
         guard let port = UInt16(portText), port > 0 else { throw refuse("has a port that is not 1 to 65535") }
         return (String(host), Int(port))

@@ -27,7 +27,7 @@ struct HARReader {
         let (head, entries) = try split(text, split(text, text.whole, at: "log").part, at: "entries")
         let log = HARValue(head, "/log", fileName)
         guard head?.objectValue != nil else {
-            throw log.fault("a HAR is an object with the member log, which is an object")
+            throw log.fault("expected a HAR file: a JSON object whose field log is an object")
         }
         let version = log.member("version")
         if let text = version.json?.stringValue, !text.isEmpty, !text.hasPrefix("1.") {
@@ -92,10 +92,10 @@ struct HARReader {
     }
 
     private static func skipReason(_ exchange: RecordedExchange) -> String? {
-        guard exchange.status != nil else { return "no answer was recorded" }
+        guard exchange.status != nil else { return "no response was recorded" }
         // scheduler0-mock marks what a test has broken on purpose.
         if exchange.responseHeaders.contains(where: { $0.name.lowercased() == "x-mock-fault" }) {
-            return "an answer that a fault has touched"
+            return "the response was changed by an injected fault"
         }
         let asksForMethod = exchange.requestHeaders.contains { $0.name.lowercased() == "access-control-request-method" }
         return exchange.method == "OPTIONS" && asksForMethod ? "a browser's CORS preflight" : nil
@@ -130,7 +130,7 @@ struct HARReader {
         let text = data.member("text")
         if text.json?.stringValue?.isEmpty == false { return try body(text, encoding: data.member("encoding")) }
         if data.member("params").json?.arrayValue?.isEmpty == false {
-            return .unread(reason: "the file has its parts, not its bytes")
+            return .unread(reason: "recorded as form parameters, not as text")
         }
         return try hadBody(request, data) == true ? .unread(reason: "not in the file") : .none
     }
@@ -165,9 +165,9 @@ struct HARReader {
         switch encoding.json?.stringValue ?? "" {
         case "", "utf-8", "utf8": return .whole(Array(value.utf8))
         case "base64":
-            guard let bytes = Base64.decoded(value) else { throw text.fault("this is no base64") }
+            guard let bytes = Base64.decoded(value) else { throw text.fault("invalid base64") }
             return .whole(bytes)
-        case let other: return .unread(reason: "written in the encoding \(other)")
+        case let other: return .unread(reason: "unsupported encoding \(other)")
         }
     }
 }

@@ -135,7 +135,7 @@ public struct Report: Sendable {
     /// What the baseline has accepted and a whole run did not meet.
     public mutating func noteWhatIsGone() {
         for words in baseline?.gone(from: self) ?? [] {
-            notes.append("gone, and no longer to be accepted: \(words)")
+            notes.append("no longer occurs; remove it from the baseline: \(words)")
         }
     }
 
@@ -168,9 +168,9 @@ extension Finding.Severity {
     /// Why a check that meets it tells nothing.
     fileprivate var again: String {
         switch self {
-        case .breach, .warning: "met before"
+        case .breach, .warning: "already reported"
         case .accepted: "accepted"
-        case .habit: "the server's known way"
+        case .habit: "known deviation"
         }
     }
 }

@@ -37,7 +37,7 @@ struct FindingText {
         if let summary = finding.summary { return summary.advice.map(PlainText.oneLine) }
         if let fault = finding.fault { return GatewayText(fault, finding, coverage).advice }
         guard finding.violations.first?.keyword == "once" else { return nil }
-        return "let either the server or the gateway send it, not both"
+        return "send it from either the server or the gateway, not both"
     }
 
     /// How often, and where: `39 times: deleteProject, deleteJob and 6 more; first in "projects: deleted, it is gone"`.
@@ -58,7 +58,7 @@ struct FindingText {
         guard let exchange = finding.exchange else {
             return PlainText.oneLine(finding.checkName ?? finding.operationID ?? finding.summary?.cause ?? "finding")
         }
-        let answer = exchange.status.map { "→ \($0)" } ?? "→ no answer"
+        let answer = exchange.status.map { "→ \($0)" } ?? "→ no response"
         let call = "\(PlainText.oneLine(exchange.method)) \(PlainText.oneLine(exchange.path)) \(answer)"
         return PlainText.short(finding.operationID.map { "\($0): \(call)" } ?? call, Self.lineLimit)
     }

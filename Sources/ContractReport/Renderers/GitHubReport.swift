@@ -61,7 +61,7 @@ public struct GitHubReport: Sendable {
         lines += skipped + table
         let text = lines.joined(separator: "\n") + "\n"
         guard text.utf8.count > Self.summaryLimitBytes else { return text }
-        return String(decoding: text.utf8.prefix(Self.summaryLimitBytes), as: UTF8.self) + "\n\n… cut here.\n"
+        return String(decoding: text.utf8.prefix(Self.summaryLimitBytes), as: UTF8.self) + "\n\n… truncated.\n"
     }
 
     private func section(_ finding: Finding) -> [String] {

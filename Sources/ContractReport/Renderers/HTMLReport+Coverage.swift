@@ -15,7 +15,7 @@ extension HTMLReport {
             \(coverage.rows.map { line($0, columns) }.joined(separator: "\n"))
             </tbody>
             </table></div>
-            <p class="note">How often each answer was seen; <span class="unseen">–</span> is documented and was not seen,
+            <p class="note">How often each status was seen; <span class="unseen">–</span> is documented and was not seen,
             <span class="undocumented">red</span> was seen and is not documented. 301, 413 and 431 count once for all
             operations.</p>
             \(unsentInput)

@@ -10,7 +10,7 @@ extension HTMLReport {
         }
         let items = order.map { Self.story($0, checks[$0] ?? []) }
         return Self.section(
-            "Stories", filter: "stories", "<div id=\"stories\">\n\(items.joined(separator: "\n"))\n</div>")
+            "Scenarios", filter: "stories", "<div id=\"stories\">\n\(items.joined(separator: "\n"))\n</div>")
     }
 
     private static func story(_ name: String, _ checks: [Check]) -> String {

@@ -87,7 +87,7 @@ public struct HTMLReport: Sendable {
         figures.append(
             Self.figure(
                 words.percent(coverage.percentage),
-                "of the answers seen: \(coverage.seenPairCount) of \(coverage.documentedPairCount)",
+                "of the statuses seen: \(coverage.seenPairCount) of \(coverage.documentedPairCount)",
                 "\(coverage.seenOperationCount) of \(coverage.rows.count) operations" + fields,
                 isBad: !report.isCoveredEnough, meter: coverage.percentage))
         let time =

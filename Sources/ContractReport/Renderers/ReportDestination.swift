@@ -13,7 +13,7 @@ public struct ReportDestination: Sendable, Hashable {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
         let forms = "junit=FILE, json=FILE, html=FILE, text=FILE or github"
         guard let format = ReportFormat(rawValue: parts[0]) else {
-            throw Fault(description: "'\(text)' is no report: write \(forms)")
+            throw Fault(description: "'\(text)' is not a report format: use \(forms)")
         }
         self.format = format
         if format == .github {

@@ -35,12 +35,12 @@ struct ReportWords {
         return "RED: " + reasons.joined(separator: ", ")
     }
 
-    /// `3 accepted, 12 known ways of the real server`; nil without any.
+    /// `3 accepted, 12 known deviations`; nil without any.
     private var known: String? {
         let counts = report.counts
         let parts = [
             counts.accepted > 0 ? "\(counts.accepted) accepted" : nil,
-            counts.habits > 0 ? PlainText.count(counts.habits, "known way", "known ways") + " of the real server" : nil,
+            counts.habits > 0 ? PlainText.count(counts.habits, "known deviation", "known deviations") : nil,
         ].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }

@@ -19,7 +19,7 @@ package struct RunSummary: Sendable {
         var lines = [prefix + (totals + words.caveats).joined(separator: ", ")]
         lines += section(prefix + "contract violations:", violations)
         lines += section(prefix + "ignored input:", [.ignored])
-        lines += section(prefix + "the real server would have done otherwise:", [.difference])
+        lines += section(prefix + "differences from the real server:", [.difference])
         if let omitted = words.omitted { lines.append(prefix + omitted) }
         if showsCoverage { lines.append(prefix + words.coverage) }
         if report.counts.breaches > 0 || !report.isCoveredEnough { lines.append(prefix + words.verdict) }

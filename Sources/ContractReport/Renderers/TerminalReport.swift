@@ -61,7 +61,7 @@ public struct TerminalReport: Sendable {
             "\(atLength + index + 1). \(mark(finding)) \(PlainText.short(FindingText(finding, in: report.coverage).sentence, 160))"
         }
         if others.count > Self.screenfuls.byName { lines.append("and \(others.count - Self.screenfuls.byName) more") }
-        if !others.isEmpty { lines += ["--report html=FILE shows them all, with their answers", ""] }
+        if !others.isEmpty { lines += ["--report html=FILE shows them all, with their responses", ""] }
         let withoutFinding = report.checks.filter { check in
             check.outcome == .failed && !news.contains { $0.checkNames.contains(check.fullName) }
         }
@@ -92,7 +92,7 @@ public struct TerminalReport: Sendable {
 
     /// What is accepted, and what the server is known for, one line each.
     private var known: [String] {
-        let groups = [(Finding.Severity.habit, "The real server's known ways:"), (.accepted, "Accepted:")]
+        let groups = [(Finding.Severity.habit, "Known deviations of the real server:"), (.accepted, "Accepted:")]
         return groups.flatMap { severity, title -> [String] in
             let lines = report.findings.filter { $0.severity == severity }.map { finding in
                 let number = finding.habit.map { "\($0.row). " } ?? ""
@@ -121,7 +121,7 @@ public struct TerminalReport: Sendable {
             return "  \(reason): \(Self.list(checks.map { PlainText.oneLine($0.1) }))"
         }
         let more = groups.count - lines.count
-        return ["Left out:"] + lines + (more > 0 ? ["  and for \(more) more reasons"] : []) + [""]
+        return ["Skipped:"] + lines + (more > 0 ? ["  and for \(more) more reasons"] : []) + [""]
     }
 
     /// The first of very many; the other formats have them all.

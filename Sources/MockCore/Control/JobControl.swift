@@ -53,7 +53,7 @@ enum JobControl {
         case nil, .handedOver: throw request.missingJob
         case .unpaid:
             throw ControlError(
-                status: 409, error: "job \(id.stringValue ?? id.text) may not run: its account has no executions left",
+                status: 409, error: "job \(id.stringValue ?? id.text) cannot run: its account has no executions left",
                 hint: "PUT /api/v1/accounts/{id}/execution-count adds more")
         case .ended(let outcome):
             return reply(outcome == .success, try request.access { db in try api.failureReason(of: job, db) }, [])

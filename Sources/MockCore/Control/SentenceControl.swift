@@ -9,7 +9,7 @@ enum SentenceControl {
     private static func read(_ request: ControlRequest) throws -> Reply {
         let text = request.body.text("text") ?? "", name = request.body.text("timezone") ?? "UTC"
         guard let zone = Zone(identifier: name) else {
-            throw ControlError.body("there is no time zone \"\(name)\"", hint: "use a name such as Europe/Berlin")
+            throw ControlError.body("unknown time zone \"\(name)\"", hint: "use a name such as Europe/Berlin")
         }
         let now = request.engine.clock.latest, api = request.scheduler0
         if api.timetables.spec(text) != nil { return answer(spec: text, timezone: name, now, api) }

@@ -25,7 +25,7 @@ enum TimelineControl {
         let now = request.engine.clock.latest, parameters = request.parameters
         let from = parameters.instant("from") ?? now - .days(1), to = parameters.instant("to") ?? now + .days(1)
         guard from < to else {
-            throw ControlError(status: 400, error: "from is not before to", hint: "it ends at \(to), so begin earlier")
+            throw ControlError(status: 400, error: "`from` must be before `to`", hint: "`to` is \(to)")
         }
         let step = Span(milliseconds: parameters.number("step") ?? 60_000)
         let wanted = parameters.text("jobs").map { Set($0.split(separator: ",").map(String.init)) }

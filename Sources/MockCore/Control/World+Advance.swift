@@ -62,7 +62,7 @@ extension World {
                     + "(a number of runs)")
         default:
             throw ControlError.body(
-                "an advance goes `by` a duration, `to` a date or to the `next` run, not several of these",
+                "an advance takes only one of `by`, `to` and `next`",
                 hint: "leave the others out")
         }
         guard target >= now else {
@@ -121,7 +121,7 @@ extension World {
             engine.failures.append("\(error)")
             return .finished(
                 ControlError(
-                    status: 503, error: "the clock stands at \(engine.clock.latest): the store failed (\(error))",
+                    status: 503, error: "the advance stopped at \(engine.clock.latest): database error (\(error))",
                     hint: "free disk space or unlock the database file, then advance again to continue"
                 ).reply)
         }

@@ -47,7 +47,8 @@ extension FlaskAPScheduler: MockedAPI {
         guard let id = try FlaskRuns(api: self, db: db).id(of: job) else { return nil }
         guard let status = change.text("status"), change.json.objectValue?.count == 1 else {
             throw ControlError.body(
-                "of \(FlaskRuns.prefix)\(id) only the status can be changed here", hint: "PATCH /scheduler/jobs/{id}")
+                "only the status of \(FlaskRuns.prefix)\(id) can be changed here",
+                hint: "use PATCH /scheduler/jobs/{id}")
         }
         let request = FlaskRequest(api: self, db: db, id: id, body: [])
         _ = try status == "active" ? FlaskJobs.resume(request) : FlaskJobs.pause(request)

@@ -65,7 +65,7 @@ final class FlaskAPScheduler {
     var callsFunctions: Bool {
         !hasStopped
             || !differences.follows(.schedulerNeverRecovers, of: quirks, when: .always) {
-                "the real scheduler was stopped once, and calls no function any more"
+                "the real scheduler calls no functions after it has been shut down"
             }
     }
 

@@ -24,11 +24,11 @@ struct FlaskProblem: Error {
 
 extension FlaskProblem {
     static let noJSON = FlaskProblem(
-        "Bad Request", plainly: "the body is no JSON",
+        "Bad Request", plainly: "the body is not valid JSON",
         .page(
             400, "Bad Request", "The browser (or proxy) sent a request that this server could not understand.</p>"))
     static let unknownPath = FlaskProblem(
-        "Not Found", plainly: "the scheduler has no such path; it takes no slash at the end",
+        "Not Found", plainly: "unknown scheduler path; trailing slashes are not accepted",
         .page(
             404, "Not Found",
             "The requested URL was not found on the server. If you entered the URL manually please check your spelling "
@@ -59,7 +59,7 @@ extension FlaskProblem {
     static func notRunning(status: Int) -> FlaskProblem { FlaskProblem("Scheduler is not running", status: status) }
     static func shutdownBody(type: String) -> FlaskProblem {
         FlaskProblem(
-            "'\(type)' object has no attribute 'get'", plainly: "the body has to be an object, as {\"wait\": false}")
+            "'\(type)' object has no attribute 'get'", plainly: "the body must be an object, such as {\"wait\": false}")
     }
     static func unknownJob(_ id: String) -> FlaskProblem { FlaskProblem("Job \(id) not found", status: 404) }
     static func jobExists(_ id: String) -> FlaskProblem { FlaskProblem("Job \(id) already exists.", status: 409) }
@@ -71,7 +71,7 @@ extension FlaskProblem {
     }
     static func unknownJobStore(_ name: String) -> FlaskProblem { FlaskProblem("'No such job store: \(name)'") }
     static func functionRaised(_ message: String) -> FlaskProblem {
-        FlaskProblem(message, plainly: "the function raised, as it was told to")
+        FlaskProblem(message, plainly: "the function is stubbed to raise an exception")
     }
 }
 
@@ -81,7 +81,7 @@ extension FlaskProblem {
     static func noMapping(function: String, type: String) -> FlaskProblem {
         FlaskProblem(
             "flask_apscheduler.scheduler.APScheduler.\(function)() argument after ** must be a mapping, not \(type)",
-            plainly: "the body has to be an object")
+            plainly: "the body must be an object")
     }
     static func missingArguments(_ names: [String]) -> FlaskProblem {
         FlaskProblem(
@@ -100,7 +100,7 @@ extension FlaskProblem {
         let names = names.joined(separator: ", ")
         return FlaskProblem(
             "The following are not modifiable attributes of Job: \(names)",
-            plainly: "\(names): no property of a job; parameters of a trigger need \"trigger\" beside them")
+            plainly: "\(names): not a job field; send \"trigger\" together with its parameters")
     }
     static func trigger(_ problem: TriggerProblem) -> FlaskProblem {
         FlaskProblem(problem.words, plainly: problem.plainWords)
@@ -108,15 +108,15 @@ extension FlaskProblem {
     /// PATCH takes fewer triggers than POST.
     static func unsupportedTrigger(_ name: String) -> FlaskProblem {
         FlaskProblem(
-            "Trigger \(name) is not supported.", plainly: "trigger has to be \"date\", \"interval\" or \"cron\"")
+            "Trigger \(name) is not supported.", plainly: "trigger must be \"date\", \"interval\" or \"cron\"")
     }
 }
 
 // MARK: Options
 
 extension FlaskProblem {
-    private static let wantedFunction = "func has to be a text such as \"module:function\""
-    private static let wantedMapping = "kwargs has to be an object"
+    private static let wantedFunction = "func must be a string such as \"module:function\""
+    private static let wantedMapping = "kwargs must be an object"
 
     static let idNotText = FlaskProblem("id must be a nonempty string")
     static let nameNotText = FlaskProblem("name must be a nonempty string")
@@ -128,7 +128,7 @@ extension FlaskProblem {
         FlaskProblem("Error resolving reference \(name): could not import module")
     }
     static func notIterable(type: String) -> FlaskProblem {
-        FlaskProblem("'\(type)' object is not iterable", plainly: "args has to be a list, kwargs an object")
+        FlaskProblem("'\(type)' object is not iterable", plainly: "args must be a list, kwargs an object")
     }
     static func pairLength(index: Int, length: Int) -> FlaskProblem {
         FlaskProblem(

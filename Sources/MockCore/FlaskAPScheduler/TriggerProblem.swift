@@ -13,8 +13,8 @@ struct TriggerProblem: Error {
 }
 
 extension TriggerProblem {
-    private static let wantedTrigger = "trigger has to be \"date\", \"interval\" or \"cron\""
-    private static let wantedZone = "timezone has to be a name such as \"Europe/Paris\""
+    private static let wantedTrigger = "trigger must be \"date\", \"interval\" or \"cron\""
+    private static let wantedZone = "timezone must be a name such as \"Europe/Paris\""
     private static let tooLong = "the interval is too long"
 
     static func unknownTrigger(_ name: String) -> TriggerProblem {
@@ -31,18 +31,18 @@ extension TriggerProblem {
     }
     static let combining = TriggerProblem(
         "BaseCombiningTrigger.__init__() got an unexpected keyword argument 'timezone'",
-        plainly: "the triggers \"and\" and \"or\" cannot be made by this API")
+        plainly: "the triggers \"and\" and \"or\" cannot be created through this API")
     static func value(_ error: TriggerError) -> TriggerProblem { TriggerProblem(error.description) }
     /// A date as people write it, with what is wrong with it.
     static func dateText(_ reason: String, _ text: String) -> TriggerProblem { TriggerProblem("\(reason): \(text)") }
     static let offsetTooLarge = TriggerProblem(
         "offset must be a timedelta strictly between -timedelta(hours=24) and timedelta(hours=24).")
     static func dateType(name: String, type: String) -> TriggerProblem {
-        TriggerProblem("Unsupported type for \(name): \(type)", plainly: "\(name) has to be a text with a date")
+        TriggerProblem("Unsupported type for \(name): \(type)", plainly: "\(name) must be a date string")
     }
     static func unitType(unit: String, type: String) -> TriggerProblem {
         TriggerProblem(
-            "unsupported type for timedelta \(unit) component: \(type)", plainly: "\(unit) has to be a number")
+            "unsupported type for timedelta \(unit) component: \(type)", plainly: "\(unit) must be a number")
     }
     static let unitInfinite = TriggerProblem("cannot convert float infinity to integer", plainly: tooLong)
     static let unitTooLarge = TriggerProblem("Python int too large to convert to C int", plainly: tooLong)
@@ -51,7 +51,7 @@ extension TriggerProblem {
     }
     static let dateTooLarge = TriggerProblem("date value out of range", plainly: tooLong)
     static func unknownZone(_ name: String) -> TriggerProblem {
-        TriggerProblem("'No time zone found with key \(name)'", plainly: "there is no time zone \"\(name)\"")
+        TriggerProblem("'No time zone found with key \(name)'", plainly: "unknown time zone \"\(name)\"")
     }
     static func zoneName(_ name: String, _ fault: ZoneFault) -> TriggerProblem {
         TriggerProblem("ZoneInfo keys \(fault.rawValue), got: \(name)", plainly: wantedZone)
@@ -61,7 +61,7 @@ extension TriggerProblem {
     }
     static func jitterType(_ type: String) -> TriggerProblem {
         TriggerProblem(
-            "unsupported operand type(s) for -: '\(type)' and 'int'", plainly: "jitter has to be a number of seconds")
+            "unsupported operand type(s) for -: '\(type)' and 'int'", plainly: "jitter must be a number of seconds")
     }
 
     enum ZoneFault: String {

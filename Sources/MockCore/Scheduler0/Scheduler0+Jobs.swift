@@ -60,7 +60,7 @@ extension Scheduler0 {
     }
 
     private static func missing(_ kind: String, _ id: Int64?) -> ControlError {
-        let hint = "GET /api/v1/\(kind)s lists them; without \(kind)Id it is the world's first"
+        let hint = "GET /api/v1/\(kind)s lists them; \(kind)Id defaults to the world's first"
         guard let id else {
             return ControlError(
                 status: 409, error: "this world has no \(kind)", hint: "create one: POST /api/v1/\(kind)s")

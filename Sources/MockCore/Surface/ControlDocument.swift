@@ -99,7 +99,7 @@ public struct ControlDocument: Sendable {
             if !paths.contains(path) { paths.append(path) }
         }
         let hint = paths.isEmpty ? all : "did you mean \(paths.map { "/__admin\($0)" }.joined(separator: ", "))? \(all)"
-        return ControlError(status: 404, error: "there is no control call /__admin\(call.path)", hint: hint)
+        return ControlError(status: 404, error: "unknown control API path /__admin\(call.path)", hint: hint)
     }
 }
 

@@ -22,13 +22,13 @@ public struct ControlError: Error, Hashable, Sendable {
     static func unknown(_ kind: String, _ name: String, nearestTo word: String? = nil, known: [String]) -> ControlError
     {
         let guess = Spelling.nearest(to: word ?? name, among: known).map { "did you mean \($0)? " } ?? ""
-        let list = known.isEmpty ? "there is none here" : "known are \(known.joined(separator: ", "))"
+        let list = known.isEmpty ? "none is accepted here" : "expected one of \(known.joined(separator: ", "))"
         return ControlError(status: 400, error: "unknown \(kind) \"\(name)\"", hint: guess + list)
     }
 
     static func methodNotAllowed(_ method: String, allowed: [String]) -> ControlError {
         let list = allowed.joined(separator: ", ")
-        var error = ControlError(status: 405, error: "\(method) is not served here", hint: "use \(list)")
+        var error = ControlError(status: 405, error: "\(method) is not allowed for this path", hint: "use \(list)")
         error.allowed = allowed
         return error
     }

@@ -122,8 +122,8 @@ struct ValueReader: Sendable {
             guard forms[index].properties[member.key] == nil else { continue }
             let others = zip(forms, values).filter { $0.0.properties[member.key] != nil }.flatMap(\.1)
             throw .body(
-                "\(prefix)\(member.key) does not go with \(plain(word))",
-                hint: "it goes with \(others.map(plain).joined(separator: ", "))")
+                "\(prefix)\(member.key) cannot be used with \(plain(word))",
+                hint: "it applies to \(others.map(plain).joined(separator: ", "))")
         }
         return forms[index]
     }
@@ -166,7 +166,7 @@ struct ValueReader: Sendable {
 
     private func wrong(_ value: JSON, _ schema: JSON, at place: String) -> ControlError {
         let found = value.text.count <= 40 ? value.text : value.text.prefix(40) + "…"
-        guard !place.isEmpty else { return .body("the body is \(found): \(words(schema)) is needed") }
+        guard !place.isEmpty else { return .body("the body must be \(words(schema)), not \(found)") }
         return .body("\(place) \(found) is not \(words(schema))", hint: hint(schema))
     }
 
@@ -189,15 +189,15 @@ struct ValueReader: Sendable {
             if schema["pattern"] != nil, let description = schema["description"]?.stringValue {
                 return phrase(description)
             }
-            return schema["maxLength"].map { "a text of 1 to \(plain($0)) characters" } ?? "a text"
+            return schema["maxLength"].map { "a string of 1 to \(plain($0)) characters" } ?? "a string"
         }
     }
 
     private func hint(_ schema: JSON) -> String? {
         if schema["x-duration"] == true {
-            return "write it as in \(Span.inputExamples): no sign, and no months or years, which differ in length"
+            return "for example \(Span.inputExamples); signs, months and years are not accepted"
         }
-        return schema["format"] == "date-time" ? "write it as in \(Instant.inputExamples)" : nil
+        return schema["format"] == "date-time" ? "for example \(Instant.inputExamples)" : nil
     }
 
     /// A fixed value as it stands in a sentence.

@@ -8,7 +8,7 @@ public enum WorldError: Error, Hashable, CustomStringConvertible {
 
     public var description: String {
         switch self {
-        case .noHandler(let operation): "the document has the operation \(operation), but it has no handler"
+        case .noHandler(let operation): "the OpenAPI operation \(operation) has no handler"
         case .database(let path, let reason): "cannot open the database \(path): \(reason)"
         case .seed(let file, let pointer, let reason):
             "\(file): at \(pointer.isEmpty ? "the top" : pointer): \(reason)"
@@ -16,6 +16,6 @@ public enum WorldError: Error, Hashable, CustomStringConvertible {
     }
 
     static func noObject(file: String) -> WorldError {
-        .seed(file: file, pointer: "", reason: "a seed is an object of lists")
+        .seed(file: file, pointer: "", reason: "a seed must be an object of lists")
     }
 }

@@ -105,7 +105,7 @@ extension WorldOptions {
         for (name, value) in object {
             guard Quirk(name: name) != nil else {
                 throw ControlError.body(
-                    "there is no quirk \"\(name)\"", hint: "scheduler0-mock differences lists them")
+                    "unknown quirk \"\(name)\"", hint: "scheduler0-mock differences lists them")
             }
             guard let value = value.boolValue else { throw ControlError.body("quirks.\(name) is not true or false") }
             options.quirks[name] = value

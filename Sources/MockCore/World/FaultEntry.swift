@@ -92,7 +92,7 @@ extension FaultEntry {
     private static func instead(_ values: ControlValues) -> any FaultEffect {
         FaultInstead { refuse in
             let status = Int(values.number("status") ?? 503)
-            var reply = refuse("status \(status), as a fault of the test has it", status)
+            var reply = refuse("status \(status), injected by a fault", status)
             if let body = values.json["body"], !body.isNull {
                 reply.body = body.stringValue.map { .text($0) } ?? .json(body)
             }

@@ -20,7 +20,7 @@ struct FaultReader {
         for (key, value) in setting.json.objectValue ?? [:] where !Self.common.contains(key) {
             guard fault.parameters.keys.contains(key) else {
                 let known = fault.parameters.isEmpty ? "no parameters" : fault.parameters.keys.joined(separator: ", ")
-                throw .body("\(key) does not go with \(fault.name)", hint: "\(fault.name) takes \(known)")
+                throw .body("\(key) cannot be used with \(fault.name)", hint: "\(fault.name) takes \(known)")
             }
             given.append(key, value)
         }
@@ -43,7 +43,7 @@ struct FaultReader {
     /// A row of `GET /__admin/faults`, with what has happened so far.
     func read(row: JSON) throws(ControlError) -> ActiveFault {
         let document = try ControlDocument.builtIn
-        guard let members = row.objectValue else { throw .body("a fault is an object") }
+        guard let members = row.objectValue else { throw .body("a fault must be an object") }
         let tally = try document.read(
             .object(JSONObject(members.filter { Self.tally.contains($0.key) })), as: "FaultTally")
         let setting = JSONObject(members.filter { !Self.tally.contains($0.key) })
@@ -60,7 +60,7 @@ struct FaultReader {
         if let fault = FaultEntry.all.first(where: { $0.name == name }) { return fault }
         let guess = Spelling.nearest(to: name, among: FaultEntry.all.map(\.name)).map { "did you mean \($0)? " } ?? ""
         throw .body(
-            "there is no fault \"\(name)\"",
+            "unknown fault \"\(name)\"",
             hint: "\(guess)GET /__admin/faults/catalog lists them; with a custom name, set `fault` to one of them")
     }
 
@@ -78,7 +78,7 @@ struct FaultReader {
             guard let value = place[condition.rawValue] else { continue }
             guard fault.conditions.contains(condition) else {
                 throw .body(
-                    "where.\(condition.rawValue) does not go with \(fault.name)",
+                    "where.\(condition.rawValue) cannot be used with \(fault.name)",
                     hint: "it can filter by \(fault.conditions.map(\.rawValue).joined(separator: ", "))")
             }
             rule.place[condition] = normal(value, condition)
@@ -120,7 +120,7 @@ struct FaultReader {
         else { return }
         throw .body(
             "the path \"\(path)\" matches nothing",
-            hint: "write it as in /jobs, /jobs/7, /jobs/{id} or /jobs*, without a trailing slash or a query")
+            hint: "use a form like /jobs, /jobs/7, /jobs/{id} or /jobs*, without a trailing slash or a query")
     }
 
     private func check(
@@ -128,13 +128,14 @@ struct FaultReader {
     ) throws(ControlError) {
         if let task = place[.task]?.stringValue, !AsyncTasks.services.contains(task) {
             throw .body(
-                "no task has the service \"\(task)\"", hint: "there are \(AsyncTasks.services.joined(separator: ", "))")
+                "no task has the service \"\(task)\"",
+                hint: "expected one of \(AsyncTasks.services.joined(separator: ", "))")
         }
         let flask = (try? FlaskAPScheduler.document.get())?.operations ?? []
         let all = world.document.contract.operations + flask
         if let name = place[.operation]?.stringValue, !all.contains(where: { $0.id == name }) {
             let guess = Spelling.nearest(to: name, among: all.map(\.id)).map { "did you mean \($0)? " } ?? ""
-            throw .body("there is no operation \"\(name)\"", hint: "\(guess)scheduler0-mock routes lists them")
+            throw .body("unknown operation \"\(name)\"", hint: "\(guess)scheduler0-mock routes lists them")
         }
         let method = place[.method]?.stringValue, path = place[.path]?.stringValue
         let fitting = all.filter { Self.fits($0, method, path.map(PathPattern.init), place[.operation]?.stringValue) }

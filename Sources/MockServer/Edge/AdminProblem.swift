@@ -45,7 +45,7 @@ enum AdminProblem {
         case .wrongToken: ("the admin token is incorrect", "send the value of --admin-token")
         case .unknownWorld(let name): ("there is no world \(name)", "GET /__admin/worlds lists the worlds")
         case .badWorldName(let name): ("\"\(name)\" is not a valid world name", WorldName.rule)
-        case .defaultWorld: ("the default world cannot be dropped", "POST /__admin/reset puts it back to its seed")
+        case .defaultWorld: ("the default world cannot be deleted", "POST /__admin/reset reloads its seed")
         case .noAdvance: ("no advance is in progress", "POST /__admin/clock/advance begins one")
         case .foreignPage(let origin):
             (
@@ -56,9 +56,9 @@ enum AdminProblem {
         case .foreignHost(let host):
             (
                 "the Host \(host) is not allowed",
-                "use localhost or an address, or start it with --allowed-host \(host)"
+                "use localhost or an IP address, or start the server with --allowed-host \(host)"
             )
-        case .dropped: ("the world was dropped", "the next request to it creates it again")
+        case .dropped: ("the world was deleted", "the next request to it creates it again")
         case .stopping: ("the server is stopping", "start it again")
         }
     }

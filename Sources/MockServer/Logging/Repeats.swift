@@ -15,6 +15,6 @@ final class Repeats: Sendable {
         if count == 1 { return text }
         let digits = String(count)
         return digits.first == "1" && digits.dropFirst().allSatisfy { $0 == "0" }
-            ? "\(text) (\(count) times by now)" : nil
+            ? "\(text) (\(count) times so far)" : nil
     }
 }

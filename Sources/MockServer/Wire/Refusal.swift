@@ -33,10 +33,10 @@ enum Refusal: Error, Equatable {
         case .malformed(let what): "malformed HTTP request: \(what)"
         case .headTooLarge: "the request line or the headers are too long"
         case .bodyTooLarge(let limit): "the request body is longer than \(limit) bytes"
-        case .noRoom(let reason): "the request body is too long for memory, and no file can hold it: \(reason)"
-        case .headTooSlow(let seconds): "the request head did not arrive within \(seconds.plain) s"
+        case .noRoom(let reason): "the request body cannot be written to a temporary file: \(reason)"
+        case .headTooSlow(let seconds): "the request headers did not arrive within \(seconds.plain) s"
         case .bodyTooSlow(let seconds): "the request body did not arrive within \(seconds.plain) s"
-        case .unsupportedVersion: "this server speaks HTTP/1.1 and HTTP/1.0, in lines that end in CR LF"
+        case .unsupportedVersion: "only HTTP/1.1 and HTTP/1.0 with CRLF line endings are supported"
         case .unsupportedTransferCoding(let coding): "the transfer coding \(coding) is not supported; use chunked"
         case .unsupportedExpectation(let text): "the expectation \(text) is not supported; use 100-continue"
         }
@@ -61,9 +61,9 @@ extension Refusal {
         switch error {
         case .headerOverflow: self = .headTooLarge
         case .invalidVersion: self = .unsupportedVersion
-        case .invalidMethod: self = .malformed("the method is not one of HTTP")
-        case .invalidURL: self = .malformed("the request target holds a character that must be percent-encoded")
-        case .invalidHeaderToken: self = .malformed("a header holds a character that is not allowed there")
+        case .invalidMethod: self = .malformed("unknown HTTP method")
+        case .invalidURL: self = .malformed("the request target contains a character that must be percent-encoded")
+        case .invalidHeaderToken: self = .malformed("a header contains an invalid character")
         case .invalidContentLength, .unexpectedContentLength: self = .malformed("Content-Length")
         case .invalidChunkSize: self = .malformed("chunk size")
         default: self = .malformed("not HTTP/1.1")

@@ -34,7 +34,7 @@ struct RequestAssembler {
             return Self.examine(head, bodyLimitBytes: limit(of: head))
         case .body(let bytes): return take(bytes)
         case .end:
-            guard let head else { return .refuse(.malformed("a body without a head")) }
+            guard let head else { return .refuse(.malformed("a body without headers")) }
             defer {
                 self.head = nil
                 forgetBody()
@@ -48,7 +48,7 @@ struct RequestAssembler {
     }
 
     private mutating func take(_ bytes: ByteBuffer) -> Decision {
-        guard let head else { return .refuse(.malformed("a body without a head")) }
+        guard let head else { return .refuse(.malformed("a body without headers")) }
         bodyBytes += bytes.readableBytes
         guard bodyBytes <= limit(of: head) else { return .refuse(.bodyTooLarge(limitBytes: limit(of: head))) }
         guard bodyBytes > bodyLimitBytes else {

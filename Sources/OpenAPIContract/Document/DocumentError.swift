@@ -14,7 +14,7 @@ public struct DocumentError: Error, Hashable, Sendable, CustomStringConvertible 
 
     /// One line: the first fault and how many more there are.
     public var description: String {
-        guard let first = problems.first else { return "the document cannot be used" }
+        guard let first = problems.first else { return "the OpenAPI document cannot be used" }
         switch problems.count {
         case 1: return first.description
         case 2: return "\(first) (and 1 more problem)"

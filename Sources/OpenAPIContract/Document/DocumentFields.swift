@@ -28,8 +28,8 @@ enum DocumentFields {
 
     /// Known fields that demand something which is not checked here.
     static let unchecked: [String: String] = [
-        "webhooks": "requests the other way are not checked",
-        "callbacks": "requests the other way are not checked",
-        "encoding": "how parts are encoded is not checked",
+        "webhooks": "requests sent by the server are not checked",
+        "callbacks": "requests sent by the server are not checked",
+        "encoding": "the encoding of parts is not checked",
     ]
 }

@@ -51,7 +51,7 @@ extension DocumentReader {
             if let known = Parameter.Style(rawValue: text), known.locations.contains(location) {
                 style = known
             } else {
-                finding(.malformedField, field, "style \"\(text)\" is none for \(location) parameters: not used")
+                finding(.malformedField, field, "style \"\(text)\" is invalid for \(location) parameters: ignored")
             }
         }
         let content = part["content"]?.ownMembers.first
@@ -88,7 +88,7 @@ extension DocumentReader {
         guard isObject(part, "responses") else { return [] }
         return part.ownMembers.compactMap { status, member in
             guard let range = StatusRange(status) else {
-                finding(.malformedField, member, "\(status) is no status (200, 2XX, default): not used")
+                finding(.malformedField, member, "\(status) is not a status (200, 2XX, default): ignored")
                 return nil
             }
             guard isObject(member, "a response"), let target = resolved(member) else { return nil }

@@ -12,7 +12,7 @@ extension DocumentReader {
                 .contains(dialect.json.stringValue)
         {
             finding(
-                .unsupportedKeyword, dialect, "names a dialect that is not known: schemas are read as draft 2020-12")
+                .unsupportedKeyword, dialect, "unknown dialect: schemas are read as draft 2020-12")
         }
         return (text(info, "title") ?? "", text(info, "version") ?? "")
     }

@@ -18,7 +18,7 @@ extension DocumentReader {
         checkFields(of: item, DocumentFields.pathItem)
         guard item["$ref"] != nil else { return item }
         for (key, member) in item.ownMembers where !["$ref", "summary", "description"].contains(key) {
-            finding(.uncheckedField, member, "\(key) stands beside $ref: not used")
+            finding(.uncheckedField, member, "\(key) is next to $ref: ignored")
         }
         guard let target = resolved(item), isObject(target, "a path item") else { return nil }
         checkFields(of: target, DocumentFields.pathItem)
@@ -27,7 +27,7 @@ extension DocumentReader {
 
     private func operations(of item: DocumentPart, template: String) -> [Operation] {
         if let servers = item["servers"] {
-            finding(.uncheckedField, servers, "servers of one path are not used, only those of the document")
+            finding(.uncheckedField, servers, "path-level servers are ignored; only top-level servers apply")
         }
         let shared = parameters(item["parameters"])
         return DocumentFields.methods.compactMap { method in
@@ -41,7 +41,7 @@ extension DocumentReader {
     ) -> Operation {
         checkFields(of: part, DocumentFields.operation)
         if let servers = part["servers"] {
-            finding(.uncheckedField, servers, "servers of one operation are not used, only those of the document")
+            finding(.uncheckedField, servers, "operation-level servers are ignored; only top-level servers apply")
         }
         let own = parameters(part["parameters"])
         let inherited = shared.filter { parameter in
@@ -76,7 +76,7 @@ extension DocumentReader {
             if let first = pointerById[operation.id] {
                 compiler.problem(
                     "\(operation.pointer)/operationId",
-                    "operationId \"\(operation.id)\" is also that of \(first); each must be unique")
+                    "operationId \"\(operation.id)\" is also used by \(first); each must be unique")
             } else {
                 pointerById[operation.id] = operation.pointer
             }

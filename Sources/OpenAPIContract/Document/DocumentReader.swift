@@ -30,7 +30,7 @@ final class DocumentReader {
     func checkFields(of part: DocumentPart, _ fields: Set<String>) {
         for key in part.json.objectValue?.keys ?? [] where !key.hasPrefix("x-") {
             if !fields.contains(key), let member = part[key] {
-                finding(.unknownField, member, "\(key) is no field that belongs here: not used")
+                finding(.unknownField, member, "\(key) is not a known field here: ignored")
             } else if let reason = DocumentFields.unchecked[key], let member = part[key] {
                 finding(.uncheckedField, member, "\(key): \(reason)")
             }
@@ -57,13 +57,13 @@ final class DocumentReader {
             }
             let pointer = PercentEncoding.decoded(text.dropFirst())
             guard let target = JSONPointer.value(at: pointer, in: root.json) else {
-                problem(reference, "$ref \"\(text)\" leads nowhere")
+                problem(reference, "$ref \"\(text)\" cannot be resolved")
                 return nil
             }
             part = DocumentPart(json: target, pointer: pointer)
             partByReference[text] = part
         }
-        problem(part, "these references lead in a circle")
+        problem(part, "circular references")
         return nil
     }
 
@@ -77,7 +77,7 @@ final class DocumentReader {
         guard let json = part.json[key] else { return nil }
         if case .string(let text) = json { return text }
         if let field = part[key] {
-            finding(.malformedField, field, "\(key) must be a string, not \(json.shortDescription): not used")
+            finding(.malformedField, field, "\(key) must be a string, not \(json.shortDescription): ignored")
         }
         return nil
     }
@@ -87,7 +87,7 @@ final class DocumentReader {
         guard let json = part.json[key] else { return standard }
         if case .bool(let flag) = json { return flag }
         if let field = part[key] {
-            finding(.malformedField, field, "\(key) must be true or false, not \(json.shortDescription): not used")
+            finding(.malformedField, field, "\(key) must be true or false, not \(json.shortDescription): ignored")
         }
         return standard
     }
@@ -96,7 +96,7 @@ final class DocumentReader {
     func texts(_ part: DocumentPart?) -> [String] {
         (part?.elements ?? []).compactMap { element in
             if case .string(let text) = element.json { return text }
-            finding(.malformedField, element, "must be a string, not \(element.json.shortDescription): not used")
+            finding(.malformedField, element, "must be a string, not \(element.json.shortDescription): ignored")
             return nil
         }
     }

@@ -66,7 +66,7 @@ public struct OpenAPIDocument: Sendable {
     public init(parsing bytes: [UInt8], resources: [String: JSON] = [:]) throws(DocumentError) {
         let json: JSON
         do { json = try JSON.parse(bytes) } catch {
-            throw DocumentError(problems: [.init(pointer: "#", message: "this is no JSON: \(error)")])
+            throw DocumentError(problems: [.init(pointer: "#", message: "invalid JSON: \(error)")])
         }
         try self.init(json, resources: resources)
     }

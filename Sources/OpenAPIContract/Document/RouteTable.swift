@@ -30,7 +30,7 @@ struct RouteTable: Sendable {
             return nil
         }
         guard routes[route].template == text else {
-            return "this path matches the same as \(routes[route].template); one of the two can never be reached"
+            return "this path matches the same URLs as \(routes[route].template); one of the two can never be reached"
         }
         routes[route].operations.append((method, index))
         return nil

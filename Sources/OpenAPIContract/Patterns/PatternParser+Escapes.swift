@@ -47,7 +47,7 @@ extension PatternParser {
             return Unicode.Scalar(UInt8(letter.value & 31))
         case "x": return try scalar(hex(digits: 2))
         case "u": return try unicodeEscape()
-        case "a"..."z", "A"..."Z", "1"..."9": throw wrong("\\\(next), which is no escape of ECMA-262")
+        case "a"..."z", "A"..."Z", "1"..."9": throw wrong("\\\(next), which is not an ECMA-262 escape")
         default: return next
         }
     }
@@ -75,7 +75,7 @@ extension PatternParser {
     }
 
     private func scalar(_ value: UInt32) throws(PatternError) -> Unicode.Scalar {
-        guard let scalar = Unicode.Scalar(value) else { throw wrong("an escape that is no Unicode scalar") }
+        guard let scalar = Unicode.Scalar(value) else { throw wrong("an escape that is not a Unicode scalar") }
         return scalar
     }
 

@@ -3,8 +3,8 @@ enum DecodingWords {
     static func words(for error: any Error) -> String {
         guard let error = error as? DecodingError else { return "\(error)" }
         return switch error {
-        case .typeMismatch(let type, let context): "\(place(context)) is no \(type)"
-        case .valueNotFound(let type, let context): "\(place(context)) is null where there should be \(type)"
+        case .typeMismatch(let type, let context): "\(place(context)) is not of type \(type)"
+        case .valueNotFound(let type, let context): "\(place(context)) is null; expected \(type)"
         case .keyNotFound(let key, let context): "\(place(context)) has no \(key.stringValue)"
         case .dataCorrupted(let context):
             context.codingPath.isEmpty ? "it is not JSON" : "\(place(context)): \(context.debugDescription)"
@@ -15,6 +15,6 @@ enum DecodingWords {
     /// As a JSON pointer.
     private static func place(_ context: DecodingError.Context) -> String {
         let path = context.codingPath.map { $0.intValue.map(String.init) ?? $0.stringValue }
-        return path.isEmpty ? "the answer" : "/" + path.joined(separator: "/")
+        return path.isEmpty ? "the response" : "/" + path.joined(separator: "/")
     }
 }

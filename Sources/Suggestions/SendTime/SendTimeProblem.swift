@@ -55,7 +55,7 @@ public struct SendTimeProblem: Error, Hashable, Sendable {
     static func searchTooLarge(candidates: Int64) -> Self {
         Self(
             "INVALID_SEARCH_WINDOW", "constraints.latest_send_at",
-            "latest_send_at is too far away: a search of \(candidates) times; name a nearer one, "
+            "latest_send_at is too far away: \(candidates) candidate times; choose an earlier one, "
                 + "or raise candidate_interval_minutes")
     }
 

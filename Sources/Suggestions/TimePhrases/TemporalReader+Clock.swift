@@ -66,11 +66,11 @@ extension TemporalReader {
         var time = time
         time.isEitherHalf = false
         if time.hour == 0 || time.hour > 23 {
-            time.problem = "\(time.hour) \(isAfternoon ? "pm" : "am") is no time of day"
+            time.problem = "\(time.hour) \(isAfternoon ? "pm" : "am") is not a valid time"
         } else if time.hour <= 12 {
             time.hour = time.hour % 12 + (isAfternoon ? 12 : 0)
         } else if !isAfternoon {
-            time.problem = "\(time.hour) am is no time of day"
+            time.problem = "\(time.hour) am is not a valid time"
         }
         return time
     }
@@ -79,7 +79,7 @@ extension TemporalReader {
         var time = time
         if time.hour == 24, time.minute == 0, time.second == 0 { return .midnight }
         if time.problem == nil, time.hour > 23 || time.minute > 59 || time.second > 59 {
-            time.problem = "\(text) is no time of day"
+            time.problem = "\(text) is not a valid time"
         }
         return time
     }

@@ -100,7 +100,7 @@ extension TemporalReader {
 
     private func exact(_ year: Int, _ month: Int, _ day: Int, written: String) -> Day {
         guard let date = CivilDate(year: year, month: month, day: day) else {
-            return Day(date: today, problem: "\(written) is no date")
+            return Day(date: today, problem: "\(written) is not a valid date")
         }
         return Day(date: date)
     }
@@ -111,7 +111,7 @@ extension TemporalReader {
             guard let date = CivilDate(year: year, month: month, day: day), date >= today else { continue }
             return Day(date: date)
         }
-        return Day(date: today, problem: "\(written) is no date")
+        return Day(date: today, problem: "\(written) is not a valid date")
     }
 
     private static let monthNames = [

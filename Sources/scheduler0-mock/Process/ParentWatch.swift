@@ -13,7 +13,7 @@ import Dispatch
 enum ParentWatch {
     static func start(parent: pid_t) throws(CommandFailure) {
         guard getppid() == parent else {
-            throw .cannotStart("--parent: process \(parent) did not start this one, or has ended")
+            throw .cannotStart("--parent: process \(parent) is not the parent of this process, or has exited")
         }
         DispatchQueue.global(qos: .utility).async {
             while getppid() == parent { usleep(250_000) }

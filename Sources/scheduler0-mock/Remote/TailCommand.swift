@@ -55,7 +55,7 @@ private struct Tail {
         if newest < last { last = 0 }
         let rows = try newest == last ? [] : client.call("GET", "\(log)?since=\(last)&limit=10000").rows(log)
         if let first = rows.first?.number("id"), last > 0, first > last + 1 {
-            Standard.error.write("\(first - last - 1) \(log) left the log before they could be printed.\n")
+            Standard.error.write("\(first - last - 1) \(log) were evicted before they could be printed.\n")
         }
         lastIDs[log] = rows.last?.number("id") ?? last
         return rows

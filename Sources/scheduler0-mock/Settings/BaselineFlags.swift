@@ -49,7 +49,7 @@ struct BaselineFlags: ParsableArguments {
         } catch {
             throw .cannotStart("--baseline: \(path) cannot be written")
         }
-        Standard.error.write("scheduler0-mock: \(path) accepts \(baseline.count) causes of breaches\n")
+        Standard.error.write("scheduler0-mock: wrote \(path); accepted causes: \(baseline.count)\n")
         return true
     }
 }

@@ -7,7 +7,7 @@ import Sockets
 struct ContractTargetFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The server's base URL. With --har: check only requests to this server.", valueName: "url"))
+            "The server's base URL. With contract --har: check only requests to this server.", valueName: "url"))
     var baseURL: String?
 
     @Option(help: ArgumentHelp("An API key.", valueName: "key"))

@@ -4,10 +4,10 @@ import MockServer
 
 /// The options of the log on standard error.
 struct LogFlags: ParsableArguments {
-    @Option(help: "Minimum log level: trace, debug, info, notice, warning, error, critical. (default: info)")
+    @Option(help: "Minimum log level. (default: info)")
     var logLevel: Logger.Level?
 
-    @Option(help: "Log format: text or json. (default: text)")
+    @Option(help: "Log format. (default: text)")
     var logFormat: LineLogHandler.Format?
 
     /// - Parameter quietest: The level when none is asked for.

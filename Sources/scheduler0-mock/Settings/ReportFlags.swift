@@ -37,14 +37,14 @@ struct ReportFlags: ParsableArguments {
         let folder = URL(fileURLWithPath: path).deletingLastPathComponent().path
         // Only a folder has a `.` in it.
         guard FileManager.default.fileExists(atPath: "\(folder)/.") else {
-            throw .cannotStart("--report: \(path) cannot be written: there is no folder \(folder)")
+            throw .cannotStart("--report: \(path) cannot be written: there is no directory \(folder)")
         }
         let isThere = FileManager.default.fileExists(atPath: path)
         guard FileManager.default.isWritableFile(atPath: isThere ? path : folder) else {
             throw .cannotStart("--report: \(path) cannot be written: permission denied")
         }
         guard !FileManager.default.fileExists(atPath: "\(path)/.") else {
-            throw .cannotStart("--report: \(path) is a folder")
+            throw .cannotStart("--report: \(path) is a directory")
         }
     }
 

@@ -5,7 +5,7 @@ import Sockets
 struct TrustFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Trust the certificate authorities in this PEM file, too. SSL_CERT_FILE and SSL_CERT_DIR are respected.",
+            "Also trust the certificate authorities in this PEM file. SSL_CERT_FILE and SSL_CERT_DIR also work.",
             valueName: "file"))
     var caFile: String?
 

@@ -11,7 +11,8 @@ struct VerdictFlags: ParsableArguments {
 
     @OptionGroup var ignored: IgnoredInputFlags
 
-    @Option(help: ArgumentHelp("Exit 1 if fewer of the documented response statuses were seen.", valueName: "percent"))
+    @Option(
+        help: ArgumentHelp("Exit 1 if coverage of the documented response statuses is lower.", valueName: "percent"))
     var minCoverage: Percentage?
 
     func apply(to report: inout Report, _ environment: Environment) throws(CommandFailure) {

@@ -8,7 +8,7 @@ struct WorldFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Load new worlds from this JSON or YAML seed.", valueName: "file"))
     var seedFile: String?
 
-    @Flag(help: "Make empty worlds: account 1 and the operator login only.")
+    @Flag(help: "Create empty worlds: account 1 and the operator login only.")
     var empty = false
 
     @Option(help: "The API version for endpoints that differ between 1.0 and 1.2. (default: 1.0)")
@@ -32,7 +32,7 @@ struct WorldFlags: ParsableArguments {
     @Option(help: "Run with the wall clock (real), or stop the clock until it is advanced (frozen). (default: real)")
     var clock: ClockMode?
 
-    @Option(help: ArgumentHelp("Freeze the clock at this date, by default in UTC.", valueName: "date"))
+    @Option(help: ArgumentHelp("Freeze the clock at this date (UTC unless it has an offset).", valueName: "date"))
     var now: Moment?
 
     @Option(help: "Call webhooks (live), or count each as successful without sending it (simulated). (default: live)")
@@ -44,7 +44,7 @@ struct WorldFlags: ParsableArguments {
     @Option(help: "The operator's password. (default: password)")
     var password: String?
 
-    @Option(help: ArgumentHelp("Where backups are written and restored from. (default: backups)", valueName: "path"))
+    @Option(help: ArgumentHelp("The directory for backups. (default: backups)", valueName: "path"))
     var backupDir: String?
 
     @Option(
@@ -114,7 +114,7 @@ struct WorldFlags: ParsableArguments {
                         "did you mean \($0)? "
                     }
                     throw .cannotStart(
-                        "--\(flag): there is no quirk \(name); \(guess ?? "")scheduler0-mock differences lists them")
+                        "--\(flag): unknown quirk \(name); \(guess ?? "")scheduler0-mock differences lists them")
                 }
                 switches[name] = isOn
             }
@@ -125,7 +125,7 @@ struct WorldFlags: ParsableArguments {
     /// A flag beats the environment also where two settings exclude each other.
     private func seed(_ environment: Environment) throws(CommandFailure) -> WorldOptions.Seed {
         if let seedFile {
-            if empty { throw .cannotStart("--seed-file and --empty exclude each other; give one of them") }
+            if empty { throw .cannotStart("--seed-file and --empty cannot be combined") }
             return try SeedFile(path: seedFile).seed()
         }
         if empty { return .empty }
@@ -134,7 +134,7 @@ struct WorldFlags: ParsableArguments {
         switch (file, isEmpty) {
         case (_?, true):
             throw .cannotStart(
-                "SCHEDULER0_MOCK_SEED_FILE and SCHEDULER0_MOCK_EMPTY exclude each other; set one of them")
+                "SCHEDULER0_MOCK_SEED_FILE and SCHEDULER0_MOCK_EMPTY cannot be combined")
         case (let file?, false): return try SeedFile(path: file).seed()
         case (nil, true): return .empty
         case (nil, false): return .quickstart

@@ -16,8 +16,8 @@ struct CronCommand: ParsableCommand {
             commandName: "next",
             abstract: "Print the next runs of a cron spec, one RFC 3339 time per line, or 'never'.",
             discussion: """
-                With - as SPEC, questions are read from standard input, one a line: spec, timezone, from and count,
-                separated by tabs. Each answer ends with an empty line; a question that is wrong is answered with a
+                With - as SPEC, queries are read from standard input, one per line: spec, timezone, from and count, \
+                separated by tabs. Each result ends with an empty line. An invalid query prints a \
                 line that begins with "error: ".
                 """)
 
@@ -30,7 +30,7 @@ struct CronCommand: ParsableCommand {
         @Option(help: "List runs after this time: RFC 3339, or a local time in --timezone. (default: now)")
         var from: String?
 
-        @Option(help: "How many runs, 1 to 100000.")
+        @Option(help: "Number of runs, 1 to 100000.")
         var count = 5
 
         @Flag(help: "Follow the real server's cron library: 5 fields are second to month, 6 add the day of week.")

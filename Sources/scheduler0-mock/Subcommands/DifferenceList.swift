@@ -18,9 +18,9 @@ struct DifferenceList: ParsableCommand {
             let facts = quirk.facts
             return """
                 \(quirk.name)
-                  documents    \(facts.documents)
+                  documented   \(facts.documents)
                   real server  \(facts.server)
-                  write        \(facts.instead)
+                  advice       \(facts.instead)
                   evidence     \(facts.evidence.summary)
                   warns        \(quirk.isWarningOnly ? "under both profiles" : facts.isTold ? "yes" : "never")
 

@@ -17,7 +17,7 @@ struct Exec: ParsableCommand {
             SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD. The pytest plugin uses this server \
             and its settings.
             The exit code is the command's, or 128+n if signal n ended it. It is 1 if the command succeeded but a \
-            check asked for under Verdict, or --strict-contract, failed.
+            check enabled by a Verdict option or by --strict-contract failed.
             """)
 
     @OptionGroup(title: "Worlds")
@@ -34,12 +34,12 @@ struct Exec: ParsableCommand {
     @OptionGroup(title: "Log")
     var log: LogFlags
 
-    @Argument(parsing: .postTerminator, help: ArgumentHelp("What to run, after --.", valueName: "command"))
+    @Argument(parsing: .postTerminator, help: ArgumentHelp("The command to run, after --.", valueName: "command"))
     var command: [String] = []
 
     func run() throws {
         guard !command.isEmpty else {
-            throw CommandFailure.cannotStart("exec has nothing to run: write scheduler0-mock exec -- command")
+            throw CommandFailure.cannotStart("exec needs a command: scheduler0-mock exec -- command")
         }
         ChildProcess.prepareSignals()
         DescriptorLimit.raise()

@@ -20,7 +20,7 @@ struct FaultList: ParsableCommand {
             """
             \(fault.name)
               a client sees  \(fault.sees)
-              real server    \(fault.there ?? "never seen")
+              real server    \(fault.there ?? "no known case")
               switch on      PUT /__admin/faults/\(fault.name) \(example(fault))
 
             """
@@ -64,21 +64,29 @@ struct FaultList: ParsableCommand {
         switches them all off. An affected response has the header `X-Mock-Fault`, and the request and delivery logs name
         the fault. Snapshots, state documents and seed files store faults in a `faults` list, in the format `GET` returns.
 
+        The last column of the tables below was read in the real server's source code or inferred from it, not measured
+        ([evidence](evidence/server-behaviour.md#14-edge-cases)).
+
         \(FaultEntry.Kind.allCases.map(section).joined(separator: "\n\n"))
 
         """
     }
+
+    /// The raw values are returned by the control API, so they cannot change.
+    private static let headings: [FaultEntry.Kind: String] = [
+        .answer: "Responses", .wire: "Connections", .cluster: "Cluster",
+    ]
 
     private static func section(_ kind: FaultEntry.Kind) -> String {
         let faults = FaultEntry.all.filter { $0.kind == kind }
         let rows = faults.map { fault in
             let body = example(fault)
             let line = "PUT faults/\(fault.name)\(body.isEmpty ? "" : " \(body)")"
-            return "| `\(line)` | \(fault.sees) | \(fault.there ?? "never seen") |"
+            return "| `\(line)` | \(fault.sees) | \(fault.there ?? "no known case") |"
         }
         let places = faults.first.map { $0.conditions.map { "`\($0.rawValue)`" }.joined(separator: ", ") } ?? ""
         return """
-            ## \(kind.rawValue)
+            ## \(headings[kind] ?? kind.rawValue)
 
             `where` can filter by \(places).
 

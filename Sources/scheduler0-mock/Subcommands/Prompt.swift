@@ -11,9 +11,9 @@ struct Prompt: ParsableCommand {
         commandName: "prompt",
         abstract: "Read a schedule from a sentence and print it as JSON.",
         discussion: """
-            Prints the list of job configurations that POST /prompt would answer. A sentence that gives no schedule is
-            answered with the reason and exit code 1. With - as TEXT, sentences are read from standard input, one a
-            line, and each is answered with one line of JSON.
+            Prints the list of job configurations that POST /prompt would return. If the sentence describes no \
+            schedule, prints the reason and exits 1. With - as TEXT, sentences are read from standard input, one \
+            per line, and each produces one line of JSON.
             """)
 
     @Argument(help: "The sentence.")
@@ -23,7 +23,9 @@ struct Prompt: ParsableCommand {
     var timezone = "UTC"
 
     @Option(
-        help: ArgumentHelp("The current time, by default in --timezone. (default: the wall clock)", valueName: "date"))
+        help: ArgumentHelp(
+            "The current time, read in --timezone unless it has an offset. (default: the wall clock)", valueName: "date"
+        ))
     var now: String?
 
     @Flag(help: "Show in metadata how each phrase was interpreted.")

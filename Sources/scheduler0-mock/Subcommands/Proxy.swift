@@ -13,7 +13,7 @@ struct Proxy: ParsableCommand {
         abstract: "Forward traffic to a server and validate it against the OpenAPI document.",
         discussion: """
             The response header X-Contract-Violations counts the violations in the request and the response.
-            JSON bodies of up to 8 MiB are validated, after decoding gzip and deflate. For other bodies only the
+            JSON bodies of up to 8 MiB are validated, after decoding gzip and deflate. For other bodies only the \
             status and headers are validated.
             The report so far is at /__proxy/report (?format=json, html, junit, text or github).
             Exit codes: 0 no contract violation, 1 at least one, 2 usage or start-up error.
@@ -23,7 +23,8 @@ struct Proxy: ParsableCommand {
     var target: String?
 
     @Option(
-        help: ArgumentHelp("Where to listen; port 0 is any free one. (default: 127.0.0.1:7071)", valueName: "host:port")
+        help: ArgumentHelp(
+            "The address to listen on; port 0 picks a free port. (default: 127.0.0.1:7071)", valueName: "host:port")
     )
     var listen: ListenAddress?
 
@@ -40,7 +41,7 @@ struct Proxy: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "How many findings keep their request and response; the rest are only counted. (default: 200)",
+            "Maximum number of findings kept in full; the rest are only counted. (default: 200)",
             valueName: "number"))
     var keep: Count?
 

@@ -11,7 +11,7 @@ struct ReportCommand: ParsableCommand {
         abstract: "Merge JSON reports of test runs, such as CI shards, and give one verdict.",
         discussion: """
             Reads what exec --report json=FILE, pytest --scheduler0-mock-report json=FILE and GET /__admin/report \
-            write. A file may hold an array of reports. What failed in a part fails the whole, except its coverage.
+            write. A file may hold an array of reports. A failure in any report fails the run; coverage is combined.
             Exit codes: 0 passed, 1 failed, 2 invalid options or files.
             """)
 

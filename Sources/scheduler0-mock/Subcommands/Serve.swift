@@ -6,18 +6,18 @@ import UserInput
 
 /// `serve`, the default: runs the server until SIGTERM or SIGINT.
 struct Serve: ParsableCommand {
-    static let configuration = CommandConfiguration(commandName: "serve", abstract: "Run the server (the default).")
+    static let configuration = CommandConfiguration(commandName: "serve", abstract: "Run the server.")
 
     @Option(help: "The address to listen on. (default: 127.0.0.1)")
     var host: String?
 
-    @Option(help: "The port to listen on; 0 is any free one. (default: 7070)")
+    @Option(help: "The port to listen on; 0 picks a free port. (default: 7070)")
     var port: Port?
 
-    @Option(help: ArgumentHelp("A Unix socket to listen on as well.", valueName: "path"))
+    @Option(help: ArgumentHelp("Also listen on this Unix socket.", valueName: "path"))
     var unixSocket: String?
 
-    @Option(help: ArgumentHelp("Keep the default world in this file. (default: in memory)", valueName: "path"))
+    @Option(help: ArgumentHelp("Store the default world in this SQLite file. (default: in memory)", valueName: "path"))
     var database: String?
 
     @Option(help: ArgumentHelp("Write the base URL to this file once connections are accepted.", valueName: "path"))
@@ -30,7 +30,7 @@ struct Serve: ParsableCommand {
     @Option(help: ArgumentHelp("Send all webhooks to this origin, keeping their path and query.", valueName: "url"))
     var forwardTo: String?
 
-    @Flag(help: "Switch the control API under /__admin off.")
+    @Flag(help: "Disable the control API (/__admin) and the web UI.")
     var noAdmin = false
 
     @Option(help: ArgumentHelp("Require this bearer token for the control API.", valueName: "token"))
@@ -99,7 +99,7 @@ struct Serve: ParsableCommand {
         if let prefix: String = try environment.value(flaskPrefix, "flask-prefix") {
             guard prefix.hasPrefix("/"), prefix.count > 1, !prefix.hasSuffix("/") else {
                 throw .cannotStart(
-                    "--flask-prefix: \"\(prefix)\" has to begin with a slash and end without, as in /api/scheduler")
+                    "--flask-prefix: \"\(prefix)\" must start with a slash and not end with one, as in /api/scheduler")
             }
             options.flaskPrefix = prefix
         }

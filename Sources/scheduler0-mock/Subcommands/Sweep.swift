@@ -14,6 +14,7 @@ struct Sweep: ParsableCommand {
         abstract: "Rerun passing tests under lost responses, duplicate webhooks and awkward dates.",
         usage: "scheduler0-mock sweep [options] -- command [arguments]",
         discussion: """
+            A variant is one rerun with one injected event.
             The command finds the server as it does under exec. Give each test its own world, or reset between tests.
             Exit codes: 0 no findings, 1 findings, 2 the command fails without any variant.
             """)
@@ -21,7 +22,7 @@ struct Sweep: ParsableCommand {
     @Flag(help: "Also try every fault at every call and run.")
     var all = false
 
-    @Option(help: ArgumentHelp("The most variants per test. (default: 200)", valueName: "number"))
+    @Option(help: ArgumentHelp("Maximum variants per test. (default: 200)", valueName: "number"))
     var budget: Count?
 
     @Option(
@@ -49,12 +50,12 @@ struct Sweep: ParsableCommand {
     @OptionGroup(title: "Log")
     var log: LogFlags
 
-    @Argument(parsing: .postTerminator, help: ArgumentHelp("What to run, after --.", valueName: "command"))
+    @Argument(parsing: .postTerminator, help: ArgumentHelp("The command to run, after --.", valueName: "command"))
     var command: [String] = []
 
     func run() throws {
         guard !command.isEmpty else {
-            throw CommandFailure.cannotStart("sweep has nothing to run: write scheduler0-mock sweep -- command")
+            throw CommandFailure.cannotStart("sweep needs a command: scheduler0-mock sweep -- command")
         }
         ChildProcess.prepareSignals()
         DescriptorLimit.raise()

@@ -44,7 +44,7 @@ enum Cluster {
 
     private static func removeNode(_ request: Request) throws -> Reply {
         let id = try nodeID(request)
-        let there = "the real server answers 200 although there is no such node"
+        let there = "the real server returns 200 although there is no such node"
         guard try isKnown(id, request) || request.api.follows(.unknownNodesRemoved, when: .status(200), there) else {
             throw Problem.nodeToRemoveUnknown(id)
         }

@@ -37,7 +37,7 @@ struct ExecutionQuery {
         orderClause = "\(column) \(direction), id \(direction)"
         differences = [
             limit == nil ? (.fiftyExecutionsAPage, -1, "the real server's default limit is 50, not 10") : nil,
-            here == there ? nil : (.orderDirectionIgnored, 1, "the real server answers the newest first"),
+            here == there ? nil : (.orderDirectionIgnored, 1, "the real server returns the newest first"),
         ].compactMap(\.self)
         add("date_created >= ?", start)
         add("date_created <= ?", end)

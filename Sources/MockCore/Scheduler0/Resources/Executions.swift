@@ -101,7 +101,7 @@ enum Executions {
         let between = try request.db.count(
             "SELECT COUNT(*) FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?",
             [account, min(here, there), max(here, there)])
-        let words = "the real server counts 30 days a month: \(between) rows more or fewer"
+        let words = "the real server counts a month as 30 days, which affects \(between) rows"
         return between > 0 && request.api.follows(.monthsOfThirtyDays, words) ? there : here
     }
 

@@ -43,7 +43,7 @@ enum Executors {
         let stored = try StoredExecutor.find(id, account: request.accountID, in: request.db, evenDeleted: true)
         if let stored, stored.deletedBy == nil { return .success(stored.members(request.api).json) }
         let there = stored == nil ? "an executor with id 0 and empty values" : "the deleted executor in full"
-        guard request.api.follows(.unknownExecutorIsZero, when: .status(200), "the real server answers 200: \(there)")
+        guard request.api.follows(.unknownExecutorIsZero, when: .status(200), "the real server returns 200: \(there)")
         else {
             throw Problem.executorUnknown(id)
         }
@@ -100,14 +100,14 @@ enum Executors {
         guard let modifiedBy = try fields.text("modifiedBy") else { throw Problem.fieldRequired("modifiedBy") }
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {
-            let there = "the real server answers 200 with an executor of id 0, and changes nothing"
+            let there = "the real server returns 200 with an executor of id 0, and changes nothing"
             if request.api.follows(.unknownExecutorIsZero, when: .status(200), there) {
                 return .success(StoredExecutor.zero)
             }
             throw Problem.executorUnknown(id)
         }
         try store(try merged(body, into: stored, request.api), id: id, modifiedBy: modifiedBy, request)
-        let other = "the real server answers executor 1 in place of \(id)"
+        let other = "the real server returns executor 1 instead of \(id)"
         let answered = id != 1 && request.api.follows(.executorUpdateAnswersFirst, other) ? 1 : id
         let result = try StoredExecutor.find(answered, account: request.accountID, in: request.db, evenDeleted: true)
         return .success(result?.members(request.api).json ?? StoredExecutor.zero)

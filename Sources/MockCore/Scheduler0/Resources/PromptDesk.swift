@@ -33,14 +33,14 @@ struct PromptDesk {
         if let problem, !comesLast(problem) { throw problem }
         try quota.check(request)
         let isBroke = try provider == "platform" && PlatformCredits(ofAccount: request.accountID, request).balance == 0
-        let refusal = "the platform's models are not paid for any more: the real server answers 402"
+        let refusal = "the account has no platform AI credits left: the real server returns 402"
         if isBroke, request.api.follows(.platformModelsCost, when: .status(402), refusal) {
             throw Problem.creditsExhausted
         }
         let costs = !request.has(.promptsCostNoToken)
         if request.fault(.credits) != nil { throw Problem.creditsExhausted }
         if costs, try tokens() <= 0 {
-            let words = "a prompt costs no token at the real server"
+            let words = "a prompt costs no token on the real server"
             _ = isBroke || request.api.follows(.promptsCostNoToken, when: .status(200), words)
             throw Problem.creditsExhausted
         }
@@ -77,7 +77,7 @@ struct PromptDesk {
             models = models.dropFirst(failed.count)
             return nil
         }
-        let errors = failed.map { "\($0.provider): \($0.model) does not answer" }.joined(separator: "; ")
+        let errors = failed.map { "\($0.provider): \($0.model) did not respond" }.joined(separator: "; ")
         let words = "all prompt executors failed: \(errors)"
         try PromptLog.add(
             PromptLog.Entry(
@@ -95,7 +95,7 @@ struct PromptDesk {
     private func sizeProblem(of body: PromptBody) -> Problem? {
         let api = request.api
         if body.prompt.trimmed.isEmpty {
-            let words = "the real server answers 500 to a prompt of blanks"
+            let words = "the real server returns 500 for a blank prompt"
             return api.follows(.blankPromptsPass, when: .status(500), at: "/prompt", words)
                 ? .promptBlank : .promptRequired
         }
@@ -109,7 +109,7 @@ struct PromptDesk {
     private func comesLast(_ problem: Problem) -> Bool {
         if request.has(.promptSizesLast) { return true }
         if quota.remaining == 0 {
-            let words = "the real server looks at the quota first and answers 429"
+            let words = "the real server checks the quota first and returns 429"
             _ = request.api.follows(.promptSizesLast, when: .status(429), words)
         }
         return false

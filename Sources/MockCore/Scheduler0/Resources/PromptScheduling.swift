@@ -21,7 +21,7 @@ enum PromptScheduling {
                 members.append("model", desk.providerAndModel.1)
                 return .success(.object(members), status: 201)
             } catch let problem as Problem {
-                let words = "the real server has counted the prompt, and a project made for it stays"
+                let words = "the real server counts the failed prompt and keeps any project created for it"
                 guard request.api.follows(.failedSchedulesCount, when: .always, words) else { throw problem }
                 return problem.reply(under: request.api.quirks)
             }

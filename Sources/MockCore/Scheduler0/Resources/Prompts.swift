@@ -25,13 +25,13 @@ enum Prompts {
 
     /// Nothing on the wire tells the clients apart. Documented: sdk-behaviour 7.2.
     private static let levelHint =
-        "POST /prompt was answered with a list, as Python 1.0.0 and Go 1.4 read it; Python 1.2.0 needs --api-level 1.2"
+        "POST /prompt returned a list, as Python 1.0.0 expects; Python 1.2.0 needs --api-level 1.2"
 
     private static func classify(_ request: Request) throws -> Reply {
         let fields = try request.fields("ClassifyRequest")
         let prompt = try fields.string("prompt") ?? ""
         let locale = try fields.string("locale") ?? ""
-        let passes = "the classifier of the real server takes a prompt of blanks"
+        let passes = "the real server's classifier accepts a blank prompt"
         if prompt.isEmpty { throw Problem.promptRequired }
         if prompt.trimmed.isEmpty, !request.api.follows(.blankPromptsPass, when: .status(200), at: "/prompt", passes) {
             throw Problem.promptRequired
