@@ -161,7 +161,7 @@ struct PromptDesk {
     /// A plain estimate, four bytes a token.
     private func tokenCount(bytes: Int) -> Int64 { Int64((bytes + 3) / 4) }
 
-    // MARK: Shapes of the answer (product decisions, Prompt answer)
+    // MARK: Shapes of the answer (product decisions, Prompt response)
 
     /// Each element is a job configuration and, beside it, a provider's result, so that both the README of 1.0.0 and the
     /// tests of that SDK read it.
