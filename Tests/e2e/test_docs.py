@@ -1,5 +1,6 @@
 """The samples in the guides, run as they are written. python/tests runs the README's test from a wheel."""
 
+import json
 import os
 import pathlib
 import re
@@ -66,3 +67,17 @@ def test_the_curl_sample_of_the_readme_causes_no_warning():
         world = server.world("demo")
         assert not world.differences()
         assert [request.violations for request in world.requests()] == [[]]
+
+
+def test_the_manual_names_every_subcommand_and_option(cli):
+    manual = "".join(page.read_text() for page in (ROOT / "docs").glob("*.md"))
+    commands = [json.loads(cli("--experimental-dump-help").stdout)["command"]]
+    names = set()
+    for command in commands:
+        commands += [each for each in command.get("subcommands", []) if each["commandName"] != "help"]
+        names.add(command["commandName"])
+        for argument in command.get("arguments", []):
+            if argument["shouldDisplay"]:
+                names.update(f"--{name['name']}" for name in argument.get("names", []) if name["kind"] == "long")
+    assert {"--port", "--seconds-first"} < names
+    assert not {name for name in names if not re.search(rf"[` ]{name}(?![\w-])", manual)}
