@@ -85,7 +85,7 @@ let package = Package(
         module("Cron", ["CivilTime"]),
         module("SweepPlanner", ["CivilTime"]),
         module("APSchedulerTriggers", ["CivilTime"]),
-        module("ScheduleLanguage", ["CivilTime", "Cron"]),
+        module("ScheduleLanguage", ["CivilTime", "Cron", "WireJSON"]),
         module("Suggestions", ["CivilTime", "WireJSON"]),
         module("Scheduler0API", ["CivilTime", "WireJSON"]),
         module("Scheduler0Client", ["Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
@@ -161,7 +161,7 @@ let package = Package(
                 "Scheduler0Client", "WireJSON", logging, nioCore, nioPosix,
             ]),
         tests("SampleTests", ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "WireJSON"]),
-        tests("ScheduleLanguageTests", ["CivilTime", "Cron", "ScheduleLanguage"]),
+        tests("ScheduleLanguageTests", ["CivilTime", "Cron", "ScheduleLanguage", "WireJSON"]),
         tests("SuggestionsTests", ["CivilTime", "Suggestions", "WireJSON"]),
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),
     ]

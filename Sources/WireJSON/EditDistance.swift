@@ -9,7 +9,16 @@ package enum EditDistance {
 
     /// The number of insertions, deletions, substitutions and adjacent swaps, ignoring case.
     package static func between(_ one: String, _ other: String) -> Int {
-        let one = Array(one.lowercased()), other = Array(other.lowercased())
+        between(Array(one.lowercased()), Array(other.lowercased()), limit: .max) ?? .max
+    }
+
+    /// The same for bytes as they are; nil above the limit.
+    package static func between(bytes one: [UInt8], _ other: [UInt8], limit: Int) -> Int? {
+        between(one, other, limit: limit)
+    }
+
+    private static func between<Letter: Equatable>(_ one: [Letter], _ other: [Letter], limit: Int) -> Int? {
+        guard abs(one.count - other.count) <= limit else { return nil }
         var older: [Int] = []
         var last = Array(0...other.count)
         for (row, letter) in one.enumerated() {
@@ -22,8 +31,9 @@ package enum EditDistance {
                 }
                 next.append(least)
             }
+            if next.allSatisfy({ $0 > limit }) { return nil }
             (older, last) = (last, next)
         }
-        return last[other.count]
+        return last[other.count] <= limit ? last[other.count] : nil
     }
 }

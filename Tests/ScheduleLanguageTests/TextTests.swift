@@ -1,5 +1,6 @@
 import CivilTime
 import Testing
+import WireJSON
 
 @testable import ScheduleLanguage
 
@@ -39,9 +40,9 @@ import Testing
 
     @Test(arguments: [("abcd", "abdc", 1), ("kitten", "sitting", 3), ("", "ab", 2), ("same", "same", 0)])
     func distancesCountSwapsOnce(left: String, right: String, distance: Int) {
-        #expect(SpellingRepair.editDistance(Array(left.utf8), Array(right.utf8), limit: 3) == distance)
+        #expect(EditDistance.between(bytes: Array(left.utf8), Array(right.utf8), limit: 3) == distance)
         if distance > 0 {
-            #expect(SpellingRepair.editDistance(Array(left.utf8), Array(right.utf8), limit: distance - 1) == nil)
+            #expect(EditDistance.between(bytes: Array(left.utf8), Array(right.utf8), limit: distance - 1) == nil)
         }
     }
 

@@ -1,3 +1,5 @@
+import WireJSON
+
 /// Repairs slips in the words that schedules are made of, and in no others.
 ///
 /// Documented: schedule-language 5, point 1. A word is replaced only when it is not a known word itself, starts with
@@ -77,7 +79,9 @@ enum SpellingRepair {
         for candidate in candidates
         where candidate[0] == letters[0] || candidate[0] == letters[1] && candidate[1] == letters[0] {
             let limit = allowance(letters, candidate)
-            guard limit > 0, let distance = editDistance(letters, candidate, limit: limit) else { continue }
+            guard limit > 0, let distance = EditDistance.between(bytes: letters, candidate, limit: limit) else {
+                continue
+            }
             let rank = (distance, candidate.last == letters.last ? 0 : 1)
             if best.map({ rank < $0.rank }) ?? true { best = (rank, candidate) }
         }
@@ -102,27 +106,6 @@ enum SpellingRepair {
         // Other long words are too close to real ones ("staging", "starting").
         default: return difference <= 2 ? (generous.contains(candidate) ? 2 : 1) : 0
         }
-    }
-
-    /// Edit distance with swaps of neighbours (optimal string alignment), or nil above the limit.
-    static func editDistance(_ left: [UInt8], _ right: [UInt8], limit: Int) -> Int? {
-        guard abs(left.count - right.count) <= limit else { return nil }
-        var before: [Int] = []
-        var previous = Array(0...right.count)
-        for row in left.indices {
-            var current = [row + 1]
-            for column in right.indices {
-                let changed = previous[column] + (left[row] == right[column] ? 0 : 1)
-                var value = min(previous[column + 1] + 1, current[column] + 1, changed)
-                if row > 0, column > 0, left[row] == right[column - 1], left[row - 1] == right[column] {
-                    value = min(value, before[column - 1] + 1)
-                }
-                current.append(value)
-            }
-            if current.allSatisfy({ $0 > limit }) { return nil }
-            (before, previous) = (previous, current)
-        }
-        return previous[right.count] <= limit ? previous[right.count] : nil
     }
 
     /// What people write short on purpose.
