@@ -124,10 +124,11 @@ let package = Package(
             name: "trigger-runs", dependencies: ["APSchedulerTriggers", "CivilTime", "WireJSON"],
             path: "Tests/flask-apscheduler/TriggerRuns", swiftSettings: strict),
 
+        .target(name: "SeededTesting", path: "Tests/SeededTesting", swiftSettings: strict),
         tests("TidyTests", []),
         tests("WireJSONTests", ["WireJSON"]),
         tests("UserInputTests", ["CivilTime", "UserInput", "WireJSON"]),
-        tests("CivilTimeTests", ["CivilTime"]),
+        tests("CivilTimeTests", ["SeededTesting", "CivilTime"]),
         tests(
             "CommandTests",
             ["CivilTime", "scheduler0-mock", "Sockets", argumentParser]),
@@ -139,11 +140,14 @@ let package = Package(
             ]),
         tests("ContractReportTests", ["CivilTime", "ContractReport", "OpenAPIContract", "WireJSON"]),
         tests("APSchedulerTriggersTests", ["APSchedulerTriggers", "CivilTime"]),
-        tests("CronTests", ["CivilTime", "Cron"]),
+        tests("CronTests", ["SeededTesting", "CivilTime", "Cron"]),
         tests("SocketsTests", ["Sockets", nioCore, nioPosix, nioSSL]),
         tests(
             "MockCoreTests",
-            ["CivilTime", "MockCore", "MockEngine", "OpenAPIContract", "WireJSON", "CScheduler0SQLite"]),
+            [
+                "SeededTesting", "CivilTime", "MockCore", "MockEngine", "OpenAPIContract", "WireJSON",
+                "CScheduler0SQLite",
+            ]),
         tests(
             "MockServerTests",
             ["CivilTime", "MockCore", "MockServer", "Sockets", "WireJSON", logging, nioCore, nioPosix]),
@@ -161,8 +165,8 @@ let package = Package(
                 "Scheduler0Client", "WireJSON", logging, nioCore, nioPosix,
             ]),
         tests("SampleTests", ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "WireJSON"]),
-        tests("ScheduleLanguageTests", ["CivilTime", "Cron", "ScheduleLanguage", "WireJSON"]),
-        tests("SuggestionsTests", ["CivilTime", "Suggestions", "WireJSON"]),
+        tests("ScheduleLanguageTests", ["SeededTesting", "CivilTime", "Cron", "ScheduleLanguage", "WireJSON"]),
+        tests("SuggestionsTests", ["SeededTesting", "CivilTime", "Suggestions", "WireJSON"]),
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),
     ]
 )

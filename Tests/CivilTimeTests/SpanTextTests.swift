@@ -1,4 +1,5 @@
 import CivilTime
+import SeededTesting
 import Testing
 
 @Suite("Spans as text")

@@ -1,5 +1,6 @@
 import CivilTime
 import Foundation
+import SeededTesting
 import Testing
 
 @Suite("Zones")

@@ -1,5 +1,6 @@
 import CivilTime
 import Cron
+import SeededTesting
 import Testing
 
 /// Every minute of some days is asked whether the zone's clocks show a time of the spec; the search must find the same.

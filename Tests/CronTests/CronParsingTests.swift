@@ -1,5 +1,6 @@
 import CivilTime
 import Cron
+import SeededTesting
 import Testing
 
 @Suite("Reading cron specs")

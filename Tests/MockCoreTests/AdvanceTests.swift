@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import SeededTesting
 import Testing
 import WireJSON
 
@@ -33,7 +34,7 @@ import WireJSON
     /// advance(a) then advance(b) leaves the same state as advance(a + b), to the byte.
     @Test(arguments: 1...8)
     func stepsDoNotMatter(_ seed: UInt64) throws {
-        var numbers = SeededNumbers(seed: seed)
+        var numbers = SeededGenerator(seed: seed)
         let total: Int64 = 8 * 3600
         let whole = try busyWorld()
         try whole.advance(by: "PT\(total)S", outcome: outcome)
@@ -121,19 +122,5 @@ import WireJSON
         #expect(test.control("PUT", "clock", ["mode": "slow"]).status == 400)
         #expect(test.control("PUT", "clock", ["mode": "frozen", "now": "soon"]).status == 400)
         #expect(test.control("PUT", "clock", ["mode": "real"]).json["mode"] == "real")
-    }
-}
-
-/// A small generator with a seed, so that a failure can be repeated.
-struct SeededNumbers: RandomNumberGenerator {
-    private var state: UInt64
-
-    init(seed: UInt64) { state = seed &* 0x9E37_79B9_7F4A_7C15 | 1 }
-
-    mutating func next() -> UInt64 {
-        state ^= state << 13
-        state ^= state >> 7
-        state ^= state << 17
-        return state &* 0x2545_F491_4F6C_DD1D
     }
 }

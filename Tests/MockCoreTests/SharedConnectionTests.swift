@@ -1,3 +1,4 @@
+import SeededTesting
 import Testing
 import WireJSON
 
@@ -87,7 +88,7 @@ import WireJSON
     }
 
     private func doAtRandom(seed: UInt64) throws {
-        var chance = SeededNumbers(seed: seed)
+        var chance = SeededGenerator(seed: seed)
         let stores = try (0..<5).map { try Store(path: StateTests.database($0 == 0), blank) }
         var lists = stores.map { _ in [String]() }
         var view = (db: try stores[1].view(), list: lists[1])

@@ -1,5 +1,6 @@
 import CivilTime
 import ScheduleLanguage
+import SeededTesting
 import Testing
 
 /// Text without sense is answered too, always the same way, and never with a crash or a run in the past.

@@ -1,21 +1,11 @@
 import Foundation
+import SeededTesting
 import Testing
 
 @testable import ScheduleLanguage
 
 /// Whatever is written gets an answer, the same one, and soon.
 @Suite struct IntentFuzzTests {
-    /// A small generator with a fixed seed, so that a failure can be repeated.
-    struct SeededGenerator: RandomNumberGenerator {
-        var state: UInt64
-        mutating func next() -> UInt64 {
-            state ^= state << 13
-            state ^= state >> 7
-            state ^= state << 17
-            return state
-        }
-    }
-
     private static let pieces = [
         "remind", "me", "every", "Monday", "at", "9am", "9", "the", "second", "May", "march", "don't", "stop", "please",
         "can you", "what", "is", "why don't we", "and", ",", ".", "?",
@@ -24,7 +14,7 @@ import Testing
     ]
 
     @Test func randomTextHasOneAnswer() {
-        var generator = SeededGenerator(state: 0x5EED_0004)
+        var generator = SeededGenerator(seed: 0x5EED_0004)
         for _ in 0..<4000 {
             let count = Int.random(in: 0...24, using: &generator)
             let text = (0..<count).map { _ in Self.pieces.randomElement(using: &generator) ?? "" }.joined(
@@ -37,7 +27,7 @@ import Testing
     }
 
     @Test func randomBytesHaveAnAnswer() {
-        var generator = SeededGenerator(state: 0x5EED_0005)
+        var generator = SeededGenerator(seed: 0x5EED_0005)
         for _ in 0..<2000 {
             let bytes = (0..<Int.random(in: 0...200, using: &generator)).map { _ in
                 UInt8.random(in: 0...255, using: &generator)

@@ -1,6 +1,7 @@
 import CivilTime
 import Cron
 import ScheduleLanguage
+import SeededTesting
 import Testing
 
 /// A cron is described, the description is read, and the runs are the same.

@@ -1,5 +1,6 @@
 import CivilTime
 import ScheduleLanguage
+import SeededTesting
 import Testing
 
 /// A time phrase that describes the task does not change the schedule. The sentences are model-written.

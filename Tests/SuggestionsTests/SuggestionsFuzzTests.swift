@@ -1,20 +1,8 @@
 import CivilTime
+import SeededTesting
 import Suggestions
 import Testing
 import WireJSON
-
-/// A small generator of numbers that are the same in every run.
-private struct FixedNumbers: RandomNumberGenerator {
-    var state: UInt64
-
-    mutating func next() -> UInt64 {
-        state &+= 0x9E37_79B9_7F4A_7C15
-        var mixed = state
-        mixed = (mixed ^ (mixed >> 30)) &* 0xBF58_476D_1CE4_E5B9
-        mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
-        return mixed ^ (mixed >> 31)
-    }
-}
 
 @Suite("Anything at all as input")
 struct SuggestionsFuzzTests {
@@ -32,7 +20,7 @@ struct SuggestionsFuzzTests {
 
     @Test("random sentences are analyzed, always the same way, and the answer is whole")
     func sentences() throws {
-        var numbers = FixedNumbers(state: 1)
+        var numbers = SeededGenerator(seed: 1)
         for round in 0..<400 {
             var messages: [JSON] = []
             for index in 0..<Int.random(in: 1...6, using: &numbers) {
@@ -64,7 +52,7 @@ struct SuggestionsFuzzTests {
     }
 
     /// A random value, mostly of the right kind for a request.
-    private func value(_ depth: Int, _ numbers: inout FixedNumbers) -> JSON {
+    private func value(_ depth: Int, _ numbers: inout SeededGenerator) -> JSON {
         switch Int.random(in: 0..<(depth > 0 ? 11 : 8), using: &numbers) {
         case 0: return nil
         case 1: return .bool(.random(using: &numbers))
@@ -98,7 +86,7 @@ struct SuggestionsFuzzTests {
 
     @Test("random bodies are answered or refused with a reason, and never crash")
     func bodies() {
-        var numbers = FixedNumbers(state: 2)
+        var numbers = SeededGenerator(seed: 2)
         for _ in 0..<4_000 {
             let body = value(4, &numbers)
             if case .failure(let problem) = analyze(body, now: Conversation.now, requestNumber: 0) {
@@ -112,7 +100,7 @@ struct SuggestionsFuzzTests {
 
     @Test("random searches keep their promises")
     func searches() throws {
-        var numbers = FixedNumbers(state: 3)
+        var numbers = SeededGenerator(seed: 3)
         let zones = [
             "UTC", "Europe/Berlin", "America/St_Johns", "Australia/Lord_Howe", "Pacific/Apia", "Asia/Kathmandu",
         ]
