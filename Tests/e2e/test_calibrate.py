@@ -128,3 +128,42 @@ def test_a_run_that_fails_keeps_the_old_file(file):
     assert result.returncode == 2 and "left on the server: projects" in result.stderr
     assert system.returncode == 2 and "System account" in system.stderr
     assert file.read_text() == "old"
+
+
+def test_a_regression_that_resembles_an_absent_quirk_is_a_violation():
+    options = ["--only", "job-rules", "--profile", "server", "--report", "json=-"]
+    with mock("--no-admin", "--quirk", "executor-required") as url:
+
+        def respond(request):
+            # Fails the same check as retry-max-three, which would reject 4 retries too.
+            is_hit = re.search(rb'"retryMax":15\b', request.body)
+            return envelope(400, "the retry queue is full") if is_hit else request.send(url)
+
+        with gateway(respond) as front:
+            result = run("contract", "--base-url", front.url, *OPERATOR, *options)
+    report = json.loads(result.stdout)
+    assert (result.returncode, report["counts"]["breaches"], report["counts"]["habits"]) == (1, 1, 1)
+    notes = [note for note in report["notes"] if "retry-max-three" in note or "--profile server" in note]
+    assert notes == [
+        "not accepted as retry-max-three, which this server does not have: a job with retryMax 4 returns 202"]
+
+
+def test_the_probes_of_contract_add_no_coverage_and_do_no_harm():
+    reports = []
+    for profile in ("documented", "server"):
+        with cluster([]) as front:
+            options = ["--only", "routing,bodies,cluster", "--profile", profile, "--report", "json=-"]
+            reports.append(json.loads(run("contract", "--base-url", front.url, *OPERATOR, *options).stdout))
+        assert not [request for request in front.requests if "nodeId=999999999" in request.target]
+    assert reports[0]["coverage"] == reports[1]["coverage"]
+    assert reports[0]["counts"]["exchanges"] < reports[1]["counts"]["exchanges"]
+
+
+def test_a_blank_prompt_is_not_excused_by_the_quirk_about_limits(file):
+    file.write_text(json.dumps({"quirks": {"prompt-limits-are-server-errors": True}}))
+    with cluster(["prompt-limits-are-server-errors", "blank-prompts-pass"]) as front:
+        options = ["--only", "prompts", "--profile-file", file, "--report", "json=-"]
+        findings = json.loads(run("contract", "--base-url", front.url, *OPERATOR, *options).stdout)["findings"]
+    severities = {check: finding["severity"] for finding in findings for check in finding["checks"]}
+    assert severities["prompts: 161 characters at /prompt is refused"] == "habit"
+    assert severities["prompts: a blank prompt at /prompt is refused"] == "breach"

@@ -4,7 +4,7 @@ import Scheduler0Client
 /// An account, and a credential of it that may read, write and execute.
 struct Caller: Sendable {
     let account: Int64
-    let client: Scheduler0
+    var client: Scheduler0
     let key: String
     let secret: String
     /// 0 when it was given, not made.
@@ -28,7 +28,7 @@ struct Caller: Sendable {
 
 /// Everybody who sends requests in a run, with their different rights.
 struct Callers: Sendable {
-    let home: Caller
+    var home: Caller
     /// In a second account of the suite's own; nil when it may use none.
     let other: Caller?
     /// May do everything in every account; nil without such rights.

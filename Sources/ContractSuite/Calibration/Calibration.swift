@@ -32,19 +32,5 @@ package struct Calibration: Sendable {
     /// What the run left on the server, one line each.
     package internal(set) var notes: [String] = []
 
-    package func result(for quirk: String) -> Result {
-        results[quirk] ?? Result(.inconclusive, Self.unprobed.first { $0.quirks.contains(quirk) }?.reason ?? "no probe")
-    }
-
-    private static let unprobed: [(reason: String, quirks: [String])] = [
-        ("needs a job that runs and calls a receiver", ["retries-of-retries", "attempts-are-paid"]),
-        ("needs a job's run time to pass", ["idle-jobs-stay-idle", "no-leases"]),
-        ("shows only after a month", ["executions-never-renewed", "months-of-thirty-days"]),
-        ("shows only when the clocks change", ["repeated-hour-runs-twice", "unusual-clock-changes"]),
-        ("never probed: the spec can keep a server's CPU busy", ["cron-search-five-years", "endless-cron-search"]),
-        ("never probed: it deactivates all jobs of the account", ["cleanup-retires-jobs"]),
-        ("needs an exhausted AI quota or balance", ["prompt-sizes-last", "platform-models-cost"]),
-        ("needs the address of a follower node", ["followers-answer-twice"]),
-        ("concerns Flask-APScheduler", ["patch-needs-trigger", "scheduler-never-recovers"]),
-    ]
+    package func result(for quirk: String) -> Result { results[quirk] ?? Result(.inconclusive, "no probe") }
 }

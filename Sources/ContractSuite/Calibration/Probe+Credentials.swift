@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0Client
 import WireJSON
 
@@ -25,25 +26,45 @@ extension Probe {
             }
             return try await server.test.raw("GET", "/projects?limit=1&offset=0", as: caller)
                 .decides("a request with an archived key", present: 200, absent: 401)
-        },
+        }
+        .explains(
+            row: 26, "an archived credential still authenticates",
+            [.init("authentication: an archived credential no longer authenticates", "found the call succeeded")]),
         Probe("account-header-everywhere") { server in
             let caller = server.caller(try await server.credential())
             try await server.test.raw("GET", "/features", as: caller).required(200)
             let headers = caller.headers.filter { $0.name != "X-Account-ID" }
             return try await server.test.raw("GET", "/features", as: .headers(headers))
                 .decides("GET /features without X-Account-ID", present: 401, absent: 200)
-        },
+        }
+        .explains(
+            row: 17, "an admin key is rejected for every account but its own",
+            ["*Account*", "*ExecutionCount*", "getAIUsage"].map {
+                .init("scopes: \($0) is allowed with admin", "neither 401 nor 403, found 403")
+            }),
         Probe("missing-account-is-server-error") { server in
             try server.needs(server.test.callers.login != nil, SkipReason.noLogin)
             let caller = RawCaller.headers(server.test.client.authentication.headers)
             return try await server.test.raw("GET", "/ai/settings", as: caller).decides(
                 "GET /ai/settings without X-Account-ID", present: .error(500, "account"), absent: .error(400, "account")
             )
-        },
+        }
+        .explains(
+            row: 55, "a missing account header is a 500 where the handler reads it",
+            ["*LocalExecutor*", "*LocalExecutions", "*AISettings", "*PromptRequests"].map {
+                .init("account-header: \($0) with *", "status 400, found 500")
+            }),
         Probe("unknown-credential-is-bad-request") { server in
             try await server.send("GET", "/credentials/\(Prober.unknownID)")
                 .decides("GET of an unknown credential", present: .error(400, "404"), absent: .error(404, "credential"))
-        },
+        }
+        .explains(
+            row: 46, "a credential that does not exist is a 400",
+            [
+                .init("path-ids: *Credential knows no id *", "status 404, found 400"),
+                .init("credentials: deleted, it is gone", "status 404, found 400"),
+                .init("isolation: credentials of another account cannot be *", "status 404, found 400"),
+            ]),
         Probe("body-id-wins") { server in
             let inPath = try server.id(of: await server.credential())
             let inBody = try server.id(of: await server.credential())

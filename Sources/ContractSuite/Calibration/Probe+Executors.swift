@@ -1,3 +1,4 @@
+import ContractReport
 import WireJSON
 
 /// Probes of executors, all of type `local`.
@@ -9,14 +10,37 @@ extension Probe {
                 present: response.matches(200) && response.data["id"]?.intValue == 0,
                 absent: response.matches(.error(404, "executor")),
                 "GET of an unknown executor returns \(response.summary)")
-        },
+        }
+        .explains(
+            row: 24, "an executor that does not exist is returned as an empty one",
+            [
+                .init("scopes: getExecutor *", "found row 0"), .init("path-ids: getExecutor *", "found row 0"),
+                .init("path-ids: updateExecutor *", "found row 0"),
+                .init("isolation: executors of another account cannot be changed", "found row 0"),
+                .init("isolation: executors of another account cannot be changed", "status 404, found 200"),
+                .init("path-ids: getExecutor *", "status 404, found 200"),
+                .init("isolation: executors of another account cannot be read", "found row 0"),
+                .init("isolation: executors of another account cannot be read", "status 404, found 200"),
+            ]
+        )
+        .explains(
+            row: 91, "a deleted executor can still be read",
+            [.init("executors: deleted, it is gone", "status 404, found the call succeeded")]),
         Probe("unknown-executor-delete-is-bad-request") { server in
             var response = try await server.delete("/executors/\(server.deletedExecutor())")
             // This server still knows deleted executors.
             if response.status == 204 { response = try await server.delete("/executors/\(Prober.unknownID)") }
             return response.decides(
                 "DELETE of an unknown executor", present: .error(400, "account id"), absent: .error(404, "executor"))
-        },
+        }
+        .explains(
+            row: 47,
+            "an executor that does not exist is a 400 when it is deleted",
+            [
+                .init("executors: deleted, it is gone", "status 404, found 400"),
+                .init("path-ids: deleteExecutor knows no id *", "status 404, found 400"),
+                .init("isolation: executors of another account cannot be deleted", "status 404, found 400"),
+            ]),
         Probe("deleted-executors-work") { server in
             try await server.send("GET", "/local-executors/\(server.deletedExecutor())/jobs")
                 .decides("a pull by a deleted executor", present: 200, absent: .error(404, "executor"))
@@ -35,7 +59,10 @@ extension Probe {
             return Result(
                 present: isUpdated && found.isEmpty, absent: isUpdated && found == name,
                 "after a PUT without name, the name is \(found == name ? "unchanged" : "\"\(found)\"")")
-        },
+        }
+        .explains(
+            row: 89, "updating an executor clears the fields that the request leaves out",
+            [.init("consistency: updateExecutor keeps *", "found that name changed")]),
         Probe("executor-update-answers-first") { server in
             var id = try await server.executor()
             if id == 1 { id = try await server.executor() }
@@ -45,7 +72,12 @@ extension Probe {
             return Result(
                 present: found == 0 || found == 1, absent: found == .int(id),
                 "PUT of executor \(id) returns executor \(found.text)")
-        },
+        }
+        .explains(
+            row: 23, "updating an executor returns a different one",
+            // Executor 1, or an empty one where that belongs to another account.
+            ["executors: it changes, and keeps its address when none is given", "consistency: updateExecutor *"]
+                .flatMap { [Habit.Sign($0, "found row 0 instead"), Habit.Sign($0, "found row 1 instead")] }),
         Probe("any-executor-type") { server in
             try await server.postExecutor(["type": "my-local-type"])
                 .decides("an executor of type my-local-type", present: 201, absent: .error(400, "type"))
@@ -59,7 +91,10 @@ extension Probe {
             return Result(
                 present: ids == [active, inactive], absent: ids == [active],
                 "of one active and one inactive job, a pull returns \(jobs.count)")
-        },
+        }
+        .explains(
+            row: 21, "a pull also returns inactive jobs",
+            [.init("local-executors: its active jobs are pulled, with a real start", "active jobs:")]),
         Probe("any-report-state") { server in
             // Without a uniqueId the report is neither logged nor counted against the quota.
             let report: JSON = ["jobId": .int(try await server.job()), "state": 7]

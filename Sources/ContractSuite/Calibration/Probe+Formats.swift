@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0Client
 import WireJSON
 
@@ -9,7 +10,10 @@ extension Probe {
             try server.needs(response.status != 403, "the key lacks a scope: \(response.summary)")
             return response.decides(
                 "a project in malformed JSON", present: .error(400, "JSON"), absent: .error(422, "JSON"))
-        },
+        }
+        .explains(
+            row: 56, "malformed JSON for a project is a 400, not a 422",
+            [.init("bodies: createProject *", "status 422, found 400")]),
         Probe("error-objects") { server in
             let response = try await server.send("POST", "/projects", ["description": "d", "createdBy": server.author])
             let isAboutName = response.matches(.error(400, "name"))
@@ -24,13 +28,19 @@ extension Probe {
             return Result(
                 present: response.status == 400 && count == 2, absent: response.matches(.error(400, "body")),
                 "PUT of a job without body returns \(response.status); JSON documents in the response: \(count)")
-        },
+        }
+        .explains(
+            row: 54, "an empty request body gets a response with two JSON documents",
+            [.init("bodies: * needs a body", "expected JSON, found")]),
         Probe("zero-dates") { server in
             let job = try await server.read("/jobs/\(server.job())")
             let end = job.field("endDate")
             return Result(
                 present: end.isYearOne, absent: end.isNull && job["id"] != nil, "an unset date is \(end.text)")
-        },
+        }
+        .explains(
+            row: 30, "an unset date is the year 1",
+            [.init("projects: a project can be made", "no dateModified of a new row, found")]),
         Probe("no-allow-header") { server in
             let response = try await server.test.raw("POST", "/healthcheck", isDocumented: false)
             let allow = response.header("Allow")
@@ -38,7 +48,10 @@ extension Probe {
                 present: response.status == 405 && allow == nil,
                 absent: response.status == 405 && allow?.contains("GET") == true,
                 "POST /healthcheck returns \(response.status) \(allow == nil ? "without" : "with") Allow")
-        },
+        }
+        .explains(
+            row: 58, "a 405 has no Allow header",
+            [.init("routing: * is not allowed", " in Allow, found")]),
     ]
 
     static let closedConnections: [Probe] = [
@@ -72,8 +85,18 @@ extension Probe {
     }
 
     static let cluster: [Probe] = [
-        unknownNode("cluster-faults-are-server-errors", "promote-node", present: .error(500, "node")),
-        unknownNode("unknown-nodes-removed", "remove-node", present: 200),
+        unknownNode("cluster-faults-are-server-errors", "promote-node", present: .error(500, "node"))
+            .explains(
+                row: 101, "a node that does not exist is a 500",
+                [.init("cluster: * knows no node 999999", "status 404, found 500")]
+            )
+            .explains(
+                row: 102, "forcing a rebuild on a node other than the seed is a 500",
+                [.init("cluster: /cluster/force-rebuild?seedNodeId=999999 is refused", "status 400, found 500")]),
+        unknownNode("unknown-nodes-removed", "remove-node", present: 200)
+            .explains(
+                row: 101, "a node that does not exist is a 500, or a 200 when it is removed",
+                [.init("cluster: removeNode knows no node 999999", "status 404, found 200")]),
     ]
 
     private static func unknownNode(_ quirk: String, _ action: String, present: RawAnswer.Pattern) -> Probe {

@@ -1,20 +1,45 @@
+import ContractReport
 import Scheduler0Client
 import WireJSON
 
 /// Probes of how jobs are validated, updated and deleted.
 extension Probe {
+    /// Shared by four quirks, because a report has one entry for each row.
+    private static let jobRuleSummary = "a job needs createdBy, at most 3 retries and future dates, and keeps its spec"
+    private static let jobUpdateCheck = "jobs: a change touches what it names, and nothing else"
+
     static let jobRules: [Probe] = [
         // Both specs of each pair have a next run in whichever reading accepts them.
-        specs("cron-seconds-first", accepted: "0 0 0 * *", rejected: "0 9 * * MON"),
+        specs("cron-seconds-first", accepted: "0 0 0 * *", rejected: "0 9 * * MON")
+            .explains(
+                row: 18, "a cron spec of five fields begins with seconds, so that 7 is a month",
+                [.init("job-rules: a job with weekday 7 is refused", "status 400, found 202")]),
         specs("cron-library-syntax", accepted: "0 0 9, * * *", rejected: "@daily "),
-        rejects("executor-required", "without executorId", ["executorId": .null], .error(400, "executor")),
-        rejects("job-creator-required", "without createdBy", ["createdBy": .null], .error(400, "createdBy")),
+        rejects("executor-required", "without executorId", ["executorId": .null], .error(400, "executor"))
+            .explains(
+                row: 7, "a job needs an executor",
+                [.init("job-rules: a job without executor is fine", "status 202, found 400")]),
+        rejects("job-creator-required", "without createdBy", ["createdBy": .null], .error(400, "createdBy"))
+            .explains(
+                row: 43, jobRuleSummary,
+                [.init("job-rules: a job without createdBy is fine", "status 202, found 400")]),
         rejects(
-            "past-dates-refused", "that starts in 2020", ["startDate": "2020-01-01T00:00:00Z"], .error(400, "past")),
+            "past-dates-refused", "that starts in 2020", ["startDate": "2020-01-01T00:00:00Z"], .error(400, "past")
+        )
+        .explains(
+            row: 43, jobRuleSummary,
+            [.init("job-rules: a job with an end in the past is fine", "status 202, found 400")]),
         rejects(
             "dates-need-offset", "with a date without offset", ["startDate": "2099-01-01T00:00:00"],
-            .error(422, "parsing time")),
-        rejects("strict-job-decoding", "with an empty endDate", ["endDate": ""], .error(422, "parsing time")),
+            .error(422, "parsing time")
+        )
+        .explains(
+            row: 72, "a date needs an offset",
+            [.init("job-rules: a job with dates without offset is fine", "status 202, found 422")]),
+        rejects("strict-job-decoding", "with an empty endDate", ["endDate": ""], .error(422, "parsing time"))
+            .explains(
+                row: 72, "the error for an invalid date does not name its field",
+                [.init("job-rules: a job with a start that is no date is refused", "parsing time ")]),
         Probe("retry-max-three") { server in
             let result = try await server.postJob(["retryMax": 4])
                 .decides("a job with retryMax 4", present: .error(400, "retry"), absent: 202)
@@ -24,7 +49,13 @@ extension Probe {
             let features = account.data["features"]?.arrayValue ?? []
             guard features.contains(where: { ($0["featureId"]?.intValue ?? 1) == 1 }) else { return result }
             return Result(.inconclusive, "the account has feature 1, which lifts the limit")
-        },
+        }
+        .explains(
+            row: 43, jobRuleSummary,
+            [
+                .init("job-rules: a job with 15 retries is fine", "status 202, found 400"),
+                .init(jobUpdateCheck, "found 400: "),
+            ]),
         Probe("deleted-owners-accepted") { server in
             try await server.postJob(["executorId": .int(server.deletedExecutor())])
                 .decides("a job of a deleted executor", present: 202, absent: .error(400, "executor"))
@@ -64,19 +95,31 @@ extension Probe {
             return Result(
                 present: response.matches(.error(400, "spec")), absent: response.matches(200) && spec == "0 0 0 2 1 *",
                 "PUT of another spec returns \(response.summary); the spec is then \(spec.text)")
-        },
+        }
+        .explains(
+            row: 43, jobRuleSummary,
+            [.init(jobUpdateCheck, "found 400: "), .init("jobs: a change to *", "expected a message about")]),
         Probe("update-needs-project") { server in
             let path = "/jobs/\(try await server.job())"
             try await server.update(path, ["projectId": server.projectID(), "data": "first"]).required(200)
             return try await server.update(path, ["data": "second"])
                 .decides("PUT of a job without projectId", present: .error(404, "project"), absent: 200)
-        },
+        }
+        .explains(
+            row: 22, "updating a job requires projectId",
+            [.init(jobUpdateCheck, "found 404: project")]),
         Probe("deleted-jobs-readable") { server in
             let response = try await server.send("GET", "/jobs/\(server.deletedJob())")
             return Result(
                 present: response.matches(200) && response.data["deletedBy"] == server.author,
                 absent: response.matches(.error(404, "job")), "GET of a deleted job returns \(response.summary)")
-        },
+        }
+        .explains(
+            row: 69, "a deleted job can still be read",
+            [
+                .init("jobs: deleted, it is gone", "status 404, found the call succeeded"),
+                .init("projects: deleted, it is gone, and its jobs with it", "status 404, found the call succeeded"),
+            ]),
         Probe("deleted-jobs-come-back") { server in
             let path = "/jobs/\(try await server.deletedJob())"
             let response = try await server.update(path, ["projectId": server.projectID(), "status": "inactive"])

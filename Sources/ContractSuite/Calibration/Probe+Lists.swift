@@ -1,3 +1,4 @@
+import ContractReport
 import WireJSON
 
 /// Probes of lists and the execution log.
@@ -23,12 +24,18 @@ extension Probe {
             let path = "/jobs?limit=1&offset=0&projectId=\(try await server.projectID().text)&orderBy=modified_by"
             return try await server.send("GET", path)
                 .decides("orderBy=modified_by", present: .error(500, "modified_by"), absent: 200)
-        },
+        }
+        .explains(
+            row: 29, "lists cannot be ordered by modified_by",
+            [.init("paging: * is ordered by modified_by, both ways", "status 200, found")]),
         Probe("executor-list-errors-are-server-errors") { server in
             _ = try await server.executor()
             return try await server.send("GET", "/executors?orderBy=nonsense").decides(
                 "GET /executors with an invalid orderBy", present: .error(500, "order"), absent: .error(400, "order"))
-        },
+        }
+        .explains(
+            row: 59, "an invalid query for the list of executors is a 500",
+            [.init("paging: /executors?* is refused", "found 500")]),
         Probe("empty-page-is-null") { server in
             let rows = try await server.read("/executions?limit=1&jobId=\(Prober.unknownID)")["executions"]
             return Result(
@@ -38,7 +45,10 @@ extension Probe {
         Probe("fifty-executions-a-page") { server in
             let limit = try await server.read("/executions?jobId=\(Prober.unknownID)").field("limit")
             return Result(present: limit == 50, absent: limit == 10, "the default limit of executions is \(limit.text)")
-        },
+        }
+        .explains(
+            row: 15, "the execution log has 50 rows a page",
+            [.init("executions: without limit there are 10 rows a page", "limit 10, found 50")]),
         Probe("order-direction-ignored") { server in
             // Reports in state 0 are not counted against the quota.
             let path = "/executions?limit=50&jobId=\(try await server.reportedJob(states: [0, 0]))"
@@ -50,12 +60,19 @@ extension Probe {
             let (isAscending, isDescending) = (orders[2] == orders[0], orders[2] == orders[1])
             let order = isAscending == isDescending ? "in no clear order" : isAscending ? "ascending" : "descending"
             return Result(present: isDescending, absent: isAscending, "orderDirection=asc sorts \(order)")
-        },
+        }
+        .explains(
+            row: 64,
+            "the execution log honours orderDirection only in upper case and with orderBy",
+            [.init("executions: the log is ordered by *", "expected dates ")]),
         Probe("hourly-analytics") { server in
             let window = try await server.read("/executions/analytics?startDate=2026-01-01&startTime=12:00:00")
             let count = window["points"]?.arrayValue?.count ?? 0
             return Result(present: count == 13, absent: count == 721, "analytics of 12 hours have \(count) points")
-        },
+        }
+        .explains(
+            row: 20, "analytics count by the hour",
+            [.init("executions: analytics count a point a minute around the instant", "points: 721, found 13")]),
     ]
 }
 

@@ -1,3 +1,4 @@
+import ContractReport
 import WireJSON
 
 /// Probes of AI settings and prompts.
@@ -25,7 +26,12 @@ extension Probe {
         Probe("prompt-limits-are-server-errors") { server in
             try await server.prompt(["prompt": .string(String(repeating: "x", count: 200))])
                 .decides("a prompt of 200 characters", present: .error(500, "160"), absent: .error(400, "160"))
-        },
+        }
+        .explains(
+            row: 38, "a prompt beyond the limits is a 500",
+            ["161 characters", "six *", "a long *"].map {
+                .init("prompts: \($0) at * is refused", "status 400, found 500")
+            }),
         Probe("prompt-limits-in-bytes") { server in
             // Invalid either way; the message says which limit was exceeded first.
             let response = try await server.prompt([
@@ -39,7 +45,13 @@ extension Probe {
         Probe("blank-prompts-pass") { server in
             try await server.prompt(["prompt": "  "])
                 .decides("a blank prompt", present: .error(500, "prompt"), absent: .error(400, "prompt"))
-        },
+        }
+        .explains(
+            row: 97, "a blank prompt is a 500",
+            [
+                .init("prompts: a blank prompt at * is refused", "status 400, found 500"),
+                .init("prompts: an answer costs one token, a refusal none", "status 400, found 500"),
+            ]),
         Probe("prompts-cost-no-token") { server in
             try server.needsMayHarm(Prober.spendsCredits)
             let path = "/accounts/\(server.test.home.account)/tokens"
@@ -51,7 +63,14 @@ extension Probe {
             }
             return Result(
                 present: after == before, absent: after &+ 1 == before, "a prompt leaves \(after) of \(before) tokens")
-        },
+        }
+        .explains(
+            row: 39, "prompts cost no tokens of the account",
+            [
+                .init("prompts: an answer costs one token, a refusal none", "expected tokens"),
+                .init("prompts: without tokens there is no answer at *", "status 402, found 200"),
+                .init("schedule: without tokens nothing is scheduled", "status 402, found the call succeeded"),
+            ]),
         Probe("failed-schedules-count") { server in
             try server.needsMayHarm(Prober.spendsCredits)
             try server.needs(server.test.callers.ownsHome, SkipReason.noOwnAccount)

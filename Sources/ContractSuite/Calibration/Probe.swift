@@ -1,17 +1,36 @@
 import ContractReport
 import WireJSON
 
-/// An experiment that tells whether a server has one quirk, whichever others it has.
+/// What the suite knows about one quirk: an experiment that tells whether a server has it, whichever others it has, and
+/// the checks that fail because of it.
 struct Probe: Sendable {
     typealias Result = Calibration.Result
 
+    /// The first ones need an account without executors. The last ones can make a gateway drop the server.
+    static let all: [Probe] = Array(
+        [
+            emptyLists, formats, credentials, executors, jobRules, jobUpdates, schedules, lists, prompts, cluster,
+            closedConnections, withoutExperiment,
+        ].joined())
+
     let quirk: String
+    /// The failures in scenarios that are listed as known deviations if the server has the quirk.
+    private(set) var deviations: [Habit] = []
     /// Throws a `Result` to end early as undecided.
     private let run: @Sendable (Prober) async throws -> Result
 
     init(_ quirk: String, _ run: @escaping @Sendable (Prober) async throws -> Result) {
         self.quirk = quirk
         self.run = run
+    }
+
+    /// Adds failures that the quirk causes in scenarios.
+    ///
+    /// - Parameter row: The row of server-behaviour 13.2.
+    func explains(row: Int, _ summary: String, _ signs: [Habit.Sign]) -> Probe {
+        var probe = self
+        probe.deviations.append(Habit(row: row, summary, signs))
+        return probe
     }
 
     func result(with prober: Prober) async -> Result {

@@ -11,31 +11,16 @@ extension Suite {
         let session = session(progress)
         var calibration = try await session.run { server, client async throws(CouldNotRun) in
             let callers = try await Self.probingCallers(session, client, isAdmin: server.isAdmin(client))
-            let calibration = await session.scenario("calibration", callers) { await Self.probe(Prober($0)) }
+            var calibration = await session.probe(Probe.all, callers, progress: progress)
+            for account in callers.accounts?.made ?? [] {
+                calibration.notes.append(
+                    "created account \(account); accounts cannot be deleted, so later runs reuse it")
+            }
             if Task.isCancelled { throw CouldNotRun("interrupted") }
             if let reason = session.recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
             return calibration
         }
         calibration.notes += session.leftovers
-        return calibration
-    }
-
-    private static func probe(_ prober: Prober) async -> Calibration {
-        var calibration = Calibration()
-        let test = prober.test
-        // The first probes need an account without executors. The last ones can make a gateway drop the server.
-        let groups: [[Probe]] = [
-            Probe.emptyLists, Probe.formats, Probe.credentials, Probe.executors, Probe.jobRules, Probe.jobUpdates,
-            Probe.schedules, Probe.lists, Probe.prompts, Probe.cluster, Probe.closedConnections,
-        ]
-        for probe in groups.joined() where !Task.isCancelled && test.recorder.end == nil {
-            calibration.results[probe.quirk] = await probe.result(with: prober)
-            test.progress(Check(name: probe.quirk, story: test.story, outcome: .passed))
-        }
-        calibration.settleAPILevel(promptLevel: prober.promptLevel)
-        for account in test.callers.accounts?.made ?? [] {
-            calibration.notes.append("created account \(account); accounts cannot be deleted, so later runs reuse it")
-        }
         return calibration
     }
 
@@ -65,6 +50,22 @@ extension Suite {
         } catch {
             let reason = recorder.end ?? "cannot set up an account (\(error)): give --account-id"
             throw error as? CouldNotRun ?? CouldNotRun("\(client.baseURL): \(reason)")
+        }
+    }
+}
+
+extension Session {
+    /// Runs the probes as one scenario.
+    func probe(_ probes: [Probe], _ callers: Callers, progress: (Check) -> Void = { _ in }) async -> Calibration {
+        await scenario("calibration", callers) { test in
+            var calibration = Calibration()
+            let prober = Prober(test)
+            for probe in probes where !Task.isCancelled && recorder.end == nil {
+                calibration.results[probe.quirk] = await probe.result(with: prober)
+                progress(Check(name: probe.quirk, story: test.story, outcome: .passed))
+            }
+            calibration.settleAPILevel(promptLevel: prober.promptLevel)
+            return calibration
         }
     }
 }

@@ -82,6 +82,8 @@ public struct Suite: Sendable {
         let setup = AccountSetup(
             target: target, recorder: session.recorder, options: options, mayHarm: await server.mayHarm(client))
         guard let callers = try await callers(setup, client, isAdmin, session.progress) else { return false }
+        var quirks = ExpectedQuirks(options)
+        await quirks.verify(for: stories, session, callers)
         var isWhole = options.isWhole
         for story in stories {
             let goesOn = await session.scenario(story.name, callers) { (try? await story.tell($0)) != nil }
@@ -90,6 +92,7 @@ public struct Suite: Sendable {
                 break
             }
         }
+        session.recorder.change { $0.notes += quirks.notes(on: $0) }
         try conclude(session.recorder, callers, isWhole: isWhole)
         return isWhole
     }
@@ -129,10 +132,8 @@ public struct Suite: Sendable {
                     "the server asked for patience: the run came down to \(Int(.seconds(1) / interval)) requests a second"
                 )
             }
-            let known = report.findings.count { finding in
-                finding.severity == .breach && Habits.all.contains { $0.explains(finding) }
-            }
-            if known > 0, options.quirks.isEmpty {
+            let known = report.findings.count { finding in Probe.all.contains { $0.resembles(finding) } }
+            if known > 0, options.profile == .documented, options.quirks.isEmpty {
                 report.notes.append(
                     "\(known) of the breaches are known ways of the real server: --profile server lists them apart")
             }

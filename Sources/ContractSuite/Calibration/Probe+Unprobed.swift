@@ -1,0 +1,30 @@
+import ContractReport
+
+/// Quirks that no request can decide safely and quickly.
+extension Probe {
+    static let withoutExperiment: [Probe] = [
+        undecided("retries-of-retries", "needs a job that runs and calls a receiver"),
+        undecided("attempts-are-paid", "needs a job that runs and calls a receiver"),
+        undecided("idle-jobs-stay-idle", "needs a job's run time to pass"),
+        undecided("no-leases", "needs a job's run time to pass"),
+        undecided("executions-never-renewed", "shows only after a month"),
+        undecided("months-of-thirty-days", "shows only after a month"),
+        undecided("repeated-hour-runs-twice", "shows only when the clocks change"),
+        undecided("unusual-clock-changes", "shows only when the clocks change"),
+        undecided("cron-search-five-years", "never probed: the spec can keep a server's CPU busy"),
+        undecided("endless-cron-search", "never probed: the spec can keep a server's CPU busy"),
+        undecided("cleanup-retires-jobs", "never probed: it deactivates all jobs of the account"),
+        undecided("prompt-sizes-last", "needs an exhausted AI quota or balance"),
+        undecided("platform-models-cost", "needs an exhausted AI quota or balance"),
+        undecided("followers-answer-twice", "needs the address of a follower node")
+            .explains(
+                row: 33, "a follower's redirect contains two JSON documents",
+                [.init("cluster-states: * answers 302 when follower", "expected JSON, found")]),
+        undecided("patch-needs-trigger", "concerns Flask-APScheduler"),
+        undecided("scheduler-never-recovers", "concerns Flask-APScheduler"),
+    ]
+
+    private static func undecided(_ quirk: String, _ reason: String) -> Probe {
+        Probe(quirk) { _ in Result(.inconclusive, reason) }
+    }
+}
