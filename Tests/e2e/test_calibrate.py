@@ -109,12 +109,19 @@ def test_the_profile_file_reproduces_the_cluster_and_detects_a_change(file):
     assert changed.stderr.endswith("the server has changed: job-creator-required\n")
 
 
-def test_contract_accepts_quirks_that_the_full_profile_hides(file):
-    quirks = ["blank-prompts-pass", "unknown-executor-delete-is-bad-request"]
+@pytest.mark.parametrize(
+    "quirks, options",
+    [
+        (["blank-prompts-pass", "unknown-executor-delete-is-bad-request"], [*OPERATOR, "--only", "prompts,executors"]),
+        (["zulu-dates-are-local"], [*OPERATOR, "--only", "jobs"]),
+        (["account-header-everywhere"], [*KEY, "--only", "path-ids"]),
+        (["account-header-everywhere"], [*KEY, "--only", "backups", "--may-harm"]),
+    ],
+)
+def test_contract_accepts_the_quirks_of_a_profile_file(file, quirks, options):
     file.write_text(json.dumps({"quirks": dict.fromkeys(quirks, True)}))
-    with cluster(quirks) as front:
-        options = ["--only", "prompts,executors", "--profile-file", file]
-        result = run("contract", "--base-url", front.url, *OPERATOR, *options)
+    with cluster(quirks, "--backup-dir", str(file.parent)) as front:
+        result = run("contract", "--base-url", front.url, "--profile-file", file, *options)
     assert result.returncode == 0, result.stdout
 
 
@@ -146,6 +153,16 @@ def test_a_regression_that_resembles_an_absent_quirk_is_a_violation():
     notes = [note for note in report["notes"] if "retry-max-three" in note or "--profile server" in note]
     assert notes == [
         "not accepted as retry-max-three, which this server does not have: a job with retryMax 4 returns 202"]
+
+
+@pytest.mark.parametrize("inverted", [False, True])
+@pytest.mark.parametrize("seed, options", [(1, KEY), (2, OPERATOR)])
+def test_contract_accepts_a_random_subset_of_quirks(names, seed, options, inverted):
+    chance = random.Random(seed)
+    with cluster(name for name in names if (chance.random() < 0.5) != inverted) as front:
+        result = run("contract", "--base-url", front.url, *options, "--profile", "server")
+    assert result.returncode == 0, result.stdout
+    assert "left on the server" not in result.stderr
 
 
 def test_the_probes_of_contract_add_no_coverage_and_do_no_harm():

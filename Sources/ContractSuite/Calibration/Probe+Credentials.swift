@@ -39,8 +39,11 @@ extension Probe {
         }
         .explains(
             row: 17, "an admin key is rejected for every account but its own",
-            ["*Account*", "*ExecutionCount*", "getAIUsage"].map {
-                .init("scopes: \($0) is allowed with admin", "neither 401 nor 403, found 403")
+            ["*Account*", "*ExecutionCount*", "getAIUsage"].flatMap { operation -> [Habit.Sign] in
+                [
+                    .init("scopes: \(operation) is allowed with admin", "neither 401 nor 403, found 403"),
+                    .init("path-ids: \(operation) knows no id *", "status 404, found 403"),
+                ]
             }),
         Probe("missing-account-is-server-error") { server in
             try server.needs(server.test.callers.login != nil, SkipReason.noLogin)

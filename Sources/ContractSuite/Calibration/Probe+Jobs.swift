@@ -6,7 +6,7 @@ import WireJSON
 extension Probe {
     /// Shared by four quirks, because a report has one entry for each row.
     private static let jobRuleSummary = "a job needs createdBy, at most 3 retries and future dates, and keeps its spec"
-    private static let jobUpdateCheck = "jobs: a change touches what it names, and nothing else"
+    static let jobUpdateCheck = "jobs: a change touches what it names, and nothing else"
 
     static let jobRules: [Probe] = [
         // Both specs of each pair have a next run in whichever reading accepts them.

@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import WireJSON
 
 /// Probes of when jobs are planned to run. They read dates and the execution log; no job runs.
@@ -19,7 +20,10 @@ extension Probe {
                 present: start.instant == Instant(rfc3339: "2099-01-01T00:00:00+09:00"),
                 absent: start.instant == Instant(rfc3339: Prober.start),
                 "startDate \(Prober.start) in Asia/Tokyo is read back as \(start.text)")
-        },
+        }
+        .explains(
+            row: 73, "updating a job shifts its dates by the offset of its timezone",
+            [.init(jobUpdateCheck, "startDate 2097-01-01T09:00:00Z, found 2097-01-01T08:00:00Z")]),
         Probe("first-run-at-start-date") { server in
             let start = "2098-12-30T12:00:00Z"
             let (_, run) = try await server.plannedJob(start: start)

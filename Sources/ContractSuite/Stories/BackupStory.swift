@@ -13,7 +13,8 @@ enum BackupStory {
             return test.skip("backups are made and restored", because: SkipReason.harmful)
         }
         // A task without account header belongs to the system account.
-        let system = admin.authenticated(by: admin.authentication, account: 1)
+        // The real server accepts a key only with the header of its own account.
+        let system = test.callers.login == nil ? admin : admin.authenticated(by: admin.authentication, account: 1)
         let path = try await test.check("a backup is made by a task", "backupDatabase") {
             let ticket = try await system.backupDatabase()
             let task = try await system.waitForTask(ticket.requestID, atMost: test.options.taskTimeout)
