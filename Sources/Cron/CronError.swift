@@ -27,7 +27,7 @@ public struct CronError: Error, Hashable, Sendable {
 }
 
 extension CronError: CustomStringConvertible {
-    /// One line: `minute "61": 61 is above 59; allowed are 0 to 59`.
+    /// One line: `minute "61": 61 is above 59; expected 0 to 59`.
     public var description: String { "\(field?.rawValue ?? "cron spec") \"\(found)\": \(reason); \(hint)" }
 }
 

@@ -39,13 +39,13 @@ struct CronFieldReader {
     /// `5`, `1-5`, `MON-FRI`; a single number with a step means "from here to the end", as in `5/10`.
     private func range(_ text: Substring, hasStep: Bool, in item: Substring) throws(CronError) -> ClosedRange<Int> {
         let ends = text.parts(separatedBy: "-")
-        guard ends.count <= 2 else { throw error(item, "a range has two ends", "write it as 1-5") }
+        guard ends.count <= 2 else { throw error(item, "a range has only one hyphen", "write it as 1-5") }
         let first = try value(ends[0], in: item)
         guard ends.count == 2 else { return first...(hasStep ? field.range.upperBound : first) }
         let last = try value(ends[1], in: item)
         guard first <= last else {
             let both = "\(Self.text(first, field.range.upperBound)),\(Self.text(field.range.lowerBound, last))"
-            throw error(item, "the range begins beyond its end", "write it as two: \(both)")
+            throw error(item, "the range begins beyond its end", "split it into two ranges: \(both)")
         }
         return first...last
     }
@@ -76,7 +76,7 @@ struct CronFieldReader {
                 item, text.isEmpty ? "the step is missing" : "the step \"\(CronError.excerpt(text))\" is no number",
                 "a step is a number, as in */5")
         }
-        guard step > 0 else { throw error(item, "a step of 0 never moves on", "a step is 1 or more") }
+        guard step > 0 else { throw error(item, "the step is 0", "it must be at least 1") }
         if usesLibrarySyntax, Int(text) != nil { return min(step, Self.maximumStep) }
         guard step <= Self.maximumStep else {
             throw error(
@@ -96,7 +96,7 @@ struct CronFieldReader {
         CronError(field: field, found: found, reason: reason, hint: hint)
     }
 
-    private var allowed: String { "allowed are \(field.allowed)" }
+    private var allowed: String { "expected \(field.allowed)" }
 
     /// More than any field has; a step that leaves the field only its first number is allowed all the same, as in
     /// other crons.

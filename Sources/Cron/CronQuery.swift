@@ -59,10 +59,10 @@ extension CronQueryError: CustomStringConvertible {
         case .zone(let name):
             "timezone \"\(CronError.excerpt(name))\": the IANA database has no such zone; write it as in Europe/Paris"
         case .from(let text):
-            "from \"\(CronError.excerpt(text))\": it is no instant; write it as in 2026-11-21T09:30:00+01:00, or without"
-                + " an offset for the clocks of the timezone"
+            "from \"\(CronError.excerpt(text))\": invalid date; write it as in 2026-11-21T09:30:00+01:00, or without"
+                + " an offset for local time in the timezone"
         case .count(let text):
-            "count \"\(CronError.excerpt(text))\": allowed are \(CronQuery.counts.lowerBound)"
+            "count \"\(CronError.excerpt(text))\": expected \(CronQuery.counts.lowerBound)"
                 + " to \(CronQuery.counts.upperBound)"
         }
     }

@@ -26,17 +26,18 @@ struct CronReader {
     private func check(_ text: String) throws(CronError) {
         guard text.utf8.count <= Self.maximumByteCount else {
             let reason = "it is \(text.utf8.count) bytes long"
-            throw CronError(found: text.prefix(100), reason: reason, hint: "at most \(Self.maximumByteCount) are read")
+            throw CronError(found: text.prefix(100), reason: reason, hint: "the limit is \(Self.maximumByteCount)")
         }
         guard !usesLibrarySyntax, let foreign = text.unicodeScalars.first(where: { !$0.isASCII }) else { return }
         throw CronError(
-            found: text, reason: "the character \"\(foreign.escaped)\" has no place in it",
+            found: text, reason: "the character \"\(foreign.escaped)\" is not allowed",
             hint: "use ASCII letters, digits and * ? , - / @")
     }
 
     private func fields(_ words: [Substring], of text: String) throws(CronError) -> CronFields {
         if words[0].hasPrefix("TZ=") || words[0].hasPrefix("CRON_TZ=") {
-            throw CronError(found: words[0], reason: "a spec has no timezone", hint: "give the timezone apart from it")
+            throw CronError(
+                found: words[0], reason: "a spec cannot contain a timezone", hint: "pass the timezone separately")
         }
         let layout = dialect.layout(fieldCount: words.count)
         guard !layout.isEmpty else {
@@ -64,7 +65,7 @@ struct CronReader {
             throw CronError(found: word, reason: "there is no such descriptor", hint: Self.descriptorsKnown)
         }
         guard rest.isEmpty else {
-            throw CronError(found: word, reason: "more follows after it", hint: "\(word) stands alone")
+            throw CronError(found: word, reason: "unexpected text follows", hint: "\(word) takes no arguments")
         }
         return .fields(try CronReader(dialect: .documented).fields(fields.split(separator: " "), of: fields))
     }
@@ -76,7 +77,7 @@ struct CronReader {
             throw CronError(found: "@every " + words.joined(separator: " "), reason: reason, hint: Self.everyExample)
         }
         guard let span = Span(goDuration: String(word)) else {
-            throw CronError(found: "@every \(word)", reason: "it is no duration", hint: Self.everyExample)
+            throw CronError(found: "@every \(word)", reason: "invalid duration", hint: Self.everyExample)
         }
         guard usesLibrarySyntax || !word.hasPrefix("-") else {
             throw CronError(found: "@every \(word)", reason: "the duration is negative", hint: Self.everyExample)
@@ -87,9 +88,9 @@ struct CronReader {
     private static func fieldsNeeded(_ dialect: CronSpec.Dialect) -> String {
         switch dialect {
         case .documented:
-            "5 fields are needed (minute, hour, day of month, month, day of week) or 6 (second first)"
+            "expected 5 fields (minute, hour, day of month, month, day of week) or 6 (second first)"
         case .secondsFirst:
-            "5 fields are needed (second, minute, hour, day of month, month) or 6 (day of week last)"
+            "expected 5 fields (second, minute, hour, day of month, month) or 6 (day of week last)"
         }
     }
 
@@ -98,7 +99,7 @@ struct CronReader {
         "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@hourly": "0 * * * *",
     ]
     private static let descriptorsKnown =
-        "known are @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly and @every with a duration"
+        "expected one of @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly or @every with a duration"
     private static let everyExample = "write a duration as in @every 1h30m"
     /// Enough for every number of every field, written out.
     private static let maximumByteCount = 1000

@@ -63,7 +63,7 @@ struct BreakingOffTests {
         let report = try await Suite(target).run()
         #expect(report.isBreach)
         #expect(report.counts.failed <= 6)
-        #expect(report.notes.contains("the server stopped answering: not every story was told"))
+        #expect(report.notes.contains("the server stopped responding: not all scenarios ran"))
         #expect(report.notes.contains { $0.hasSuffix("rows could not be removed") })
         try await server.stop()
     }

@@ -109,7 +109,7 @@ struct GatewayTests {
         try await server.stop()
         let report = try await running.value
         #expect(report.isBreach && report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
-        #expect(report.notes.contains("the gateway goes on answering 502: not every story was told"))
+        #expect(report.notes.contains("the gateway keeps returning 502: not all scenarios ran"))
     }
 
     @Test func withoutServerNothingIsJudged() async throws {

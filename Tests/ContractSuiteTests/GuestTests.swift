@@ -28,7 +28,7 @@ struct GuestTests {
         #expect(!report.isBreach, "\(report.findings.map { "\($0.checkName ?? ""): \($0.expectation as Any)" })")
         #expect(report.counts.passed > 100)
         for scope in [Scope.read, .write, .execute] {
-            let note = "what needs a key with scope \(scope) was left out"
+            let note = "skipped everything that needs a key with scope \(scope)"
             #expect(report.notes.contains(note) == !scopes.contains(scope), "\(note)")
         }
     }
@@ -54,7 +54,7 @@ struct GuestTests {
         target.key = ("api-key", "api-secret")
         target.transport = RefusingTransport()
         let error = await #expect(throws: CouldNotRun.self) { try await Suite(target).run() }
-        #expect("\(error as Any)".contains("may neither read nor write nor execute in account 123"))
+        #expect("\(error as Any)".contains("has none of the scopes read, write and execute in account 123"))
         try await server.stop()
     }
 }

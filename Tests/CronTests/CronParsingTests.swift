@@ -89,23 +89,23 @@ struct CronParsingTests {
     }
 
     @Test(arguments: [
-        ("60 * * * *", #"minute "60": 60 is above 59; allowed are 0 to 59"#),
-        ("* 24 * * *", #"hour "24": 24 is above 23; allowed are 0 to 23"#),
-        ("* * 0 * *", #"day of month "0": 0 is below 1; allowed are 1 to 31"#),
-        ("* * 32 * *", #"day of month "32": 32 is above 31; allowed are 1 to 31"#),
-        ("* * * 13 *", #"month "13": 13 is above 12; allowed are 1 to 12 or JAN to DEC"#),
-        ("* * * 0 *", #"month "0": 0 is below 1; allowed are 1 to 12 or JAN to DEC"#),
-        ("* * * * 7", #"day of week "7": 7 is above 6; allowed are 0 to 6 or SUN to SAT (Sunday is 0)"#),
-        ("* * * * 1-7", #"day of week "1-7": 7 is above 6; allowed are 0 to 6 or SUN to SAT (Sunday is 0)"#),
-        ("60 * * * * *", #"second "60": 60 is above 59; allowed are 0 to 59"#),
-        ("1,2,70 * * * *", #"minute "70": 70 is above 59; allowed are 0 to 59"#),
-        ("5-70/2 * * * *", #"minute "5-70/2": 70 is above 59; allowed are 0 to 59"#),
-        ("* 22-5 * * *", #"hour "22-5": the range begins beyond its end; write it as two: 22-23,0-5"#),
+        ("60 * * * *", #"minute "60": 60 is above 59; expected 0 to 59"#),
+        ("* 24 * * *", #"hour "24": 24 is above 23; expected 0 to 23"#),
+        ("* * 0 * *", #"day of month "0": 0 is below 1; expected 1 to 31"#),
+        ("* * 32 * *", #"day of month "32": 32 is above 31; expected 1 to 31"#),
+        ("* * * 13 *", #"month "13": 13 is above 12; expected 1 to 12 or JAN to DEC"#),
+        ("* * * 0 *", #"month "0": 0 is below 1; expected 1 to 12 or JAN to DEC"#),
+        ("* * * * 7", #"day of week "7": 7 is above 6; expected 0 to 6 or SUN to SAT (Sunday is 0)"#),
+        ("* * * * 1-7", #"day of week "1-7": 7 is above 6; expected 0 to 6 or SUN to SAT (Sunday is 0)"#),
+        ("60 * * * * *", #"second "60": 60 is above 59; expected 0 to 59"#),
+        ("1,2,70 * * * *", #"minute "70": 70 is above 59; expected 0 to 59"#),
+        ("5-70/2 * * * *", #"minute "5-70/2": 70 is above 59; expected 0 to 59"#),
+        ("* 22-5 * * *", #"hour "22-5": the range begins beyond its end; split it into two ranges: 22-23,0-5"#),
         (
             "* * * * FRI-MON",
-            #"day of week "FRI-MON": the range begins beyond its end; write it as two: 5-6,0-1"#
+            #"day of week "FRI-MON": the range begins beyond its end; split it into two ranges: 5-6,0-1"#
         ),
-        ("*/0 * * * *", #"minute "*/0": a step of 0 never moves on; a step is 1 or more"#),
+        ("*/0 * * * *", #"minute "*/0": the step is 0; it must be at least 1"#),
         ("*/ * * * *", #"minute "*/": the step is missing; a step is a number, as in */5"#),
         ("*/x * * * *", #"minute "*/x": the step "x" is no number; a step is a number, as in */5"#),
         ("*/-5 * * * *", #"minute "*/-5": the step "-5" is no number; a step is a number, as in */5"#),
@@ -116,76 +116,76 @@ struct CronParsingTests {
         ),
         (
             "99999999999999999999 * * * *",
-            #"minute "99999999999999999999": 99999999999999999999 is above 59; allowed are 0 to 59"#
+            #"minute "99999999999999999999": 99999999999999999999 is above 59; expected 0 to 59"#
         ),
         ("1,,2 * * * *", #"minute "1,,2": an item of the list is empty; leave out the extra comma"#),
         (", * * * *", #"minute ",": an item of the list is empty; leave out the extra comma"#),
         ("* 5, * * *", #"hour "5,": an item of the list is empty; leave out the extra comma"#),
-        ("1- * * * *", #"minute "1-": a number is missing; allowed are 0 to 59"#),
-        ("-1 * * * *", #"minute "-1": a number is missing; allowed are 0 to 59"#),
-        ("1-2-3 * * * *", #"minute "1-2-3": a range has two ends; write it as 1-5"#),
-        ("+5 * * * *", #"minute "+5": "+5" is no number; allowed are 0 to 59"#),
-        ("1.5 * * * *", #"minute "1.5": "1.5" is no number; allowed are 0 to 59"#),
-        ("*-5 * * * *", #"minute "*-5": "*" is no number; allowed are 0 to 59"#),
-        ("** * * * *", #"minute "**": "**" is no number; allowed are 0 to 59"#),
-        ("* * L * *", #"day of month "L": "L" is no number; allowed are 1 to 31"#),
+        ("1- * * * *", #"minute "1-": a number is missing; expected 0 to 59"#),
+        ("-1 * * * *", #"minute "-1": a number is missing; expected 0 to 59"#),
+        ("1-2-3 * * * *", #"minute "1-2-3": a range has only one hyphen; write it as 1-5"#),
+        ("+5 * * * *", #"minute "+5": "+5" is no number; expected 0 to 59"#),
+        ("1.5 * * * *", #"minute "1.5": "1.5" is no number; expected 0 to 59"#),
+        ("*-5 * * * *", #"minute "*-5": "*" is no number; expected 0 to 59"#),
+        ("** * * * *", #"minute "**": "**" is no number; expected 0 to 59"#),
+        ("* * L * *", #"day of month "L": "L" is no number; expected 1 to 31"#),
         (
             "* * * * MONDAY",
-            #"day of week "MONDAY": "MONDAY" is no number and no name; allowed are 0 to 6 or SUN to SAT (Sunday is 0)"#
+            #"day of week "MONDAY": "MONDAY" is no number and no name; expected 0 to 6 or SUN to SAT (Sunday is 0)"#
         ),
         (
             "* * * * MON#1",
-            #"day of week "MON#1": "MON#1" is no number and no name; allowed are 0 to 6 or SUN to SAT (Sunday is 0)"#
+            #"day of week "MON#1": "MON#1" is no number and no name; expected 0 to 6 or SUN to SAT (Sunday is 0)"#
         ),
-        ("* * * MON *", #"month "MON": "MON" is no number and no name; allowed are 1 to 12 or JAN to DEC"#),
-        ("* MON * * *", #"hour "MON": "MON" is no number; allowed are 0 to 23"#),
+        ("* * * MON *", #"month "MON": "MON" is no number and no name; expected 1 to 12 or JAN to DEC"#),
+        ("* MON * * *", #"hour "MON": "MON" is no number; expected 0 to 23"#),
         (
             "",
-            #"cron spec "": it is empty; 5 fields are needed (minute, hour, day of month, month, day of week) or 6 (second first)"#
+            #"cron spec "": it is empty; expected 5 fields (minute, hour, day of month, month, day of week) or 6 (second first)"#
         ),
         (
             " \t ",
-            #"cron spec " \u{9} ": it is empty; 5 fields are needed (minute, hour, day of month, month, day of week) or 6 (second first)"#
+            #"cron spec " \u{9} ": it is empty; expected 5 fields (minute, hour, day of month, month, day of week) or 6 (second first)"#
         ),
         (
             "*",
-            #"cron spec "*": it has 1 field; 5 fields are needed (minute, hour, day of month, month, day of week) or 6 (second first)"#
+            #"cron spec "*": it has 1 field; expected 5 fields (minute, hour, day of month, month, day of week) or 6 (second first)"#
         ),
         (
             "* * * *",
-            #"cron spec "* * * *": it has 4 fields; 5 fields are needed (minute, hour, day of month, month, day of week) or 6 (second first)"#
+            #"cron spec "* * * *": it has 4 fields; expected 5 fields (minute, hour, day of month, month, day of week) or 6 (second first)"#
         ),
         (
             "0 0 0 1 1 * 2026",
-            #"cron spec "0 0 0 1 1 * 2026": it has 7 fields; 5 fields are needed (minute, hour, day of month, month, day of week) or 6 (second first)"#
+            #"cron spec "0 0 0 1 1 * 2026": it has 7 fields; expected 5 fields (minute, hour, day of month, month, day of week) or 6 (second first)"#
         ),
         (
             "TZ=Europe/Paris 0 9 * * *",
-            #"cron spec "TZ=Europe/Paris": a spec has no timezone; give the timezone apart from it"#
+            #"cron spec "TZ=Europe/Paris": a spec cannot contain a timezone; pass the timezone separately"#
         ),
         (
             "@reboot",
-            #"cron spec "@reboot": there is no such descriptor; known are @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly and @every with a duration"#
+            #"cron spec "@reboot": there is no such descriptor; expected one of @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly or @every with a duration"#
         ),
-        ("@daily 5", #"cron spec "@daily": more follows after it; @daily stands alone"#),
+        ("@daily 5", #"cron spec "@daily": unexpected text follows; @daily takes no arguments"#),
         ("@every", #"cron spec "@every ": no duration follows; write a duration as in @every 1h30m"#),
-        ("@every 5", #"cron spec "@every 5": it is no duration; write a duration as in @every 1h30m"#),
-        ("@every 1d", #"cron spec "@every 1d": it is no duration; write a duration as in @every 1h30m"#),
+        ("@every 5", #"cron spec "@every 5": invalid duration; write a duration as in @every 1h30m"#),
+        ("@every 1d", #"cron spec "@every 1d": invalid duration; write a duration as in @every 1h30m"#),
         (
             "@every 1h 30m",
             #"cron spec "@every 1h 30m": more than one word follows; write a duration as in @every 1h30m"#
         ),
         ("@every -1h", #"cron spec "@every -1h": the duration is negative; write a duration as in @every 1h30m"#),
-        ("@every 9999999h", #"cron spec "@every 9999999h": it is no duration; write a duration as in @every 1h30m"#),
+        ("@every 9999999h", #"cron spec "@every 9999999h": invalid duration; write a duration as in @every 1h30m"#),
         (
             "５ * * * *",
-            #"cron spec "５ * * * *": the character "５" has no place in it; use ASCII letters, digits and * ? , - / @"#
+            #"cron spec "５ * * * *": the character "５" is not allowed; use ASCII letters, digits and * ? , - / @"#
         ),
         (
             "* * * * \u{2028}",
-            #"cron spec "* * * * \u{2028}": the character "\u{2028}" has no place in it; use ASCII letters, digits and * ? , - / @"#
+            #"cron spec "* * * * \u{2028}": the character "\u{2028}" is not allowed; use ASCII letters, digits and * ? , - / @"#
         ),
-        ("\u{0} * * * *", #"minute "\u{0}": "\u{0}" is no number; allowed are 0 to 59"#),
+        ("\u{0} * * * *", #"minute "\u{0}": "\u{0}" is no number; expected 0 to 59"#),
     ])
     func `says what is wrong with a spec`(text: String, message: String) throws {
         let error = try #require(throws: CronError.self) { try CronSpec(parsing: text) }
@@ -207,7 +207,7 @@ struct CronParsingTests {
         let error = try #require(throws: CronError.self) { try CronSpec(parsing: "* *", dialect: .secondsFirst) }
         #expect(
             error.description == #"cron spec "* *": it has 2 fields; "#
-                + "5 fields are needed (second, minute, hour, day of month, month) or 6 (day of week last)")
+                + "expected 5 fields (second, minute, hour, day of month, month) or 6 (day of week last)")
     }
 
     @Test(arguments: [

@@ -44,7 +44,7 @@ struct AccountSetup: Sendable {
             if let own { return (own.accounts, own.id) }
         }
         if let account = target.account { return (nil, account) }
-        if target.staysInAccount { throw CouldNotRun("an account to stay in is missing: give --account-id") }
+        if target.staysInAccount { throw CouldNotRun("no account was given: give --account-id") }
         // A server without accounts ignores the header. If it needs one, it has accounts and 1 is its System account.
         let request = TransportRequest(
             method: "GET", url: "\(admin.baseURL)/api/v1/projects?limit=1&offset=0",
@@ -67,7 +67,7 @@ struct AccountSetup: Sendable {
         let home = Caller(account: account, client: client, key: key.key, secret: key.secret, credentialID: 0)
         let lacking = await lackingScopes(client)
         guard !lacking.isSuperset(of: Self.workingScopes) else {
-            throw CouldNotRun("the key may neither read nor write nor execute in account \(account)")
+            throw CouldNotRun("the key has none of the scopes read, write and execute in account \(account)")
         }
         recorder.excuse(lacking, of: key.key)
         var scoped: [Scope: Caller] = [:]

@@ -56,9 +56,9 @@ enum SkipReason {
     static let missingRoute = "needs a route that the server does not have"
     static let systemProject =
         "would leave a project in the System account, where none can be deleted: give --account-id"
-    static let harmful = "would harm a cluster in use; done against a mock, or with --may-harm"
+    static let harmful = "destructive: runs only against this mock or with --may-harm"
     static let leavesAccount =
-        "would leave an account behind; done in the first run, against a mock, or with --may-harm"
+        "would leave an account behind: runs only the first time, against this mock or with --may-harm"
 
     static func noScope(_ scope: Scope) -> String { "needs a key with scope \(scope)" }
 }

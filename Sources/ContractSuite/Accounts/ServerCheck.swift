@@ -33,7 +33,8 @@ struct ServerCheck: Sendable {
                 throw CouldNotRun("\(client.baseURL): \(reason)")
             }
             throw CouldNotRun(
-                "\(client.baseURL) is no Scheduler0 server: GET \(path) answers \(health.status) without its envelope")
+                "\(client.baseURL) is not a Scheduler0 server: GET \(path) returns \(health.status) without the JSON envelope"
+            )
         }
         if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
         return client
@@ -52,7 +53,7 @@ struct ServerCheck: Sendable {
         guard let fault = GatewayFault(exchange) else { return nil }
         guard case .redirect(let place) = fault else { return fault.words(for: exchange) }
         let base = place.hasSuffix(path) ? String(place.dropLast(path.count)) : place
-        return "requests are sent on to \(place): give --base-url \(base)"
+        return "requests are redirected to \(place): give --base-url \(base)"
     }
 
     private func answer(_ client: Scheduler0, _ path: String) async throws(CouldNotRun) -> TransportResponse {
@@ -63,7 +64,7 @@ struct ServerCheck: Sendable {
         } catch {
             switch error {
             case .unreachable(let reason): throw CouldNotRun("\(client.baseURL) cannot be reached: \(reason)")
-            case .timedOut: throw CouldNotRun("\(client.baseURL) did not answer within \(options.timeout)")
+            case .timedOut: throw CouldNotRun("\(client.baseURL) did not respond within \(options.timeout)")
             case .cancelled: throw CouldNotRun("interrupted")
             }
         }

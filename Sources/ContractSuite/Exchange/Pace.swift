@@ -50,7 +50,7 @@ struct Pace: Sendable {
         switch fault {
         case .noAnswer:
             unanswered += 1
-            return unanswered < Self.unansweredLimit ? .take : .stop("the server stopped answering")
+            return unanswered < Self.unansweredLimit ? .take : .stop("the server stopped responding")
         case .rateLimit(let status): return refused(status, retryAfter, isUndone: true, now)
         // By 503 nothing was passed on; behind the others the server may have done it.
         case .lostServer(let status): return refused(status, retryAfter, isUndone: isRead || status == 503, now)
@@ -68,11 +68,11 @@ struct Pace: Sendable {
         refusedSince = since
         if let retryAfter, now - since + retryAfter > maximumWait {
             return .stop(
-                "the server answers \(status) with Retry-After: \(retryAfter.components.seconds), and the total wait "
+                "the server returns \(status) with Retry-After: \(retryAfter.components.seconds), and the total wait "
                     + "would exceed \(maximumWait.components.seconds) s (lower --rate or raise --max-wait)")
         }
         if retryAfter == nil, now - since > min(Self.patience, maximumWait) {
-            return .stop("the gateway goes on answering \(status)")
+            return .stop("the gateway keeps returning \(status)")
         }
         refusals += 1
         // Whoever does not say how long to wait is asked less often.

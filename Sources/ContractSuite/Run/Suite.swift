@@ -56,10 +56,10 @@ public struct Suite: Sendable {
             report.notes = []
             routes.add(to: &report, document: document)
             if left > 0 {
-                report.notes.append("of what was made, \(left) \(left == 1 ? "row" : "rows") could not be removed")
+                report.notes.append("\(left) test \(left == 1 ? "row" : "rows") could not be removed")
             }
             report.notes += leftovers + others
-            if Task.isCancelled { report.notes.append("interrupted: not every story was told") }
+            if Task.isCancelled { report.notes.append("interrupted: not all scenarios ran") }
             if target.hadLoginInURL { report.notes.append("the login in the base URL was ignored") }
             if isWhole { report.noteWhatIsGone() }
         }
@@ -126,16 +126,16 @@ public struct Suite: Sendable {
         if let end, recorder.report.counts.passed == 0 { throw CouldNotRun("\(target.baseURL): \(end)") }
         let interval = recorder.interval
         recorder.change { report in
-            if let end { report.notes.append("\(end): not every story was told") }
+            if let end { report.notes.append("\(end): not all scenarios ran") }
             if interval > .zero, options.rate == nil {
                 report.notes.append(
-                    "the server asked for patience: the run came down to \(Int(.seconds(1) / interval)) requests a second"
+                    "rate-limited: the run slowed to \(Int(.seconds(1) / interval)) requests per second"
                 )
             }
             let known = report.findings.count { finding in Probe.all.contains { $0.resembles(finding) } }
             if known > 0, options.profile == .documented, options.quirks.isEmpty {
                 report.notes.append(
-                    "\(known) of the breaches are known ways of the real server: --profile server lists them apart")
+                    "\(known) of the violations match known deviations of the real server; see --profile server")
             }
             UnseenAnswers.explain(&report, document: document, callers: callers, isWhole: isWhole)
         }

@@ -17,20 +17,20 @@ enum UnseenAnswers {
             }
         }
         report.notes.append(provocable(report.coverage))
-        if callers.admin == nil { report.notes.append("what \(SkipReason.noAdmin) was left out") }
+        if callers.admin == nil { report.notes.append("skipped everything that \(SkipReason.noAdmin)") }
         for scope in callers.lacking.sorted(by: { $0.rawValue < $1.rawValue }) {
-            report.notes.append("what \(SkipReason.noScope(scope)) was left out")
+            report.notes.append("skipped everything that \(SkipReason.noScope(scope))")
         }
         if let made = callers.accounts?.made, !made.isEmpty {
             let ids = made.map(String.init).joined(separator: ", ")
             report.notes.append(
-                "accounts made: \(ids); they cannot be deleted, and the next run uses again what it can")
+                "accounts made: \(ids); accounts cannot be deleted, so later runs reuse them where possible")
         }
     }
 
     private static func provocable(_ coverage: Coverage) -> String {
         let percentage = (coverage.provocablePercentage * 10).rounded(.down) / 10
-        return "of \(coverage.provocablePairCount) documented answers that a request can provoke, "
+        return "of \(coverage.provocablePairCount) documented responses that a request can provoke, "
             + "\(coverage.seenProvocablePairCount) were seen (\(percentage) %)"
     }
 
@@ -38,13 +38,13 @@ enum UnseenAnswers {
         _ operation: Operation, _ response: Response, _ callers: Callers, isWhole: Bool, _ skipped: String?
     ) -> String {
         switch response.extensions["x-provoked-by"]?.stringValue {
-        case "cluster": return "given for a state of the cluster that this run cannot bring about"
-        case "profile-server": return "given by the server profile only"
-        case "size": return "a limit of size, the same for all operations: see the story wire-limits"
+        case "cluster": return "needs a cluster state that this run cannot cause"
+        case "profile-server": return "returned only with --profile server"
+        case "size": return "a size limit shared by all operations: see the scenario wire-limits"
         case let other?: return "provoked by \(other) only"
         case nil: break
         }
-        if !isWhole { return "not every story was told" }
+        if !isWhole { return "not all scenarios ran" }
         if callers.admin == nil, operation.extensions["x-required-scope"]?.stringValue == "admin" {
             return SkipReason.noAdmin
         }

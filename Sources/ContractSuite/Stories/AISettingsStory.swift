@@ -4,7 +4,7 @@ import WireJSON
 
 /// The models and keys of an account; keys are never shown. Observed: server-behaviour 9.5, 9.6.
 enum AISettingsStory {
-    static let story = Story("ai-settings", "the catalogue of models, and an account's own choice") {
+    static let story = Story("ai-settings", "the model catalogue and an account's AI settings") {
         test async throws(Stop) in
         let client = test.client
         try await test.check("every provider has one default model", "listAIModels") {

@@ -4,7 +4,7 @@ import WireJSON
 
 /// Where `X-Account-ID` is needed, and where it is not. Observed: server-behaviour 2.7.
 enum AccountHeaderStory {
-    static let story = Story("account-header", "X-Account-ID: missing, no number, unknown") {
+    static let story = Story("account-header", "missing, non-numeric and unknown X-Account-ID") {
         test async throws(Stop) in
         guard let login = test.callers.login else {
             return test.skip("the account header is needed", because: SkipReason.noLogin)

@@ -4,7 +4,7 @@ import WireJSON
 
 /// Backup and restore, to their ends. Observed: server-behaviour 12.
 enum BackupStory {
-    static let story = Story("backups", "backup, restore, and how they go on") { test async throws(Stop) in
+    static let story = Story("backups", "backup, restore and their progress") { test async throws(Stop) in
         guard let admin = test.callers.admin else { return test.skip("backups are made", because: SkipReason.noAdmin) }
         try await test.check("there is always a progress to tell", "getBackupRestoreProgress") {
             _ = try await admin.getBackupRestoreProgress()

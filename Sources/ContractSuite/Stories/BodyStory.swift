@@ -5,7 +5,7 @@ import WireJSON
 
 /// Bodies that are missing, no JSON, or of the wrong kind. Observed: server-behaviour 4 (general).
 enum BodyStory {
-    static let story = Story("bodies", "bodies that are missing, no JSON, or something else") {
+    static let story = Story("bodies", "missing, malformed and wrongly typed request bodies") {
         test async throws(Stop) in
         for operation in test.document.operations {
             guard let body = operation.requestBody else { continue }

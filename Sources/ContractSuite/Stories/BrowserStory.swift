@@ -3,7 +3,7 @@ import Scheduler0Client
 
 /// What a page of another origin needs to call the API. Observed: server-behaviour 2.8; documented: Fetch standard, CORS.
 enum BrowserStory {
-    static let story = Story("browsers", "the headers that a page of another origin needs") { test async throws(Stop) in
+    static let story = Story("browsers", "CORS headers") { test async throws(Stop) in
         let origin = HeaderField("Origin", "https://app.example")
         for (name, path, caller) in [
             ("a page may read an answer", "/projects", RawCaller.client(test.client)),
@@ -23,7 +23,7 @@ enum BrowserStory {
             let answer = try await test.raw("OPTIONS", "/projects", as: .headers(preflight), isDocumented: false)
             guard (200..<300).contains(answer.status) else {
                 return test.recorder.change {
-                    $0.notes.append("no preflight is answered: pages of other origins cannot send a key")
+                    $0.notes.append("CORS preflights fail, so pages on other origins cannot send a key")
                 }
             }
             try allows(origin, answer, test)

@@ -4,7 +4,7 @@ import Scheduler0Client
 
 /// The same question has the same answer, byte for byte. Documented: product decisions, Envelope.
 enum DeterminismStory {
-    static let story = Story("determinism", "the same request, the same bytes") { test async throws(Stop) in
+    static let story = Story("determinism", "identical requests get identical responses") { test async throws(Stop) in
         guard try await test.check("some rows", nil, { _ = try await JobFixture(test) }) != nil else { return }
         for operation in test.document.operations {
             guard operation.method == "GET", operation.scope == .read, !operation.pathTemplate.contains("{") else {

@@ -5,7 +5,7 @@ import WireJSON
 
 /// The execution log: filters, order, analytics, totals, cleaning up. Observed: server-behaviour 7.
 enum ExecutionStory {
-    static let story = Story("executions", "the execution log, its filters and its sums") { test async throws(Stop) in
+    static let story = Story("executions", "the execution log, its filters and totals") { test async throws(Stop) in
         let client = test.client
         guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) }),
             let job = try await test.check("a job with a log", "createJobs", { try await logged(fixture, test) })

@@ -4,7 +4,8 @@ import WireJSON
 
 /// Features, and what they change. Observed: server-behaviour 9.2.
 enum FeatureStory {
-    static let story = Story("features", "features are listed, given, taken, and count") { test async throws(Stop) in
+    static let story = Story("features", "list, grant and revoke features, and their effects") {
+        test async throws(Stop) in
         try await test.check("all features are known by number and name", "listFeatures") {
             let features = try await test.client.listFeatures()
             try test.expectEqual(features.map(\.id), Feature.allCases.map(\.rawValue), "ids")

@@ -5,7 +5,7 @@ import WireJSON
 
 /// What was written is read at once. Told before all others: behind a cache none of them means anything.
 enum FreshnessStory {
-    static let story = Story("freshness", "what was written is read at once, not what a cache remembers") {
+    static let story = Story("freshness", "reads show the latest write, not a cached response") {
         test async throws(Stop) in
         let made = try await test.check("a project to read", "createProject") { try await project(test) }
         guard let made else { return }

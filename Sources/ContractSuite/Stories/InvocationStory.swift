@@ -5,7 +5,7 @@ import WireJSON
 
 /// Trying an executor. Observed: server-behaviour 4.5, test-invoke.
 enum InvocationStory {
-    static let story = Story("test-invoke", "trying executors out") { test async throws(Stop) in
+    static let story = Story("test-invoke", "test invocations of executors") { test async throws(Stop) in
         let client = test.client
         let made = try await test.check("an executor to try", "createExecutor") {
             let made = try await client.createExecutor(

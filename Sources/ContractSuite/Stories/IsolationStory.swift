@@ -4,7 +4,7 @@ import WireJSON
 
 /// Accounts never see each other. Documented: README, Account ID Handling.
 enum IsolationStory {
-    static let story = Story("isolation", "what is one account's is not the other's") { test async throws(Stop) in
+    static let story = Story("isolation", "accounts cannot access each other's rows") { test async throws(Stop) in
         guard let other = test.callers.other else {
             return test.skip("accounts do not see each other", because: SkipReason.noOwnAccount)
         }

@@ -4,7 +4,8 @@ import WireJSON
 
 /// A process that fetches its jobs and reports what it ran. Observed: server-behaviour 8; documented: product decisions.
 enum LocalExecutorStory {
-    static let story = Story("local-executors", "register, pull, report") { test async throws(Stop) in
+    static let story = Story("local-executors", "register local executors, pull jobs and report runs") {
+        test async throws(Stop) in
         let client = test.client
         guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) })
         else {

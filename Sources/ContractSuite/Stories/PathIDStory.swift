@@ -5,7 +5,7 @@ import WireJSON
 
 /// Ids in paths: no number, unknown.
 enum PathIDStory {
-    static let story = Story("path-ids", "ids in paths that are no numbers, or nobody's") { test async throws(Stop) in
+    static let story = Story("path-ids", "non-numeric and unknown IDs in paths") { test async throws(Stop) in
         for operation in test.document.operations where operation.hasIntegerID {
             guard operation.scope != .admin || test.callers.admin != nil else {
                 test.skip("\(operation.id) with an id that does not exist", operation.id, because: SkipReason.noAdmin)

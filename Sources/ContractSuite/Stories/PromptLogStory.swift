@@ -4,7 +4,7 @@ import WireJSON
 
 /// The log of prompts. Observed: server-behaviour 10.6.
 enum PromptLogStory {
-    static let story = Story("prompt-log", "what was asked is written down") { test async throws(Stop) in
+    static let story = Story("prompt-log", "prompts are logged") { test async throws(Stop) in
         guard test.callers.ownsHome else { return test.skip("prompts are logged", because: SkipReason.noOwnAccount) }
         let client = test.client
         let mark = test.unique("log")

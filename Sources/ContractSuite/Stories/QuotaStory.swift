@@ -4,7 +4,7 @@ import WireJSON
 
 /// 429: the monthly quotas of an account, used up. Observed: server-behaviour 9.4.
 enum QuotaStory {
-    static let story = Story("quotas", "429 when a month's prompts are used up") { test async throws(Stop) in
+    static let story = Story("quotas", "429 when the monthly AI quota is exhausted") { test async throws(Stop) in
         guard let admin = test.callers.admin else { return test.skip("quotas end", because: SkipReason.noAdmin) }
         guard test.callers.mayHarm else { return test.skip("quotas end", because: SkipReason.harmful) }
         guard test.callers.accounts != nil else { return test.skip("quotas end", because: SkipReason.noOwnAccount) }

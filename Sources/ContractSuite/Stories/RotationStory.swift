@@ -4,7 +4,7 @@ import WireJSON
 
 /// Secrets at rest are encrypted anew; keys and secrets of clients stay valid. Observed: server-behaviour 12.
 enum RotationStory {
-    static let story = Story("rotation", "secrets at rest are encrypted anew") { test async throws(Stop) in
+    static let story = Story("rotation", "re-encryption of stored secrets") { test async throws(Stop) in
         guard let admin = test.callers.admin else {
             return test.skip("secrets are rotated", because: SkipReason.noAdmin)
         }

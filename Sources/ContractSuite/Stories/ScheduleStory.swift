@@ -4,7 +4,7 @@ import WireJSON
 
 /// Jobs from a sentence in one go. Observed: server-behaviour 10.3.
 enum ScheduleStory {
-    static let story = Story("schedule", "jobs from a sentence in one go") { test async throws(Stop) in
+    static let story = Story("schedule", "create jobs from a prompt in one request") { test async throws(Stop) in
         guard test.callers.accounts != nil else {
             return test.skip("a sentence becomes jobs", "scheduleFromPrompt", because: SkipReason.noOwnAccount)
         }

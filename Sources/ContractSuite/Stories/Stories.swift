@@ -23,7 +23,7 @@ enum Stories {
             (options.only.isEmpty || options.only.contains { story.name.hasPrefix($0) })
                 && !options.except.contains { story.name.hasPrefix($0) }
         }
-        guard !stories.isEmpty else { throw CouldNotRun("--only and --except leave no story") }
+        guard !stories.isEmpty else { throw CouldNotRun("--only and --except select no scenario") }
         guard options.seed != 0 else { return stories }
         let first = stories.removeFirst()
         var generator = SeededGenerator(seed: options.seed, for: "order")

@@ -5,7 +5,7 @@ import WireJSON
 
 /// What follows from a conversation. Observed: server-behaviour 10.4.
 enum SuggestionStory {
-    static let story = Story("suggestions", "what follows from a conversation") { test async throws(Stop) in
+    static let story = Story("suggestions", "suggestions from a conversation") { test async throws(Stop) in
         let conversation = AnalysisRequest(
             messages: [
                 ConversationMessage(

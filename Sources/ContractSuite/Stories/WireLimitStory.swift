@@ -4,7 +4,7 @@ import WireJSON
 /// Heads and bodies beyond every measure. They are judged apart: a gateway has limits of its own, which are no breach,
 /// and the limits are the same for all operations.
 enum WireLimitStory {
-    static let story = Story("wire-limits", "413 for bodies beyond 8 MiB, 431 for heads of 100 kB") {
+    static let story = Story("wire-limits", "413 for bodies beyond 8 MiB, 431 for headers of 100 kB") {
         test async throws(Stop) in
         try await limit(413, "a body beyond 8 MiB is refused", test) {
             try await test.oversized("POST", "/projects", bodyBytes: (8 << 20) + 1)
@@ -23,10 +23,11 @@ enum WireLimitStory {
             answer = try await send()
         } catch {
             return test.skip(
-                name, because: "the connection was closed before an answer came: a limit before the server")
+                name, because: "the connection closed without a response, probably at a gateway's size limit")
         }
         guard answer.json?["success"] != nil else {
-            return test.skip(name, because: "a gateway refuses it before the server can: \(answer.status)")
+            return test.skip(
+                name, because: "a gateway rejects the request before it reaches the server: \(answer.status)")
         }
         try await test.check(name) { try test.expect(answer, status: status) }
     }
