@@ -184,3 +184,10 @@ def test_a_blank_prompt_is_not_excused_by_the_quirk_about_limits(file):
     severities = {check: finding["severity"] for finding in findings for check in finding["checks"]}
     assert severities["prompts: 161 characters at /prompt is refused"] == "habit"
     assert severities["prompts: a blank prompt at /prompt is refused"] == "breach"
+
+
+def test_an_invalid_profile_file_is_explained_without_the_control_api(file):
+    file.write_text('{"quirks": {"zero-dates": "yes"}}')
+    result = run("calibrate", "--check", file)
+    assert result.returncode == 2 and "quirks.zero-dates" in result.stderr
+    assert result.stderr.endswith('example: {"profile": "server", "quirks": {"zero-dates": false}}\n')

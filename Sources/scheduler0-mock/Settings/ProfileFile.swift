@@ -33,7 +33,10 @@ struct ProfileFile {
             throw .cannotStart("--profile-file: \(error)")
         }
         do { try options.choose(json) } catch {
-            throw .cannotStart("--profile-file: \(path): \(error.error); \(error.hint)")
+            // The default hint points to the control API, which is of no use for a file.
+            let example = #"example: {"profile": "server", "quirks": {"zero-dates": false}}"#
+            let hint = error.hint.hasPrefix("GET /__admin") ? example : error.hint
+            throw .cannotStart("--profile-file: \(path): \(error.error); \(hint)")
         }
     }
 }
