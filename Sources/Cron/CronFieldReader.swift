@@ -45,7 +45,7 @@ struct CronFieldReader {
         let last = try value(ends[1], in: item)
         guard first <= last else {
             let both = "\(Self.text(first, field.range.upperBound)),\(Self.text(field.range.lowerBound, last))"
-            throw error(item, "the range begins beyond its end", "split it into two ranges: \(both)")
+            throw error(item, "the range starts after its end", "split it into two ranges: \(both)")
         }
         return first...last
     }
@@ -57,9 +57,9 @@ struct CronFieldReader {
             return field.range.lowerBound + index
         }
         guard let number = number(text) else {
-            let reason = text.isEmpty ? "a number is missing" : "\"\(CronError.excerpt(text))\" is no number"
+            let reason = text.isEmpty ? "a number is missing" : "\"\(CronError.excerpt(text))\" is not a number"
             let isWord = text.utf8.first.map { $0 >= UInt8(ascii: "A") } ?? false
-            throw error(item, isWord && !field.names.isEmpty ? reason + " and no name" : reason, allowed)
+            throw error(item, isWord && !field.names.isEmpty ? reason + " or a name" : reason, allowed)
         }
         guard number <= field.range.upperBound else {
             throw error(item, "\(CronError.excerpt(text)) is above \(field.range.upperBound)", allowed)
@@ -73,7 +73,7 @@ struct CronFieldReader {
     private func step(_ text: Substring, in item: Substring) throws(CronError) -> Int {
         guard let step = number(text) else {
             throw error(
-                item, text.isEmpty ? "the step is missing" : "the step \"\(CronError.excerpt(text))\" is no number",
+                item, text.isEmpty ? "the step is missing" : "the step \"\(CronError.excerpt(text))\" is not a number",
                 "a step is a number, as in */5")
         }
         guard step > 0 else { throw error(item, "the step is 0", "it must be at least 1") }

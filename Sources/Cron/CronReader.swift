@@ -62,7 +62,7 @@ struct CronReader {
     private func descriptor(_ word: Substring, _ rest: ArraySlice<Substring>) throws(CronError) -> CronSpec.Rule {
         if word == "@every" { return .every(try interval(rest)) }
         guard let fields = Self.descriptors[String(word)] else {
-            throw CronError(found: word, reason: "there is no such descriptor", hint: Self.descriptorsKnown)
+            throw CronError(found: word, reason: "unknown descriptor", hint: Self.descriptorsKnown)
         }
         guard rest.isEmpty else {
             throw CronError(found: word, reason: "unexpected text follows", hint: "\(word) takes no arguments")

@@ -39,7 +39,7 @@ extension Engine {
             try recordLanded()
             _ = try runDue(upTo: clock.latest, atMost: .max)
             if faults.hasNews { try store.access(keepFaults) }
-            if let trouble { failures.append("the store works again after \(clock.wall - trouble.since)") }
+            if let trouble { failures.append("the database works again after \(clock.wall - trouble.since)") }
             trouble = nil
         } catch { failed(error) }
     }
@@ -47,7 +47,7 @@ extension Engine {
     /// One line in the log, however often it fails.
     private func failed(_ error: any Error) {
         if trouble == nil {
-            failures.append("the store fails, and what is due waits for it: \(error)")
+            failures.append("database error; due runs are delayed: \(error)")
             trouble = Trouble(at: clock.wall)
         } else {
             trouble?.again(at: clock.wall)

@@ -57,7 +57,7 @@ public enum NetworkErrorWords {
         case ENOENT: "the folder does not exist"
         case ECONNREFUSED: "nothing listens there"
         case ECONNRESET, EPIPE: "the connection was reset"
-        case ENETUNREACH, EHOSTUNREACH: "there is no way there"
+        case ENETUNREACH, EHOSTUNREACH: "no route to host"
         default: nil
         }
     }

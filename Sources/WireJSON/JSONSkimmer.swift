@@ -20,7 +20,7 @@ public struct JSONSkimmer {
         let isObject = try skimmer.list(from: "{", to: "}") { skimmer in
             let place = try skimmer.skipValue()
             guard case .string(let key) = try value(of: bytes, in: place) else {
-                throw JSONError(message: "a key is no string", offset: place.lowerBound)
+                throw JSONError(message: "a key is not a string", offset: place.lowerBound)
             }
             skimmer.skipBlanks()
             guard skimmer.take(":") else { throw skimmer.unexpected("after object key") }

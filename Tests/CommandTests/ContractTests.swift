@@ -32,7 +32,7 @@ struct ContractTests {
         ),
         (
             ["--base-url", "http://127.0.0.1:1", "--only", "nonsense"] + login,
-            #"contract: no story is called "nonsense"; --list names them all"#
+            #"contract: unknown scenario "nonsense"; --list names them all"#
         ),
         (["--har", "/nonsense"], "--har: /nonsense cannot be read: there is no such file"),
         (
@@ -64,7 +64,7 @@ struct ContractTests {
     @Test func wrongCredentialsCannotCheckAnything() async throws {
         let (server, url) = try await Program.serve()
         let line = try await obstacle(["--base-url", url, "--username", "username", "--password", "wrong"])
-        #expect(line.hasPrefix("contract: \(url) refuses the credentials: "))
+        #expect(line.hasPrefix("contract: \(url) rejects the credentials: "))
         server.signal(SIGTERM)
         _ = try await server.result()
     }

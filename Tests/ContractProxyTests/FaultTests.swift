@@ -50,7 +50,7 @@ struct FaultTests {
     @Test func aConnectionWithoutAnAnswerIsA502() async throws {
         try await withProxy([[.close]]) { proxy, upstream in
             let text = try await proxy.exchange(getJobs)
-            #expect(text.contains("without an answer"))
+            #expect(text.contains("without a response"))
             #expect(upstream.requests.count == 1)
         }
     }
@@ -59,7 +59,7 @@ struct FaultTests {
         try await withProxy([[.send("SSH-2.0-OpenSSH_9.6\r\n")]]) { proxy, _ in
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 502 Bad Gateway\r\n"))
-            #expect(text.contains("no HTTP"))
+            #expect(text.contains("invalid HTTP"))
         }
     }
 
@@ -71,7 +71,7 @@ struct FaultTests {
             let text = try await client.receivedUntilClose()
             #expect(text.contains("abc") && !text.contains("0\r\n\r\n"))
             let words = proxy.report.findings.compactMap(\.expectation?.found)
-            #expect(words.contains { $0.contains("the connection ended within the answer") })
+            #expect(words.contains { $0.contains("the connection closed") && $0.contains("the response") })
         }
     }
 

@@ -65,7 +65,7 @@ struct CauseTests {
         let text = TerminalReport(report, .screen).text
         #expect(
             text.contains(
-                "writing is not let through: the gateway answers 403 with a page of its own (\"403 Forbidden\")"))
+                "writes are blocked: the gateway returns 403 with its own error page (\"403 Forbidden\")"))
         #expect(text.split(separator: "\n", omittingEmptySubsequences: false).count < 30)
         #expect(text.contains("RED: 1 breach\n"))
     }
@@ -121,8 +121,8 @@ struct CauseTests {
 
     @Test(arguments: [
         ("", "empty"), ("[]", "/accepted: expected a list"),
-        (#"{"accepted":[{}]}"#, "/accepted/0/cause: expected a text"),
-        (#"{"accepted":[{"cause":"x","where":[1]}]}"#, "/accepted/0/where: expected a list of texts"),
+        (#"{"accepted":[{}]}"#, "/accepted/0/cause: expected a string"),
+        (#"{"accepted":[{"cause":"x","where":[1]}]}"#, "/accepted/0/where: expected a list of strings"),
     ])
     func whatIsNoBaselineIsRefusedWithItsPlace(_ text: String, _ words: String) {
         let fault = #expect(throws: Baseline.Fault.self) { try Baseline(parsing: Array(text.utf8)) }

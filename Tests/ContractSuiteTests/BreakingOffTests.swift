@@ -43,7 +43,7 @@ struct BreakingOffTests {
             #expect(try await client.listExecutors(account: account).total == 0)
             #expect(try await client.listCredentials(account: account).total == 0)
         }
-        #expect(!report.notes.contains { $0.contains("could not be removed") })
+        #expect(!report.notes.contains { $0.contains("could not be deleted") })
         #expect(TerminalReport(report).text.hasSuffix("INTERRUPTED: no breach so far\n"))
         try await server.stop()
     }
@@ -64,7 +64,7 @@ struct BreakingOffTests {
         #expect(report.isBreach)
         #expect(report.counts.failed <= 6)
         #expect(report.notes.contains("the server stopped responding: not all scenarios ran"))
-        #expect(report.notes.contains { $0.hasSuffix("rows could not be removed") })
+        #expect(report.notes.contains { $0.hasSuffix("rows could not be deleted") })
         try await server.stop()
     }
 }

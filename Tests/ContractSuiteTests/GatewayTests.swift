@@ -41,7 +41,7 @@ struct GatewayTests {
         let report = try await report { try await .haproxy(before: $0, "http-request deny if METH_DELETE") }
         #expect(report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
         #expect(report.findings[0].count > 20)
-        #expect(sentences(report).first?.contains("DELETE is denied: the gateway answers 403") == true)
+        #expect(sentences(report).first?.contains("DELETE is denied: the gateway returns 403") == true)
         #expect(TerminalReport(report, .screen).text.split(separator: "\n").count < 40)
     }
 
@@ -50,7 +50,7 @@ struct GatewayTests {
             try await .nginx(before: $0, server: "location /api/v1/executors { return 404; }")
         }
         #expect(report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
-        #expect(sentences(report).first?.contains("/api/v1/executors is not let through") == true)
+        #expect(sentences(report).first?.contains("/api/v1/executors is blocked") == true)
     }
 
     @Test func aCacheIsOneFinding() async throws {
@@ -60,7 +60,7 @@ struct GatewayTests {
                 location: "proxy_cache api; proxy_cache_valid 200 1m;")
         }
         #expect(report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
-        #expect(sentences(report).first?.contains("GET is answered from a cache") == true)
+        #expect(sentences(report).first?.contains("GET is served from a cache") == true)
     }
 
     /// Without a word on when to come back: the suite slows down, and all else is judged.
@@ -72,7 +72,7 @@ struct GatewayTests {
                 location: "limit_req zone=all; limit_req_status \(status);")
         }
         #expect(report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
-        #expect(sentences(report).first?.contains("holds requests back that come too fast: \(status)") == true)
+        #expect(sentences(report).first?.contains("rate-limits requests: \(status)") == true)
         #expect(report.counts.failed == 0 && report.counts.skipped == 0)
     }
 
@@ -120,7 +120,7 @@ struct GatewayTests {
         let suite = try Suite(SuiteTarget(baseURL: gateway.baseURL, operatorLogin: ("username", "password")))
         let error = await #expect(throws: CouldNotRun.self) { try await suite.run() }
         #expect(
-            error?.description.contains("the gateway does not reach the server behind it: 502") == true,
+            error?.description.contains("the gateway cannot reach the server: 502") == true,
             "\(error as Any)")
     }
 

@@ -100,16 +100,16 @@ struct CronParsingTests {
         ("60 * * * * *", #"second "60": 60 is above 59; expected 0 to 59"#),
         ("1,2,70 * * * *", #"minute "70": 70 is above 59; expected 0 to 59"#),
         ("5-70/2 * * * *", #"minute "5-70/2": 70 is above 59; expected 0 to 59"#),
-        ("* 22-5 * * *", #"hour "22-5": the range begins beyond its end; split it into two ranges: 22-23,0-5"#),
+        ("* 22-5 * * *", #"hour "22-5": the range starts after its end; split it into two ranges: 22-23,0-5"#),
         (
             "* * * * FRI-MON",
-            #"day of week "FRI-MON": the range begins beyond its end; split it into two ranges: 5-6,0-1"#
+            #"day of week "FRI-MON": the range starts after its end; split it into two ranges: 5-6,0-1"#
         ),
         ("*/0 * * * *", #"minute "*/0": the step is 0; it must be at least 1"#),
         ("*/ * * * *", #"minute "*/": the step is missing; a step is a number, as in */5"#),
-        ("*/x * * * *", #"minute "*/x": the step "x" is no number; a step is a number, as in */5"#),
-        ("*/-5 * * * *", #"minute "*/-5": the step "-5" is no number; a step is a number, as in */5"#),
-        ("1/2/3 * * * *", #"minute "1/2/3": the step "2/3" is no number; a step is a number, as in */5"#),
+        ("*/x * * * *", #"minute "*/x": the step "x" is not a number; a step is a number, as in */5"#),
+        ("*/-5 * * * *", #"minute "*/-5": the step "-5" is not a number; a step is a number, as in */5"#),
+        ("1/2/3 * * * *", #"minute "1/2/3": the step "2/3" is not a number; a step is a number, as in */5"#),
         (
             "*/99999999999999999999 * * * *",
             #"minute "*/99999999999999999999": the step 99999999999999999999 is too large; a step is at most 1000000"#
@@ -124,21 +124,21 @@ struct CronParsingTests {
         ("1- * * * *", #"minute "1-": a number is missing; expected 0 to 59"#),
         ("-1 * * * *", #"minute "-1": a number is missing; expected 0 to 59"#),
         ("1-2-3 * * * *", #"minute "1-2-3": a range has only one hyphen; write it as 1-5"#),
-        ("+5 * * * *", #"minute "+5": "+5" is no number; expected 0 to 59"#),
-        ("1.5 * * * *", #"minute "1.5": "1.5" is no number; expected 0 to 59"#),
-        ("*-5 * * * *", #"minute "*-5": "*" is no number; expected 0 to 59"#),
-        ("** * * * *", #"minute "**": "**" is no number; expected 0 to 59"#),
-        ("* * L * *", #"day of month "L": "L" is no number; expected 1 to 31"#),
+        ("+5 * * * *", #"minute "+5": "+5" is not a number; expected 0 to 59"#),
+        ("1.5 * * * *", #"minute "1.5": "1.5" is not a number; expected 0 to 59"#),
+        ("*-5 * * * *", #"minute "*-5": "*" is not a number; expected 0 to 59"#),
+        ("** * * * *", #"minute "**": "**" is not a number; expected 0 to 59"#),
+        ("* * L * *", #"day of month "L": "L" is not a number; expected 1 to 31"#),
         (
             "* * * * MONDAY",
-            #"day of week "MONDAY": "MONDAY" is no number and no name; expected 0 to 6 or SUN to SAT (Sunday is 0)"#
+            #"day of week "MONDAY": "MONDAY" is not a number or a name; expected 0 to 6 or SUN to SAT (Sunday is 0)"#
         ),
         (
             "* * * * MON#1",
-            #"day of week "MON#1": "MON#1" is no number and no name; expected 0 to 6 or SUN to SAT (Sunday is 0)"#
+            #"day of week "MON#1": "MON#1" is not a number or a name; expected 0 to 6 or SUN to SAT (Sunday is 0)"#
         ),
-        ("* * * MON *", #"month "MON": "MON" is no number and no name; expected 1 to 12 or JAN to DEC"#),
-        ("* MON * * *", #"hour "MON": "MON" is no number; expected 0 to 23"#),
+        ("* * * MON *", #"month "MON": "MON" is not a number or a name; expected 1 to 12 or JAN to DEC"#),
+        ("* MON * * *", #"hour "MON": "MON" is not a number; expected 0 to 23"#),
         (
             "",
             #"cron spec "": it is empty; expected 5 fields (minute, hour, day of month, month, day of week) or 6 (second first)"#
@@ -165,7 +165,7 @@ struct CronParsingTests {
         ),
         (
             "@reboot",
-            #"cron spec "@reboot": there is no such descriptor; expected one of @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly or @every with a duration"#
+            #"cron spec "@reboot": unknown descriptor; expected one of @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly or @every with a duration"#
         ),
         ("@daily 5", #"cron spec "@daily": unexpected text follows; @daily takes no arguments"#),
         ("@every", #"cron spec "@every ": no duration follows; write a duration as in @every 1h30m"#),
@@ -185,7 +185,7 @@ struct CronParsingTests {
             "* * * * \u{2028}",
             #"cron spec "* * * * \u{2028}": the character "\u{2028}" is not allowed; use ASCII letters, digits and * ? , - / @"#
         ),
-        ("\u{0} * * * *", #"minute "\u{0}": "\u{0}" is no number; expected 0 to 59"#),
+        ("\u{0} * * * *", #"minute "\u{0}": "\u{0}" is not a number; expected 0 to 59"#),
     ])
     func `says what is wrong with a spec`(text: String, message: String) throws {
         let error = try #require(throws: CronError.self) { try CronSpec(parsing: text) }

@@ -164,8 +164,8 @@ struct RecordTests {
 
     @Test(arguments: [
         ("", "send the headers X-API-Key and X-Secret-Key"),
-        ("X-API-Key: api-key\r\nX-Secret-Key: wrong\r\n", "the secret is not that of this API key"),
-        ("X-API-Key: other\r\nX-Secret-Key: wrong\r\n", "no credential of this world has this API key"),
+        ("X-API-Key: api-key\r\nX-Secret-Key: wrong\r\n", "the secret does not match this API key"),
+        ("X-API-Key: other\r\nX-Secret-Key: wrong\r\n", "unknown API key"),
     ])
     func aRefusedLoginIsExplainedInTheLog(_ headers: String, _ words: String) async throws {
         let log = LogLines()

@@ -62,7 +62,7 @@ import WireJSON
         (##"{"/a":{"$ref":"#/paths/~1b"},"/b":{"$ref":"#/paths/~1a"}}"##, "#/paths/~1a", "circular"),
         (
             ##"{"/a":{"get":{"responses":{"200":{"description":"","content":{"application/json":{"schema":{"$ref":"#/nowhere"}}}}}}}}"##,
-            "#/paths/~1a/get/responses/200/content/application~1json/schema/$ref", "leads nowhere"
+            "#/paths/~1a/get/responses/200/content/application~1json/schema/$ref", "cannot be resolved"
         ),
         (
             ##"{"/a":{"get":{"responses":{"200":{"description":"","content":{"application/json":{"schema":[]}}}}}}}"##,
@@ -92,7 +92,7 @@ import WireJSON
             """##
         let problems = problems(text(version: version, paths: "{}", components: components))
         #expect(problems.map(\.pointer) == ["#/components/schemas/A"])
-        #expect(problems.first?.message.contains("includes itself") ?? false)
+        #expect(problems.first?.message.contains("refers to itself") ?? false)
     }
 
     @Test func allProblemsAreTold() throws {

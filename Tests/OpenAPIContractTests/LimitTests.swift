@@ -60,7 +60,7 @@ import WireJSON
             Issue.record("accepted")
         } catch {
             #expect(error.problems.count == 1)
-            #expect(error.description.contains("includes itself"))
+            #expect(error.description.contains("refers to itself"))
             #expect(error.problems.first?.pointer.hasPrefix("#") ?? false)
         }
     }

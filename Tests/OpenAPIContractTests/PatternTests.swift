@@ -65,7 +65,7 @@ import WireJSON
     func wrongExpressionsAreNamed(_ pattern: String) throws {
         let schema = try Schema(["pattern": .string(pattern)])
         #expect(schema.findings.map(\.kind) == [.unsupportedPattern])
-        #expect(schema.findings.first?.message.contains("no regular expression") ?? false)
+        #expect(schema.findings.first?.message.contains("not an ECMA-262 regular expression") ?? false)
         #expect(schema.isValid("anything"))
     }
 

@@ -118,13 +118,13 @@ def refused_by_us_alone(question, refusal):
     spec = question.spec
     if spec.startswith("@"):
         known = spec not in DESCRIPTORS and spec.lower() in DESCRIPTORS
-        return "descriptor-case" if known and "no such descriptor" in refusal else None
+        return "descriptor-case" if known and "unknown descriptor" in refusal else None
     if len(spec.split()) == 7 and "it has 7 fields" in refusal:
         return "seven-fields"
     if refusal.startswith("error: day of week") and "7 is above 6" in refusal:
         return "sunday-is-0"
-    if "the range begins beyond its end" in refusal:
+    if "the range starts after its end" in refusal:
         return "reversed-range"
-    if re.search(r'"[LRHW#0-9A-Z/()-]+" is no number', refusal, re.I) and re.search(r"[LRHW#]", spec, re.I):
+    if re.search(r'"[LRHW#0-9A-Z/()-]+" is not a number', refusal, re.I) and re.search(r"[LRHW#]", spec, re.I):
         return "special-letters"
     return None

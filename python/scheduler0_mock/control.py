@@ -27,11 +27,11 @@ def call(url: str, method: str, body: Any = None, token: Optional[str] = None, t
     try:
         status, text = transport.request(address, method, headers, body)
     except (OSError, HTTPException) as error:
-        raise ServerError(f"no answer from {address.scheme}://{address.netloc}: {error or type(error).__name__}") from error
+        raise ServerError(f"no response from {address.scheme}://{address.netloc}: {error or type(error).__name__}") from error
     try:
         value = json.loads(text) if text else None
     except ValueError:
-        raise ServerError(f"{url} is no control API of a scheduler0-mock: it answers {text[:100]!r}") from None
+        raise ServerError(f"{url} is not a scheduler0-mock control API: it returned {text[:100]!r}") from None
     if status >= 400 and status not in taken:
         words = value if isinstance(value, dict) else {}
         raise Refused(status, words.get("error") or f"{method} {target}: status {status}", words.get("hint") or "")

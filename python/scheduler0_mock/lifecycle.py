@@ -158,7 +158,7 @@ class WorldsOfTest:
                     self._reported.add(finding["cause"])
                     words = finding["cause" if finding["kind"] == "difference" else "sentence"]
                     by_option.setdefault(forbidden[finding["kind"]], []).append(words)
-        lines = [f"{', '.join(met)}: green here, but --scheduler0-mock-{name} is on" for name, met in by_option.items()]
+        lines = [f"{', '.join(met)}: the test passed, but --scheduler0-mock-{name} is on" for name, met in by_option.items()]
         if lines:
             raise pytest.fail.Exception("\n".join(lines), pytrace=False)
 

@@ -111,7 +111,7 @@ def marked(item: pytest.Item) -> Dict[str, Any]:
     values: Dict[str, Any] = {}
     for marker in item.iter_markers("scheduler0_mock"):
         if marker.args:
-            fail(f"the marker scheduler0_mock takes names only, such as now={START!r}")
+            fail(f"the marker scheduler0_mock takes only keyword arguments, such as now={START!r}")
         for name, value in marker.kwargs.items():
             choose(name, MARKER + SETTINGS, f"the marker scheduler0_mock has no option {name}")
             values.setdefault(name, value)
@@ -123,7 +123,7 @@ def choose(word: str, known: List[str], wrong: str) -> None:
     """Fails unless the word is known; says which one was meant."""
     if word not in known:
         near = get_close_matches(str(word), known, 1, 0.5)
-        fail(f"{wrong}: " + (f"did you mean {near[0]}?" if near else f"known are {', '.join(known)}"))
+        fail(f"{wrong}: " + (f"did you mean {near[0]}?" if near else f"expected one of {', '.join(known)}"))
 
 
 def fail(words: object) -> NoReturn:

@@ -130,7 +130,7 @@ class Server:
                 command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=self._log, env=environment,
                 start_new_session=True)
         except OSError as error:
-            why = "it is not a program for this machine" if error.errno == errno.ENOEXEC else error.strerror
+            why = "it is not an executable for this platform" if error.errno == errno.ENOEXEC else error.strerror
             raise ServerError(f"cannot run {path}: {why}") from None
         line = _first_line(process)
         if not line.endswith("\n"):
@@ -138,7 +138,7 @@ class Server:
             code = process.wait()
             words = self._last_words()
             self._close(process)
-            raise ServerError(f"{path} does not start ({_ending(code)}): {words}")
+            raise ServerError(f"{path} failed to start ({_ending(code)}): {words}")
         self._process = process
         self.url = line.split()[-1]
 
@@ -156,7 +156,7 @@ class Server:
         """Raises what is known of the end of a server that does not answer."""
         if self._process and self._has_ended():
             ending = _ending(self._process.returncode)
-            raise ServerError(f"the server has ended ({ending}); its last words: {self._last_words()}")
+            raise ServerError(f"the server exited ({ending}); its last log lines: {self._last_words()}")
 
     def _last_words(self) -> str:
         words = self.log.partition("\nUsage:")[0].strip()

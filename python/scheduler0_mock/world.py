@@ -350,6 +350,6 @@ def _id(thing: Any) -> str:
     if isinstance(thing, Mapping):
         row = thing if "id" in thing else thing.get("data")
         if not isinstance(row, Mapping):
-            raise TypeError(f"no id in {thing}: a new job's is in the output of client.get_async_task(…), and in jobs()")
+            raise TypeError(f"no id in {thing}: a new job's id is in the output of client.get_async_task(…), and in jobs()")
         thing = row["id"]
     return _segment(str(getattr(thing, "id", thing)))

@@ -209,7 +209,7 @@ def test_past(scheduler0_mock):
 def test_strict_fails_what_the_real_server_would_not_do(fails, passes):
     passes(DIFFERENT)
     text = fails(DIFFERENT, "--scheduler0-mock-strict")
-    assert f"\n{PAST}, first-run-at-start-date: green here, but --scheduler0-mock-strict is on" in text
+    assert f"\n{PAST}, first-run-at-start-date: the test passed, but --scheduler0-mock-strict is on" in text
     assert text.count(f"  {PAST}: ") == 1
     marked = DIFFERENT.replace("def test", "import pytest\n@pytest.mark.scheduler0_mock(strict=False)\ndef test")
     passes(marked, "--scheduler0-mock-strict")
@@ -312,7 +312,7 @@ def test_two(scheduler0_mock, scheduler0_mock_worlds, round):
     [
         ("nwo=1", "has no option nwo: did you mean now?"),
         ("clock='frosen'", "clock='frosen': did you mean frozen?"),
-        ("'2026-01-01'", "takes names only"),
+        ("'2026-01-01'", "takes only keyword arguments"),
         ("seed='none.json'", "none.json"),
         ("faults={'statsu': {}}", "status"),
         ("now='yesterday'", "yesterday"),
@@ -400,7 +400,7 @@ def test_death(scheduler0_mock, scheduler0_mock_server):
 def test_next(scheduler0_mock):
     scheduler0_mock.advance(days=1)
 """, failed=1, passed=1)
-    assert "the server has ended (signal 9)" in text
+    assert "the server exited (signal 9)" in text
     assert time.monotonic() - started < 10
 
 

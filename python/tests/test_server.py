@@ -153,7 +153,7 @@ def test_a_program_for_another_processor(tmp_path):
     header[18:20] = (0x15).to_bytes(2, "little")  # PowerPC
     program.write_bytes(header)
     program.chmod(0o755)
-    with pytest.raises(ServerError, match="not a program for this machine"):
+    with pytest.raises(ServerError, match="not an executable for this platform"):
         Server(binary=str(program)).start()
 
 
@@ -164,7 +164,7 @@ def test_a_program_of_another_version(monkeypatch):
 
 
 def test_no_server_there():
-    with pytest.raises(ServerError, match="no answer from http://127.0.0.1:9"):
+    with pytest.raises(ServerError, match="no response from http://127.0.0.1:9"):
         Server(url="http://127.0.0.1:9").start()
 
 

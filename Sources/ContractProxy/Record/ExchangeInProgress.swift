@@ -59,7 +59,7 @@ struct ExchangeInProgress {
     private var requestBody: RecordedBody {
         switch requestPlan {
         case .pass(let reason): .unread(reason: reason)
-        case .hold where !isRequestComplete: .unread(reason: "answered before it was complete")
+        case .hold where !isRequestComplete: .unread(reason: "the response came before the request was complete")
         case .hold: .whole(Array(requestBytes.readableBytesView))
         }
     }

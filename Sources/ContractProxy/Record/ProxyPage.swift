@@ -16,17 +16,17 @@ struct ProxyPage {
     func answer(_ method: HTTPMethod, _ target: String) -> LocalAnswer {
         let url = RequestURL(target)
         guard url.path == Self.prefix + "/report" else {
-            return Self.refusal(404, "there is no \(url.path)", hint: "GET \(Self.prefix)/report is what is here")
+            return Self.refusal(404, "unknown path \(url.path)", hint: "the report is at GET \(Self.prefix)/report")
         }
         guard method == .GET || method == .HEAD else {
-            var answer = Self.refusal(405, "\(method.rawValue) is not possible here", hint: "use GET")
+            var answer = Self.refusal(405, "\(method.rawValue) is not allowed for this path", hint: "use GET")
             answer.headers.add(name: "Allow", value: "GET, HEAD")
             return answer
         }
         let name = url.query.last { $0.name == "format" }?.value ?? ReportFormat.json.rawValue
         guard let format = ReportFormat(rawValue: name) else {
             let names = ReportFormat.allCases.map(\.rawValue).joined(separator: ", ")
-            return Self.refusal(400, "'\(name)' is no format", hint: "use one of \(names)")
+            return Self.refusal(400, "unknown format '\(name)'", hint: "use one of \(names)")
         }
         let text = format.render(report.snapshot)
         return LocalAnswer(status: 200, contentType: format.contentType, body: Array(text.utf8))

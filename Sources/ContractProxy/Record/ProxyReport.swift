@@ -41,7 +41,7 @@ final class ProxyReport: Sendable {
         evidence.responseBody = exchange.responseBody.shortened(to: options.keptBodyLimitBytes)
         let finding = Finding(
             operationID: operationID, exchange: evidence,
-            expectation: .init(expected: "a complete answer", found: fault.found))
+            expectation: .init(expected: "a complete response", found: fault.found))
         report.withLock {
             if isNew { $0.exchangeCount += 1 }
             $0.add(finding)

@@ -58,14 +58,14 @@ extension ClientConnection {
             if let exchange, upstream.hasAnswered, !sawAnswerBytes, !isRepeated, exchange.canBeRepeated {
                 return repeatRequest(exchange)
             }
-            fail(Self.fault(error, "the connection ended without an answer"))
+            fail(Self.fault(error, "the connection closed without a response"))
         case .holding(_, let body):
-            fail(Self.fault(error, "the connection ended within the answer, after \(body.readableBytes) bytes of it"))
+            fail(Self.fault(error, "the connection closed after \(body.readableBytes) bytes of the response"))
         case .checkingHead(let parts):
             if case .end = parts.last { return }
             stage = .checkingHead(parts)
-            brokenOff = Self.fault(error, "the connection ended within the answer")
-        case .streaming: breakOff(Self.fault(error, "the connection ended within the answer"))
+            brokenOff = Self.fault(error, "the connection closed during the response")
+        case .streaming: breakOff(Self.fault(error, "the connection closed during the response"))
         case .idle, .ownPage, .checkingWhole, .answered, .closed: break
         }
     }

@@ -92,7 +92,7 @@ final class ClientConnection: ChannelInboundHandler {
     func channelInactive(context: ChannelHandlerContext) {
         switch stage {
         case .awaitingAnswer, .holding, .checkingHead, .streaming:
-            services.report.recordUnchecked("the client left before the answer was complete")
+            services.report.recordUnchecked("the client disconnected before the response was complete")
         case .idle, .ownPage, .checkingWhole, .answered, .closed: break
         }
         stage = .closed
@@ -162,7 +162,7 @@ final class ClientConnection: ChannelInboundHandler {
         guard head.method != .CONNECT else {
             return LocalAnswer(
                 status: 501,
-                json: ["error": "CONNECT is not possible", "hint": "send requests to this proxy as they are"]
+                json: ["error": "CONNECT is not supported", "hint": "use this proxy's address as the base URL"]
             )
         }
         return ProxyPage(report: services.report).answer(head.method, head.uri)

@@ -41,7 +41,7 @@ struct LocalAnswer {
         }
         let shown = faults.map { SecretMask.shown(text: $0) }
         let call = "\(exchange.method) \(exchange.path)"
-        let message = "contract proxy: \(call) was answered \(exchange.status ?? 0): \(shown.first ?? "")"
+        let message = "contract proxy: \(call) returned \(exchange.status ?? 0): \(shown.first ?? "")"
         var answer = LocalAnswer(
             status: 502,
             json: [

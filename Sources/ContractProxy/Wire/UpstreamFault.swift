@@ -22,9 +22,9 @@ enum UpstreamFault: Equatable {
         switch self {
         case .unreachable(let why): "no connection: \(why)"
         case .brokenOff(let what): what
-        case .unreadable(let why): "no HTTP: \(why)"
+        case .unreadable(let why): "invalid HTTP: \(why)"
         case .tooSlow(let seconds):
-            "nothing complete within \(seconds == seconds.rounded() ? "\(Int(seconds))" : "\(seconds)") s"
+            "no complete response within \(seconds == seconds.rounded() ? "\(Int(seconds))" : "\(seconds)") s"
         }
     }
 }

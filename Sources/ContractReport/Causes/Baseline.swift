@@ -49,11 +49,11 @@ public struct Baseline: Sendable, Hashable {
         for (index, entry) in entries.enumerated() {
             try checkFields(of: entry, at: "/accepted/\(index)", ["what", "cause", "where"])
             guard let cause = entry["cause"]?.stringValue else {
-                throw fault("/accepted/\(index)/cause", "expected a text")
+                throw fault("/accepted/\(index)/cause", "expected a string")
             }
             let list = entry["where"] ?? []
             guard let names = list.arrayValue?.map(\.stringValue), !names.contains(nil) else {
-                throw fault("/accepted/\(index)/where", "expected a list of texts")
+                throw fault("/accepted/\(index)/where", "expected a list of strings")
             }
             places[cause, default: []].formUnion(names.compactMap(\.self))
             words[cause] = entry["what"]?.stringValue ?? cause

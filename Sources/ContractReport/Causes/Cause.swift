@@ -62,6 +62,8 @@ extension GatewayFault {
         case .sizeLimit: "gateway size limit"
         case .redirect: "gateway redirect"
         case .cached: "cache"
+        // Baselines store the earlier wording.
+        case .noAnswer("no route to host"): "no answer: there is no way there"
         case .noAnswer(let reason): "no answer: \(Cause.lasting(reason))"
         }
     }

@@ -133,7 +133,7 @@ extension RecordedBody {
     var obstacle: String? {
         switch self {
         case .whole: nil
-        case .beginning: "not all of it is known"
+        case .beginning: "it was not recorded in full"
         case .unread(let reason): reason
         }
     }

@@ -12,42 +12,42 @@ struct GatewayText {
 
     var label: String {
         switch fault {
-        case .ownPage(let status): "the gateway answers \(status) with a page of its own\(page)"
-        case .rateLimit(let status): "the gateway holds requests back that come too fast: \(status)\(page)"
-        case .lostServer(let status): "the gateway does not reach the server behind it: \(status)\(page)"
-        case .sizeLimit(let status): "the gateway finds requests too large: \(status)\(page)"
-        case .redirect(let place): "requests are sent on to \(PlainText.oneLine(SecretMask.shown(url: place)))"
-        case .cached(let sign): "GET is answered from a cache: \(PlainText.oneLine(sign))"
-        case .noAnswer(let reason): "no answer came: \(PlainText.oneLine(reason))"
+        case .ownPage(let status): "the gateway returns \(status) with its own error page\(page)"
+        case .rateLimit(let status): "the gateway rate-limits requests: \(status)\(page)"
+        case .lostServer(let status): "the gateway cannot reach the server: \(status)\(page)"
+        case .sizeLimit(let status): "the gateway rejects requests as too large: \(status)\(page)"
+        case .redirect(let place): "requests are redirected to \(PlainText.oneLine(SecretMask.shown(url: place)))"
+        case .cached(let sign): "GET is served from a cache: \(PlainText.oneLine(sign))"
+        case .noAnswer(let reason): "no response: \(PlainText.oneLine(reason))"
         }
     }
 
     var sentence: String {
         guard case .ownPage = fault else { return label }
         switch rule {
-        case .readOnly: return "writing is not let through: \(label)"
+        case .readOnly: return "writes are blocked: \(label)"
         case .methods(let methods): return "\(methods.joined(separator: " and ")) is denied: \(label)"
-        case .paths(let prefix): return "\(prefix) is not let through: \(label)"
+        case .paths(let prefix): return "\(prefix) is blocked: \(label)"
         case .unknown: return label
         }
     }
 
     var advice: String {
         switch fault {
-        case .ownPage(status: 401): "let requests through without a login of the gateway's own"
+        case .ownPage(status: 401): "exempt the API from the gateway's login, or send that login with --header"
         case .ownPage:
             switch rule {
-            case .readOnly: "check the address that takes writes, or let POST, PUT and DELETE through"
+            case .readOnly: "use the URL that accepts writes, or allow POST, PUT and DELETE"
             case .methods(let methods): "let \(methods.joined(separator: " and ")) through to the server"
-            case .paths(let prefix): "pass \(prefix) on to the server"
-            case .unknown: "pass these requests on to the server"
+            case .paths(let prefix): "forward \(prefix) to the server"
+            case .unknown: "forward these requests to the server"
             }
-        case .rateLimit: "stay below the limit with --rate; clients wait by themselves when answers say Retry-After"
-        case .lostServer: "see whether the server runs, and how long the gateway waits for it"
-        case .sizeLimit: "let larger requests through"
-        case .redirect: "use the address it names"
-        case .cached: "switch the cache off for /api/v1: whoever writes must read what was written"
-        case .noAnswer: "see the logs of the server and of what stands before it"
+        case .rateLimit: "stay below the limit with --rate; send Retry-After so that clients can wait"
+        case .lostServer: "check that the server is running, and the gateway's upstream timeout"
+        case .sizeLimit: "raise the gateway's request size limit"
+        case .redirect: "use the URL in Location"
+        case .cached: "disable the cache for /api/v1: clients must be able to read their own writes"
+        case .noAnswer: "check the logs of the server and of any gateway in front of it"
         }
     }
 

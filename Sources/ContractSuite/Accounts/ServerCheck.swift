@@ -85,7 +85,7 @@ struct ServerCheck: Sendable {
             if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
             switch error {
             case .refused(let refusal) where refusal.status == 401:
-                throw CouldNotRun("\(client.baseURL) refuses the credentials: \(refusal.message)")
+                throw CouldNotRun("\(client.baseURL) rejects the credentials: \(refusal.message)")
             case .unreachable, .timedOut, .cancelled, .invalidBaseURL: throw CouldNotRun("\(client.baseURL): \(error)")
             case .refused(let refusal) where refusal.status == 404: return try await isAdminWithoutCluster(client)
             // A gateway may keep everybody from the cluster's calls: the operator is one all the same.
@@ -103,7 +103,7 @@ struct ServerCheck: Sendable {
             return try? await recorder.unrecorded(request, timeout: options.timeout).status
         }
         if await status("/projects?limit=1&offset=0") == 401 {
-            throw CouldNotRun("\(client.baseURL) refuses the credentials")
+            throw CouldNotRun("\(client.baseURL) rejects the credentials")
         }
         if target.operatorLogin != nil { return true }
         return await status("/accounts/\(target.account ?? 1)") == 200

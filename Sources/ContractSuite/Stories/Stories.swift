@@ -17,7 +17,7 @@ enum Stories {
     /// The stories asked for. The first one stays first whatever the seed: the others build on what it tells.
     static func chosen(by options: SuiteOptions) throws(CouldNotRun) -> [Story] {
         for wanted in options.only + options.except where !all.contains(where: { $0.name.hasPrefix(wanted) }) {
-            throw CouldNotRun("no story is called \"\(wanted)\"; --list names them all")
+            throw CouldNotRun("unknown scenario \"\(wanted)\"; --list names them all")
         }
         var stories = all.filter { story in
             (options.only.isEmpty || options.only.contains { story.name.hasPrefix($0) })

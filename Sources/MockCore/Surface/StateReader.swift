@@ -86,7 +86,7 @@ struct StateReader {
         case .scopes:
             let words = try texts(json, pointer())
             for word in words where Scope(rawValue: word) == nil {
-                throw fail(pointer(), "\"\(word)\" is not a scope; known are read, write, execute, admin")
+                throw fail(pointer(), "\"\(word)\" is not a scope; expected read, write, execute, admin")
             }
             return words.joined(separator: ",")
         case .json: return json.text

@@ -19,7 +19,7 @@ enum WorldProblem: Error, Equatable {
     var error: String {
         switch self {
         case .tooMany(let limit): "the limit of \(limit) named worlds is reached"
-        case .cannotMake(let name, let reason): "the world \(name) cannot be made: \(reason)"
+        case .cannotMake(let name, let reason): "the world \(name) cannot be created: \(reason)"
         case .testEnded(let name): "the test that owned the world \(name) has ended"
         case .stopping: "the server is stopping"
         }

@@ -68,7 +68,7 @@ extension JSON {
             "\(TypeSet(of: self) == .integer ? "integer" : "number") \(text.shortened(to: 48))"
         case .string(let value): "string \(JSON.string(value.shortened(to: 48)).text)"
         case .array(let elements): elements.isEmpty ? "empty array" : "array of \(elements.count)"
-        case .object(let object): object.isEmpty ? "empty object" : "object with \(object.count) members"
+        case .object(let object): object.isEmpty ? "empty object" : "object with \(object.count) properties"
         }
     }
 }

@@ -63,7 +63,7 @@ final class SchemaCompiler {
     func finish() {
         compile(from: Array(sources.indices))
         for pointer in SchemaCycles(nodes: nodes).pointers {
-            problem(pointer, "this schema includes itself, so that no value could ever be checked against it")
+            problem(pointer, "this schema refers to itself in an endless loop")
         }
     }
 
@@ -117,7 +117,7 @@ final class SchemaCompiler {
             if isIndependent { indexByReference[reference] = index }
             return index
         case .dangling:
-            problem(resources.display(location.appending(keyword)), "\(keyword) \"\(reference)\" leads nowhere")
+            problem(resources.display(location.appending(keyword)), "\(keyword) \"\(reference)\" cannot be resolved")
         case .external(let uri):
             let text = uri.isEmpty ? reference : uri
             let message = "refers to \(text), which was not given: nothing is checked here"

@@ -129,7 +129,7 @@ extension SchemaDraft {
 
     func pattern(_ text: String, _ keyword: String) -> Pattern? {
         do { return try Pattern(text) } catch {
-            let what = error.isUnsupported ? "uses" : "is no regular expression of ECMA-262:"
+            let what = error.isUnsupported ? "uses" : "is not an ECMA-262 regular expression:"
             finding(.unsupportedPattern, keyword, "\"\(text.shortened(to: 60))\" \(what) \(error): not applied")
             return nil
         }

@@ -25,7 +25,7 @@ struct SchemaDraft {
     private mutating func readReferenceAlone(_ reference: JSON) {
         readKeyword("$ref", reference)
         for key in members.keys where !["$ref", "summary", "description"].contains(key) && !key.hasPrefix("x-") {
-            finding(.unsupportedKeyword, key, "stands beside $ref, where OpenAPI 3.0 ignores it: not applied")
+            finding(.unsupportedKeyword, key, "is next to $ref, where OpenAPI 3.0 ignores it: not applied")
         }
     }
 
@@ -44,9 +44,9 @@ struct SchemaDraft {
     private func nameForeignKeyword(_ keyword: String) {
         switch compiler.dialect {
         case .openAPI30 where Self.is202012Keyword(keyword):
-            finding(.unsupportedKeyword, keyword, "is no keyword of OpenAPI 3.0 (3.1 has it): not applied")
+            finding(.unsupportedKeyword, keyword, "is not an OpenAPI 3.0 keyword (3.1 has it): not applied")
         case .openAPI30, .jsonSchema202012:
-            finding(.unknownKeyword, keyword, "is no known keyword: not applied")
+            finding(.unknownKeyword, keyword, "is not a known keyword: not applied")
         }
     }
 
@@ -64,7 +64,8 @@ struct SchemaDraft {
         case "discriminator": rules.discriminator = discriminator(value)
         case "nullable" where compiler.dialect == .jsonSchema202012:
             finding(
-                .unsupportedKeyword, keyword, "is no keyword of OpenAPI 3.1 (write type: [..., \"null\"]): not applied")
+                .unsupportedKeyword, keyword, "is not an OpenAPI 3.1 keyword (write type: [..., \"null\"]): not applied"
+            )
         case "definitions":
             _ = schemaMap(keyword, value)
         case "$schema":
@@ -73,7 +74,7 @@ struct SchemaDraft {
             ]
             let uri = value.stringValue.map { $0.hasSuffix("#") ? String($0.dropLast()) : $0 }
             if !known.contains(uri ?? "") {
-                finding(.unsupportedKeyword, keyword, "names a dialect that is not known: read as draft 2020-12")
+                finding(.unsupportedKeyword, keyword, "unknown dialect: read as draft 2020-12")
             }
         default:
             return SchemaKeywords.annotations.contains(keyword) || SchemaKeywords.annotations202012.contains(keyword)

@@ -10,12 +10,12 @@ extension SchemaEvaluator {
         }
         if let limit = rules.minProperties, object.count < limit {
             isValid = fail(
-                node, "minProperties", expected: "at least \(limit) members",
+                node, "minProperties", expected: "at least \(limit) properties",
                 found: JSON.object(object).shortDescription)
         }
         if let limit = rules.maxProperties, object.count > limit {
             isValid = fail(
-                node, "maxProperties", expected: "at most \(limit) members",
+                node, "maxProperties", expected: "at most \(limit) properties",
                 found: JSON.object(object).shortDescription)
         }
         guard isValid || isExplaining else { return false }
@@ -63,7 +63,7 @@ extension SchemaEvaluator {
     private mutating func checkProperty(_ key: String, _ value: JSON, _ schema: Int) -> Bool {
         if direction == .response, nodes[schema].rules.isWriteOnly {
             return fail(
-                at: .member(key), nodes[schema], "writeOnly", expected: "no such member in a response",
+                at: .member(key), nodes[schema], "writeOnly", expected: "no write-only property in a response",
                 found: value.shortDescription)
         }
         return check(value, schema, at: .member(key))

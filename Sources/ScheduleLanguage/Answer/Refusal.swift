@@ -55,7 +55,7 @@ extension Refusal {
     static let onceOrEveryDay = Refusal.clarify(
         "once_or_every_day", "Is that once, or every day? Say 'today', 'tomorrow' or 'every day'.")
     static let onceOrRepeating = Refusal.clarify(
-        "once_or_repeating", "Is that once, or again and again? Both were said.")
+        "once_or_repeating", "Is that once or recurring? The prompt says both.")
     static let otherWeekday = Refusal.clarify(
         "weekday_does_not_match", "That date is not the day of the week that was named.")
     static let twoDays = Refusal.clarify("two_days", "Different days were given; which ones are meant?")
@@ -64,7 +64,7 @@ extension Refusal {
     static func inexact(_ text: String) -> Refusal {
         .clarify(
             "not_expressible",
-            "No cron expression says '\(text)' exactly; choose a schedule that repeats within a day, week, month or year."
+            "No cron expression matches '\(text)' exactly; choose a schedule that repeats within a day, week, month or year."
         )
     }
 }

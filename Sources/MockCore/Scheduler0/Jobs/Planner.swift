@@ -37,7 +37,7 @@ struct Planner {
         }
         if let next, next != old.dueAt {
             if let planned = old.dueAt {
-                let words = "at the real server the next run stays at \(planned); here it is at \(next)"
+                let words = "on the real server the next run stays at \(planned); here it is at \(next)"
                 if api.follows(.plannedRunStays, words) { return }
             } else if old.runAt ?? .epoch <= now {
                 let words = "the real server does not run the job again: it left the queue while it was inactive"

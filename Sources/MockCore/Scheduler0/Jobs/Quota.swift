@@ -95,7 +95,7 @@ struct FewerExecutions {
 
     func tell(_ api: Scheduler0, account: Int64, left: Int64) {
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
-        let words = "account \(account) would have no executions left at the real server, and its jobs would not run"
+        let words = "account \(account) would have no executions left on the real server, and its jobs would not run"
         _ = api.follows(fewer.because, words)
     }
 }

@@ -13,9 +13,9 @@ extension Scheduler0 {
     func hint(_ advice: Advice, _ call: Call) -> String? {
         switch advice {
         case .credential: credentialHint(call)
-        case .accountHeader: "send X-Account-ID, the account that the call is about"
+        case .accountHeader: "send the account's ID in the header X-Account-ID"
         case .unknownAccount:
-            "there is no account \(call.header("X-Account-ID") ?? ""): X-Account-ID has to name one of this world"
+            "there is no account \(call.header("X-Account-ID") ?? ""): X-Account-ID must be an account of this world"
         case .spec(let spec): specHint(spec)
         }
     }
@@ -30,18 +30,18 @@ extension Scheduler0 {
     private func credentialHint(_ call: Call) -> String {
         guard let key = call.header("X-API-Key") else {
             guard call.header("Authorization") != nil else {
-                return "send the headers X-API-Key and X-Secret-Key; in a new world api-key and api-secret will do"
+                return "send the headers X-API-Key and X-Secret-Key; the default seed has api-key and api-secret"
             }
             return call.header("X-Peer") == nil
-                ? "a login by Basic needs the header X-Peer: cmd as well"
-                : "the login is not that of --username, --password"
+                ? "Basic authentication also needs the header X-Peer: cmd"
+                : "the login does not match --username and --password"
         }
         guard let secret = call.header("X-Secret-Key") else { return "the header X-Secret-Key is missing" }
         let found = try? engine.store.access { db in try credentials.find(key: key, db) }
         guard let entry = found.flatMap(\.self) else {
-            return "no credential of this world has this API key: is it that of another world, or of before a reset?"
+            return "unknown API key: is it from another world, or from before a reset?"
         }
-        guard entry.matches(secret) else { return "the secret is not that of this API key" }
-        return "this API key belongs to account \(entry.credential.accountID), not to the one that X-Account-ID names"
+        guard entry.matches(secret) else { return "the secret does not match this API key" }
+        return "this API key belongs to account \(entry.credential.accountID), not to the account in X-Account-ID"
     }
 }

@@ -27,7 +27,7 @@ struct Authentication {
         else { return nil }
         let found = entry.credential
         guard found.dateDeleted == nil, serves(found) else { return nil }
-        let still = "the real server still lets an archived credential in"
+        let still = "the real server still accepts an archived credential"
         if found.archived, !api.follows(.archivedAuthenticates, when: .status(200), still) {
             throw Problem.credentialArchived
         }
@@ -43,7 +43,7 @@ struct Authentication {
         guard named == 0 || credential.scopes.contains(.admin) else { return false }
         return !api.follows(
             .accountHeaderEverywhere, when: .status(401),
-            "the real server knows this key only with X-Account-ID: \(credential.accountID), and answers 401")
+            "the real server accepts this key only with X-Account-ID: \(credential.accountID), and returns 401")
     }
 
     /// Row 3: `X-Peer` is `cmd` or `peer` and Basic matches.

@@ -67,7 +67,7 @@ extension Scheduler0 {
             }
         } catch let problem as Problem {
             if let there = problem.there {
-                let words = "the real server answers \(there.status): \(there.words)"
+                let words = "the real server returns \(there.status): \(there.words)"
                 _ = follows(there.quirk, when: .status(there.status), words)
             }
             var reply = problem.reply(under: quirks)

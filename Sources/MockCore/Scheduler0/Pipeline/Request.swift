@@ -62,7 +62,7 @@ extension Request {
         let id = try pathID()
         guard let named = try? fields.uint("id"), named != 0, named != id,
             api.follows(
-                .bodyIdWins, at: "/id", "the real server changes number \(named), which the body names, not \(id)")
+                .bodyIdWins, at: "/id", "the real server updates ID \(named) from the body, not \(id) from the path")
         else { return id }
         return named
     }

@@ -10,7 +10,7 @@ extension Scheduler0 {
 
     /// Answers nothing, as the real server does where its handler breaks off. Without the quirk the request goes on.
     func breakOff(_ quirk: Quirk, at pointer: String = "") throws {
-        if follows(quirk, when: .always, at: pointer, "the real server closes the connection without an answer") {
+        if follows(quirk, when: .always, at: pointer, "the real server closes the connection without a response") {
             throw Problem.noAnswer
         }
     }
@@ -18,7 +18,7 @@ extension Scheduler0 {
     /// Refuses as the real server does. Without the quirk the request goes on, and it is told that it would not have.
     func refuse(_ quirk: Quirk, _ problem: Problem, at pointer: String = "") throws {
         let status = problem.there?.status ?? problem.status
-        let words = "the real server answers \(status): \(problem.words)"
+        let words = "the real server returns \(status): \(problem.words)"
         if follows(quirk, when: .status(status), at: pointer, words) { throw problem }
     }
 }

@@ -31,7 +31,7 @@ struct JobRules {
 
     func check(new body: JobBody, at place: String = "") throws -> JobValues {
         do { return try check(body, Said(body: body, place: place, isNew: true)) } catch let problem as Problem {
-            let skips = "the real server does not check the jobs of the System account"
+            let skips = "the real server does not validate the jobs of the System account"
             guard account == Accounts.systemID,
                 api.follows(.systemAccountUnchecked, when: .status(202), at: place, skips)
             else { throw problem }
@@ -131,7 +131,7 @@ struct JobRules {
         }
         // A stored date that has passed changes nothing any more.
         let matters = said.isNew || instant > api.engine.clock.now
-        let words = "the real server takes \(text) for local time: \(there)"
+        let words = "the real server reads \(text) as local time: \(there)"
         return matters && api.follows(.zuluDatesAreLocal, at: place, words) ? there : instant
     }
 

@@ -40,7 +40,7 @@ enum Jobs {
 
     private static func get(_ request: Request) throws -> Reply {
         let id = try request.pathID()
-        let still = "the real server still answers the deleted job"
+        let still = "the real server still returns the deleted job"
         return .success(
             try find(id, request, deleted: .deletedJobsReadable, .status(200), still).json(request.api.quirks))
     }
@@ -106,7 +106,7 @@ enum Jobs {
         let body = try JobDecoding(api: request.api).body(json)
         let id = try request.pathID()
         guard let modifiedBy = body.modifiedBy else { throw Problem.fieldRequired("modifiedBy") }
-        let back = "the real server changes the deleted job, and it is there again"
+        let back = "the real server updates and restores the deleted job"
         let stored = try find(id, request, deleted: .deletedJobsComeBack, .status(200), back)
         let project = try updatedProject(body, stored, request)
         if let executor = body.executorID, try !JobOwners(request).owns(executor: executor) {
@@ -130,7 +130,7 @@ enum Jobs {
             return stored.projectID
         }
         guard try StoredProject.find(project, request) != nil else { throw Problem.jobUpdateProjectUnknown }
-        let stays = "at the real server the job stays in project \(stored.projectID)"
+        let stays = "on the real server the job stays in project \(stored.projectID)"
         let moves =
             project != stored.projectID && !request.api.follows(.updateNeedsProject, at: "/projectId", stays)
         return moves ? project : stored.projectID
@@ -170,7 +170,7 @@ enum Jobs {
     private static func delete(_ request: Request) throws -> Reply {
         let id = try request.pathID()
         let deletedBy = try request.signature("deletedBy")
-        let again = "the real server deletes the job once more and answers 204"
+        let again = "the real server returns 204 for a job that is already deleted"
         _ = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
         try request.db.run(
             "UPDATE jobs SET deleted_by = ?, date_deleted = ? WHERE id = ?", [deletedBy, request.now, id])

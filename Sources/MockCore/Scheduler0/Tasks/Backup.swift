@@ -76,7 +76,7 @@ struct Backup {
     private enum RestoreFailure: Error, CustomStringConvertible {
         case noBackup
 
-        var description: String { "it holds no world of this version" }
+        var description: String { "it has no data in a format that this version reads" }
     }
 
     /// The restored world knows of the task that restored it, and that the backup it came from was completed.
