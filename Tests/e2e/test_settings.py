@@ -115,6 +115,10 @@ def test_absent(scheduler0_mock):
 
 
 @pytest.mark.parametrize("settings, words", [({"profil": "server"}, "profile?"), ({"quirks": {"x": True}}, '"x"')])
-def test_a_wrong_profile_file_is_rejected(cli, tmp_path, settings, words):
+def test_a_wrong_profile_file_is_rejected(cli, pytester, tmp_path, settings, words):
     done = cli("exec", "--profile-file", write(tmp_path / "p.json", settings), "--", "true")
     assert done.returncode == 2 and "p.json" in done.stderr and words in done.stderr
+    pytester.makepyfile("def test_any(scheduler0_mock): pass")
+    result = pytester.runpytest_subprocess(f"--scheduler0-mock-profile-file={tmp_path / 'p.json'}")
+    result.assert_outcomes(errors=1)
+    assert any("p.json: " in line and words in line for line in result.outlines)

@@ -10,9 +10,9 @@ import pytest
 
 from . import run_report
 from .control import members, query, rfc3339
-from .errors import MockError
+from .errors import MockError, Refused
 from .files import read_bytes
-from .options import EXEC, RUN_SETTINGS, SETTINGS, START, fail, is_on, marked, option
+from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, is_on, marked, option
 from .server import Server
 from .world import World, sdk_level
 
@@ -37,6 +37,16 @@ def collect_server_report(config: pytest.Config, server: Server) -> None:
 def _note_lost_report(config: pytest.Config) -> None:
     note = "a server or world ended early; its requests are missing from this report"
     run_report.add_part(config, {"kind": "tests", "findings": [], "notes": [note]})
+
+
+def _blame_profile_file(config: pytest.Config, world: World) -> None:
+    """Raises an error that names the profile file, if the server rejects its settings."""
+    for layer in config.stash[RUN_SETTINGS]:
+        if isinstance(layer, ProfileFile):
+            try:
+                world.call("PUT", "settings", layer)
+            except Refused as error:
+                raise MockError(f"{layer.path}: {error}") from None
 
 
 class WorldsOfTest:
@@ -97,12 +107,16 @@ class WorldsOfTest:
         if "apiLevel" in own:
             own["apiLevel"] = str(own["apiLevel"])
         counted = options.get("audit", True)
-        begun = world.call("PUT", "test", {
-            "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
-            "report": counted and bool(self._collects_reports or self._forbidden(options)),
-            "defaults": {"apiLevel": self._server._api_level or sdk_level()},
-            "settings": [*config.stash[RUN_SETTINGS], own],
-        })
+        try:
+            begun = world.call("PUT", "test", {
+                "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
+                "report": counted and bool(self._collects_reports or self._forbidden(options)),
+                "defaults": {"apiLevel": self._server._api_level or sdk_level()},
+                "settings": [*config.stash[RUN_SETTINGS], own],
+            })
+        except Refused:
+            _blame_profile_file(config, world)
+            raise
         world._has_api_level, world._login = True, begun["login"]
         if "seed" in options:
             seed: Any = options["seed"]

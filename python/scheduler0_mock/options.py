@@ -71,6 +71,14 @@ def read_run_settings(config: pytest.Config) -> None:
     config.stash[RUN_SETTINGS] = list(filter(None, [*others, config.stash[EXEC].get("settings"), *from_command_line]))
 
 
+class ProfileFile(Dict[str, Any]):
+    """Settings that know the file they come from."""
+
+    def __init__(self, settings: Dict[str, Any], path: str) -> None:
+        super().__init__(settings)
+        self.path = path
+
+
 def _profile_file(path: str) -> Dict[str, Any]:
     """The server validates the settings."""
 
@@ -89,7 +97,7 @@ def _profile_file(path: str) -> Dict[str, Any]:
             raise ValueError('expected an object such as {"profile": "server"}')
     except (OSError, ValueError) as error:
         raise pytest.UsageError(f"--scheduler0-mock-profile-file: {path}: {error}") from None
-    return settings
+    return ProfileFile(settings, path)
 
 
 def option(config: pytest.Config, name: str) -> Optional[str]:
