@@ -97,7 +97,7 @@ public struct Report: Sendable {
     /// Keeps or counts a finding; true for the first of its cause.
     private mutating func isNews(_ finding: Finding) -> Bool {
         faultCounts[finding.severity, default: 0] += finding.faultCount
-        let cause = finding.habit.map { "habit \($0.row)" } ?? finding.cause.id
+        let cause = finding.habit.map { "habit \($0.row) \($0.sentence)" } ?? finding.cause.id
         let key = FindingKey(cause: cause, kind: finding.kind, severity: finding.severity)
         if finding.severity == .breach { failedOperations.formUnion(finding.operationIDs) }
         if let place = placeByCause[key] {
