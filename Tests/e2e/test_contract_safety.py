@@ -21,6 +21,12 @@ def contract(respond, *options):
         return run("contract", "--base-url", front.url, *options), front.requests
 
 
+def test_no_project_is_left_in_the_system_account(cluster):
+    result, requests = contract(lambda r: r.send(cluster), *OPERATOR, "--account-id", "1", "--only", "projects,jobs")
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert [r.path for r in requests if (r.method, r.path) == ("POST", "/projects")] == []
+
+
 @pytest.mark.parametrize("route", ["catch-all", "another mock", "mirror", "cluster only", "the mock itself"])
 def test_destructive_checks_need_proof_of_a_mock(cluster, route):
     with mock() as other:

@@ -43,16 +43,22 @@ struct AccountSetup: Sendable {
             }
             if let own { return (own.accounts, own.id) }
         }
-        if let account = target.account { return (nil, account) }
-        if target.staysInAccount { throw CouldNotRun("no account was given: give --account-id") }
+        if target.account == nil, target.staysInAccount { throw CouldNotRun("no account was given: give --account-id") }
+        let account = target.account ?? 1
+        try await spareSystemAccount(admin, account)
+        return (nil, account)
+    }
+
+    /// Projects of the System account cannot be deleted, so none is created there.
+    private func spareSystemAccount(_ client: Scheduler0, _ account: Int64) async throws {
+        guard account == 1 else { return }
         // A server without accounts ignores the header. If it needs one, it has accounts and 1 is its System account.
         let request = TransportRequest(
-            method: "GET", url: "\(admin.baseURL)/api/v1/projects?limit=1&offset=0",
-            headers: admin.authentication.headers)
+            method: "GET", url: "\(client.baseURL)/api/v1/projects?limit=1&offset=0",
+            headers: client.authentication.headers)
         if try await recorder.unrecorded(request, timeout: options.timeout).status != 200 {
             recorder.state.withLock { $0.withheld["createProject"] = SkipReason.systemProject }
         }
-        return (nil, 1)
     }
 
     private func caller(_ client: Scheduler0, _ account: Int64, _ scopes: [Scope]) async throws -> Caller {
@@ -69,6 +75,7 @@ struct AccountSetup: Sendable {
         guard !lacking.isSuperset(of: Self.workingScopes) else {
             throw CouldNotRun("the key has none of the scopes read, write and execute in account \(account)")
         }
+        try await spareSystemAccount(client, account)
         recorder.excuse(lacking, of: key.key)
         var scoped: [Scope: Caller] = [:]
         for scope in Self.workingScopes where !lacking.contains(.write) {

@@ -55,7 +55,7 @@ enum SkipReason {
     static let noOwnAccount = "needs an account of the suite's own: the operator's login, and no --account-id"
     static let missingRoute = "needs a route that the server does not have"
     static let systemProject =
-        "would leave a project in the System account, where none can be deleted: give --account-id"
+        "would leave a project in the System account, where none can be deleted: give another --account-id"
     static let harmful = "destructive: runs only against this mock or with --may-harm"
     static let leavesAccount =
         "would leave an account behind: runs only the first time, against this mock or with --may-harm"
