@@ -1,6 +1,6 @@
 public import OpenAPIContract
 import UserInput
-import WireJSON
+package import WireJSON
 
 /// The document of the control API, `Control/control.json`: its routes, parameters and bodies stand there and nowhere
 /// else. Adding a control call means to describe it there and to write its handler in `Control/`; what a call may not say
@@ -36,6 +36,15 @@ public struct ControlDocument: Sendable {
                 operation: operation, parameters: try parameters(of: operation, texts, call),
                 body: try body(of: operation, call), rawBody: call.file.map(LongBody.file) ?? .bytes(call.body))
         }
+    }
+
+    /// A call without parameters whose body has already been read as part of another call.
+    package func call(_ method: String, _ path: String, validBody body: JSON?) throws(ControlError) -> ControlCall {
+        guard case .operation(let operation, _) = contract.match(method: method, path: path, form: .withoutServerPrefix)
+        else { throw unknownPath(Call(method: method, path: path)) }
+        return ControlCall(
+            operation: operation, parameters: ControlValues([:]), body: ControlValues(body ?? .null),
+            rawBody: .bytes(body?.serialized() ?? []))
     }
 
     /// A value that has to be as the schema `name` says; `place` stands in messages.

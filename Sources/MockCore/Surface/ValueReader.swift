@@ -9,7 +9,16 @@ import WireJSON
 /// A member that is `null` counts as absent, and one that is absent has the default of the document. Alternatives
 /// (`oneOf`) are objects told apart by the first property of each, which has fixed values.
 struct ValueReader: Sendable {
-    let document: JSON
+    private let document: JSON
+    /// The named schemas, by their references.
+    private var named: [String: JSON] = [:]
+
+    init(document: JSON) {
+        self.document = document
+        for (name, schema) in document["components"]?["schemas"]?.objectValue ?? [:] {
+            named["#/components/schemas/\(name)"] = schema
+        }
+    }
 
     func read(_ value: JSON, _ schema: JSON, at place: String = "") throws(ControlError) -> JSON {
         let schema = resolved(schema)
@@ -61,6 +70,13 @@ struct ValueReader: Sendable {
         if schema["x-duration"] == true { return span(value) != nil }
         if schema["format"] == "date-time" {
             return value.stringValue.flatMap(Instant.init(rfc3339:))?.isWritable == true
+        }
+        // Most schemas name only a type or its values, and compiling one takes longer than the rest of the call.
+        if schema.objectValue?.allSatisfy({ ["type", "enum", "default", "description"].contains($0.key) }) == true,
+            schema["type"]?.stringValue ?? value.kindName == value.kindName, schema["type"]?.arrayValue == nil,
+            schema["enum"]?.arrayValue?.contains(value) != false
+        {
+            return true
         }
         return (try? OpenAPIContract.Schema(schema))?.isValid(value) ?? false
     }
@@ -137,7 +153,7 @@ struct ValueReader: Sendable {
     /// The schema with what it refers to; what stands beside a reference counts, too.
     private func resolved(_ schema: JSON) -> JSON {
         guard let reference = schema["$ref"]?.stringValue, let own = schema.objectValue else { return schema }
-        var members = resolved(part(at: reference)).objectValue ?? JSONObject()
+        var members = resolved(named[reference] ?? part(at: reference)).objectValue ?? JSONObject()
         for member in own where member.key != "$ref" { members[member.key] = member.value }
         return .object(members)
     }

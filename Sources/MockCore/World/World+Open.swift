@@ -4,10 +4,16 @@ import WireJSON
 extension World {
     /// A world in memory that loads its seed only after a test has chosen its settings and its time. Loaded earlier, the
     /// seed's jobs could run by the wrong rules, or at the wall clock's time.
-    package convenience init(awaitingSeed options: WorldOptions, document: APIDocument, wall: Instant) throws {
+    package convenience init(
+        awaitingSeed options: WorldOptions, sharing shared: SeededStore, document: APIDocument, wall: Instant
+    ) throws {
         try self.init(unopened: options, databasePath: nil, document: document, wall: wall)
         if case .frozen(let instant) = options.clock { engine.clock.set(.frozen(instant)) }
         awaitsSeed = true
+        switch options.seed {
+        case .quickstart, .empty: seededStore = shared
+        case .document: break
+        }
         noteSown()
     }
 
@@ -50,11 +56,18 @@ extension World {
         let generation = engine.generation
         defer { if clock != nil { engine.generation = generation } }
         if clock == nil { scheduler0.differences.forgetAll() }
-        try engine.store.access { db in
-            if let settings { try WorldSettings.keep(ControlValues(settings), of: self, db) }
-            try plant(db, clock: clock)
-            try reload(db)
+        var key: SeededStore.Key?
+        if awaitsSeed, case .frozen(let now)? = clock, let settings { key = .init(now: now, settings: settings) }
+        if let key, let contents = seededStore?[key] {
+            engine.store.take(contents)
+        } else {
+            try engine.store.access { db in
+                if let settings { try WorldSettings.keep(ControlValues(settings), of: self, db) }
+                try plant(db, clock: clock)
+            }
+            if let key { seededStore?[key] = engine.store.contents }
         }
+        try engine.store.access(reload)
         if clock != nil, !faults.isEmpty {
             engine.faults = faults
             engine.faults.restart(at: engine.clock.latest)

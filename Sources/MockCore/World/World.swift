@@ -17,8 +17,9 @@ public final class World {
     /// How much the store had been written to when the seed was planted.
     private var changesWhenSown: Int64?
 
-    /// Whether the seed has yet to be loaded: see ``init(awaitingSeed:document:wall:)``.
+    /// Whether the seed has yet to be loaded: see ``init(awaitingSeed:sharing:document:wall:)``.
     package internal(set) var awaitsSeed = false
+    var seededStore: SeededStore?
 
     private static let blank = Result {
         try Blank(

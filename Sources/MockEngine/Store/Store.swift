@@ -107,6 +107,18 @@ package final class Store {
         try countPages()
     }
 
+    /// What a store in memory holds, as a value that any thread may keep.
+    package struct Contents: Sendable {
+        fileprivate let pages: Pages
+        fileprivate let changes: Int64
+    }
+
+    /// Nil for a file, and during an access.
+    package var contents: Contents? { connection == nil ? Contents(pages: pages, changes: otherChanges) : nil }
+
+    /// For a store in memory, outside an access.
+    package func take(_ contents: Contents) { (pages, otherChanges) = (contents.pages, contents.changes) }
+
     /// The contents as they are now, for who reads them slowly: no later write changes them.
     package func view() throws -> Database {
         guard let path else { return try Database(copied().pages) }

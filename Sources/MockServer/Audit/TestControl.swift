@@ -34,17 +34,17 @@ struct TestControl {
         if body.flag("report") { actor.audit.own.start(with: try Audit.emptyReport()) }
         let chosen = SettingsLayers.resolve(body.list("settings").map(\.json))
         let settings = SettingsLayers.resolve([body.json["defaults"] ?? [:], chosen])
-        let world = WorldHandle(baseURL: name.basePath, place: .made(actor))
+        let document = try ControlDocument.builtIn, clock = body.json["clock"]
+        let calls =
+            try (settings == [:] ? [] : [document.call("PUT", "/settings", validBody: settings)]) + [
+                // Reading the clock loads the seed too, and is recorded.
+                document.call(clock == nil ? "GET" : "PUT", "/clock", validBody: clock),
+                document.call("GET", "/login", validBody: nil),
+            ]
         let setUp: @Sendable () async -> Reply = {
-            do throws(ControlError) {
-                if settings != [:] { try await world.call("PUT", "settings", settings) }
-                // Either call loads the seed, and is recorded.
-                let clock = body.json["clock"]
-                try await world.call(clock == nil ? "GET" : "PUT", "clock", clock)
-                return ControlReply.json(["login": try await world.call("GET", "login"), "settings": chosen])
-            } catch {
-                return error.reply
-            }
+            let reply = await actor.control(untilError: calls)
+            guard reply.status < 400, case .json(let login) = reply.body else { return reply }
+            return ControlReply.json(["login": login, "settings": chosen])
         }
         if worlds.plantsQuickly, await actor.isNew { return await setUp() }
         return await LongWork.run(setUp)
@@ -67,4 +67,11 @@ struct TestControl {
 
 extension WorldActor {
     fileprivate var isNew: Bool { world.awaitsSeed }
+
+    /// The response to the first call that fails, or else to the last.
+    fileprivate func control(untilError calls: [ControlCall]) async -> Reply {
+        var reply = ControlReply.done
+        for call in calls where reply.status < 400 { reply = await control(call) }
+        return reply
+    }
 }

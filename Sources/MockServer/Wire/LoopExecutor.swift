@@ -1,13 +1,35 @@
 import NIOCore
 
 /// Runs tasks on the thread of an event loop.
+///
+/// What a job enqueues runs right after it. At the end of the loop's queue, a request would hold its world's actor
+/// without using it, and requests on other threads would wait.
 final class LoopExecutor: TaskExecutor {
+    /// After so many jobs in a row, other connections get their turn.
+    private static let longestRun = 8
+
     private let eventLoop: any EventLoop
+    /// Used only on the event loop; nil unless one of this executor's jobs is running.
+    private nonisolated(unsafe) var following: [UnownedJob]?
 
     init(_ eventLoop: any EventLoop) { self.eventLoop = eventLoop }
 
     func enqueue(_ job: consuming ExecutorJob) {
         let job = UnownedJob(job)
-        eventLoop.execute { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
+        if eventLoop.inEventLoop, let count = following?.count, count < Self.longestRun {
+            following?.append(job)
+        } else {
+            eventLoop.execute { self.run(job) }
+        }
+    }
+
+    private func run(_ first: UnownedJob) {
+        following = [first]
+        var index = 0
+        while let job = following?.dropFirst(index).first {
+            job.runSynchronously(on: asUnownedTaskExecutor())
+            index += 1
+        }
+        following = nil
     }
 }

@@ -60,7 +60,7 @@ actor WorldActor {
         replay = replayed.map { _ in ReplayState() }
         let made =
             try replayed?.awaitsSeed ?? awaitsSeed
-            ? World(awaitingSeed: chosen, document: recipe.document, wall: began)
+            ? World(awaitingSeed: chosen, sharing: recipe.seededStore, document: recipe.document, wall: began)
             : World(options: chosen, databasePath: path, document: recipe.document, wall: began)
         recorder = Recorder(made, name: name.text, isStored: path != nil, wall: began, room: recipe.recordRoom)
         world = made

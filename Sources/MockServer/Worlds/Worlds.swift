@@ -19,6 +19,7 @@ final class Worlds: Sendable {
         var limit: Int
         /// What the records of all worlds share.
         let recordRoom: RecordRoom
+        let seededStore = SeededStore()
         var instruments = Instruments()
     }
 

@@ -34,6 +34,9 @@ public final class Listener: Sendable {
     /// The port listened on, also when any free one was asked for; 0 for a Unix socket.
     public var port: Int { server.localAddress?.port ?? 0 }
 
+    /// Sets the number of threads for all connections of this process. Call it at most once, before any is used.
+    package static func use(threads: Int) { NIOSingletons.groupLoopCountSuggestion = threads }
+
     /// Takes the address; connections wait until ``accept(_:)``.
     public static func bind(_ address: Address, connectionLimit: Int) async throws(StartError) -> Listener {
         if case .unix(let path) = address { try await refuseTakenSocket(path) }

@@ -27,6 +27,9 @@ struct Serve: ParsableCommand {
         help: ArgumentHelp("Exit when the parent process with this ID exits.", valueName: "id"))
     var parent: Int32?
 
+    @Option(help: ArgumentHelp("Threads that serve connections. (default: one per core)", valueName: "count"))
+    var threads: Int?
+
     @Option(help: ArgumentHelp("Send all webhooks to this origin, keeping their path and query.", valueName: "url"))
     var forwardTo: String?
 
@@ -61,6 +64,12 @@ struct Serve: ParsableCommand {
         let readyFile = try environment.value(readyFile, "ready-file").map { ReadyFile(path: $0) }
         try readyFile?.remove()
         if let parent = try environment.value(parent, "parent") { try ParentWatch.start(parent: parent) }
+        if let threads = try environment.value(threads, "threads") {
+            guard (1...256).contains(threads) else {
+                throw CommandFailure.cannotStart("--threads: \(threads) is not a number from 1 to 256")
+            }
+            Listener.use(threads: threads)
+        }
         DescriptorLimit.raise()
         try waitFor {
             let server = try await MockServer.startForCommand(options)
