@@ -3,7 +3,7 @@
 import json
 from datetime import date, datetime, timedelta, timezone
 from http.client import HTTPException
-from typing import Any, Dict, Mapping, Optional, Union
+from typing import Any, Callable, Dict, Mapping, Optional, Union
 from urllib.parse import urlencode, urlsplit
 
 from . import transport
@@ -17,25 +17,41 @@ Duration = Union[timedelta, int, float, str]
 
 def call(url: str, method: str, body: Any = None, token: Optional[str] = None, taken: "tuple[int, ...]" = ()) -> Any:
     """The JSON that the server answers. A refusal is an error, unless its status is among `taken`."""
+    return start(url, method, body, token, taken)()
+
+
+def start(
+    url: str, method: str, body: Any = None, token: Optional[str] = None, taken: "tuple[int, ...]" = ()
+) -> Callable[[], Any]:
+    """Sends a call. The returned function waits for its result."""
     address = urlsplit(url)
     headers = {"Content-Type": "application/json"}
     if token:
         headers["Authorization"] = f"Bearer {token}"
-    target = address.path + ("?" + address.query if address.query else "")
     if not isinstance(body, bytes):
         body = b"" if body is None else json.dumps(as_json(body)).encode()
-    try:
-        status, text = transport.request(address, method, headers, body)
-    except (OSError, HTTPException) as error:
-        raise ServerError(f"no response from {address.scheme}://{address.netloc}: {error or type(error).__name__}") from error
-    try:
-        value = json.loads(text) if text else None
-    except ValueError:
-        raise ServerError(f"{url} is not a scheduler0-mock control API: it returned {text[:100]!r}") from None
-    if status >= 400 and status not in taken:
-        words = value if isinstance(value, dict) else {}
-        raise Refused(status, words.get("error") or f"{method} {target}: status {status}", words.get("hint") or "")
-    return value
+
+    def connected(step: Callable[..., Any], *arguments: Any) -> Any:
+        try:
+            return step(*arguments)
+        except (OSError, HTTPException) as error:
+            reason = error or type(error).__name__
+            raise ServerError(f"no response from {address.scheme}://{address.netloc}: {reason}") from error
+
+    def result() -> Any:
+        status, text = connected(receive)
+        try:
+            value = json.loads(text) if text else None
+        except ValueError:
+            raise ServerError(f"{url} is not a scheduler0-mock control API: it returned {text[:100]!r}") from None
+        if status >= 400 and status not in taken:
+            words = value if isinstance(value, dict) else {}
+            target = address.path + ("?" + address.query if address.query else "")
+            raise Refused(status, words.get("error") or f"{method} {target}: status {status}", words.get("hint") or "")
+        return value
+
+    receive = connected(transport.send, address, method, headers, body)
+    return result
 
 
 def query(**parameters: Any) -> str:

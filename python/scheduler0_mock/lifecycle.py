@@ -13,21 +13,25 @@ from .control import members, query, rfc3339
 from .errors import MockError, Refused
 from .files import read_bytes
 from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, is_on, marked, option
+from .overlap import Overlap
 from .server import Server
 from .world import World, sdk_level
 
 _USED_NAMES = pytest.StashKey[Set[str]]()
 #: The run's own server, which keeps one report over all its worlds. On any other, each test's world has a report.
 _AUDITED = pytest.StashKey[Server]()
+_OVERLAP = pytest.StashKey[Overlap]()
 
 
 def audit_server(config: pytest.Config, server: Server) -> None:
     server.world().call("PUT", "report")
     config.stash[_AUDITED] = server
+    config.stash.setdefault(_OVERLAP, Overlap())
 
 
 def collect_server_report(config: pytest.Config, server: Server) -> None:
     if config.stash.get(_AUDITED, None) is server:
+        config.stash[_OVERLAP].finish()
         try:
             run_report.add_part(config, server.world().call("GET", "report"))
         except MockError:
@@ -53,12 +57,19 @@ class WorldsOfTest:
     def __init__(self, item: pytest.Item, server: Server) -> None:
         self.worlds: Dict[str, World] = {}
         self.failed = False
+        self.next_item: Optional[pytest.Item] = None
         self._item = item
         self._server = server
         self._options: Dict[str, Dict[str, Any]] = {}
+        #: For each world that has any, the kinds of findings that fail the test.
+        self._strict: Dict[str, Dict[str, str]] = {}
         #: The findings that have already failed the test; None until the test function has passed.
         self._reported: Optional[Set[str]] = None
         self._is_audited = item.config.stash.get(_AUDITED, None) is server
+        self._overlap = item.config.stash[_OVERLAP] if self._is_audited else None
+        if self._overlap and not self._overlap.is_usable:
+            self._overlap = None
+        self._last_set_up: Optional[Dict[str, Any]] = None
         self._collects_reports = not self._is_audited and run_report.is_wanted(item.config)
 
     def get(self, name: str) -> World:
@@ -73,9 +84,13 @@ class WorldsOfTest:
                     if self._is_audited:
                         _note_lost_report(item.config)
                         audit_server(item.config, self._server)
-                world = self._server.world(self._unique_name(name))
+                if forbidden := self._forbidden(options):
+                    self._strict[name] = forbidden
+                unique = self._unused_name(item, name)
+                item.config.stash[_USED_NAMES].add(unique)
+                world = self._server.world(unique)
                 try:
-                    world.begin(lambda world: self._set_up(world, options))
+                    world.begin(lambda world: self._set_up(world, options, bool(forbidden)))
                 except BaseException:
                     self._end(world, keep=False)
                     raise
@@ -85,35 +100,34 @@ class WorldsOfTest:
             item.ihook.pytest_scheduler0_mock_world_ready(item=item, name=name, world=world)
         return self.worlds[name]
 
-    def _unique_name(self, suffix: str) -> str:
+    def _unused_name(self, item: pytest.Item, suffix: str) -> str:
         """Readable in a URL, and never used twice. It seeds the world's IDs, so it is random only where it must be."""
-        item = self._item
+        used = item.config.stash.setdefault(_USED_NAMES, {"default"})
         base = re.sub(r"[^\w.]+", "-", item.name, flags=re.ASCII)[:45].strip(".-") or "test"
         suffix = f"-{suffix}" if suffix else ""
         if not self._server._is_ours:
             return f"{base}-{os.urandom(6).hex()}{suffix}"
-        used = item.config.stash.setdefault(_USED_NAMES, {"default"})
         name, attempt = base + suffix, 0
         while name in used:
             name = f"{base}-{zlib.crc32(ascii(item.nodeid).encode(), attempt):08x}{suffix}"
             attempt += 1
-        used.add(name)
         return name
 
-    def _set_up(self, world: World, options: Dict[str, Any]) -> None:
+    def _set_up(self, world: World, options: Dict[str, Any], is_strict: bool) -> None:
         """One control call, and one more for a seed and for each fault."""
         config = self._item.config
         own = members({name: options[name] for name in SETTINGS if name in options})
         if "apiLevel" in own:
             own["apiLevel"] = str(own["apiLevel"])
         counted = options.get("audit", True)
+        set_up = self._last_set_up = {
+            "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
+            "report": counted and (self._collects_reports or is_strict),
+            "defaults": {"apiLevel": self._server._api_level or sdk_level()},
+            "settings": [*config.stash[RUN_SETTINGS], own],
+        }
         try:
-            begun = world.call("PUT", "test", {
-                "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
-                "report": counted and bool(self._collects_reports or self._forbidden(options)),
-                "defaults": {"apiLevel": self._server._api_level or sdk_level()},
-                "settings": [*config.stash[RUN_SETTINGS], own],
-            })
+            begun = (self._overlap and self._overlap.take(world, set_up)) or world.call("PUT", "test", set_up)
         except Refused:
             _blame_profile_file(config, world)
             raise
@@ -154,7 +168,7 @@ class WorldsOfTest:
     def check(self) -> None:
         """Fails the test if it has met something that its options forbid."""
         self._reported = set()
-        strict = [name for name in self.worlds if self._forbidden(self._options[name])]
+        strict = [name for name in self.worlds if name in self._strict]
         try:
             reports = {name: self.worlds[name].call("GET", "test") for name in strict}
         except MockError as error:
@@ -166,13 +180,15 @@ class WorldsOfTest:
             return
         by_option: Dict[str, List[str]] = {}
         for name, report in reports.items():
-            forbidden = self._forbidden(self._options[name])
+            forbidden = self._strict.get(name, {})
             for finding in report["findings"]:
                 if finding["kind"] in forbidden and finding["cause"] not in self._reported:
                     self._reported.add(finding["cause"])
                     words = finding["cause" if finding["kind"] == "difference" else "sentence"]
                     by_option.setdefault(forbidden[finding["kind"]], []).append(words)
-        lines = [f"{', '.join(met)}: the test passed, but --scheduler0-mock-{name} is on" for name, met in by_option.items()]
+        lines = [
+            f"{', '.join(met)}: the test passed, but --scheduler0-mock-{name} is on" for name, met in by_option.items()
+        ]
         if lines:
             raise pytest.fail.Exception("\n".join(lines), pytrace=False)
 
@@ -184,6 +200,7 @@ class WorldsOfTest:
             for name, world in self.worlds.items():
                 item.ihook.pytest_scheduler0_mock_world_finished(item=item, name=name, world=world, failed=self.failed)
         finally:
+            self._prepare_next()
             reports = {
                 name: self._end(world, keep and self._options[name].get("audit", True))
                 for name, world in self.worlds.items()
@@ -191,9 +208,23 @@ class WorldsOfTest:
         # Fixtures make requests in their teardown too.
         self._fail_on_new_findings({name: report for name, report in reports.items() if report})
 
+    def _prepare_next(self) -> None:
+        """Only a frozen clock does not show that a world was set up early."""
+        following, set_up = self.next_item, self._last_set_up
+        if (
+            self._overlap and following and set_up and (set_up["clock"] or {}).get("mode") == "frozen"
+            and "scheduler0_mock" in getattr(following, "fixturenames", ()) and self._server.url
+            and following.get_closest_marker("scheduler0_mock") is self._item.get_closest_marker("scheduler0_mock")
+        ):
+            world = self._server.world(self._unused_name(following, ""))
+            self._overlap.prepare(world, {**set_up, "name": following.nodeid})
+
     def _end(self, world: World, keep: bool) -> Any:
         """Returns the world's report, if it has one."""
         try:
+            if self._overlap and not self._strict:
+                self._overlap.delete(world)
+                return None
             report = world.call("DELETE", "test?keep=true" if keep else "test")
         except MockError:
             if self._collects_reports:

@@ -3,7 +3,7 @@
 pytest loads this module in every run, so whatever talks to the server is imported only when a test asks for a world.
 """
 
-from typing import TYPE_CHECKING, Any, Callable, Iterator, List
+from typing import TYPE_CHECKING, Any, Callable, Iterator, List, Optional
 
 import pytest
 
@@ -59,7 +59,8 @@ def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]"
     url = config.stash[EXEC].get("url") or option(config, "url")
     level = config.stash[EXEC].get("apiLevel")
     more = {"api_level": level} if level else {}
-    server = Server(url=url, token=option(config, "token"), binary=option(config, "binary"), **more)
+    # Tests run one at a time, and waking a second thread costs more than a request.
+    server = Server(url=url, token=option(config, "token"), binary=option(config, "binary"), threads=1, **more)
     try:
         server.start()
         if not url:
@@ -113,6 +114,12 @@ def pytest_runtest_call(item: pytest.Item) -> None:
     """Runs after a test has passed."""
     if WORLDS in item.stash:
         item.stash[WORLDS].check()
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_teardown(item: pytest.Item, nextitem: "Optional[pytest.Item]") -> None:
+    if WORLDS in item.stash:
+        item.stash[WORLDS].next_item = nextitem
 
 
 @pytest.hookimpl(hookwrapper=True)

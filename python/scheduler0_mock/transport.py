@@ -12,11 +12,12 @@ import os
 import re
 import socket
 from http.client import HTTPResponse
-from typing import Any, List, Mapping, Tuple
+from typing import Any, Callable, List, Mapping, Tuple
 from urllib.parse import SplitResult, quote
 
-#: The connection of the last call, with its process ID and address. A caller takes it out, so threads never share it.
+#: The connections of the last calls, with their process ID and address. A caller takes one out, so none is shared.
 _idle: List[Tuple[Tuple[int, str, str], Any]] = []
+_MOST_IDLE = 2
 _STATUS = re.compile(rb"HTTP/1\.1 ([2-5]\d\d) ")
 
 
@@ -37,8 +38,8 @@ class _Reader(io.RawIOBase):
         return io.BufferedReader(self)
 
 
-def request(address: SplitResult, method: str, headers: Mapping[str, str], body: bytes) -> Tuple[int, bytes]:
-    """Returns the status and body of the response."""
+def send(address: SplitResult, method: str, headers: Mapping[str, str], body: bytes) -> Callable[[], Tuple[int, bytes]]:
+    """Sends a request. The returned function waits for the status and body of the response."""
     target = quote(address.path + ("?" + address.query if address.query else ""), safe="%/?&=+:@,;*!$'()[]")
     fields = {"Host": address.netloc.rpartition("@")[2], "Content-Length": str(len(body)), **headers}
     lines = [f"{method} {target} HTTP/1.1", *(f"{name}: {value}" for name, value in fields.items())]
@@ -49,15 +50,23 @@ def request(address: SplitResult, method: str, headers: Mapping[str, str], body:
     connection = _take_idle(key) or _connect(address)
     try:
         connection.sendall(message)
-        status, content, is_reusable = _read_response(connection, method)
     except BaseException:
         connection.close()
         raise
-    if is_reusable and not _idle and type(connection) is _socket.socket and connection.gettimeout() is None:
-        _idle.append((key, connection))
-    else:
-        connection.close()
-    return status, content
+
+    def receive() -> Tuple[int, bytes]:
+        is_reusable = False
+        try:
+            status, content, is_reusable = _read_response(connection, method)
+            return status, content
+        finally:
+            is_plain = type(connection) is _socket.socket and connection.gettimeout() is None
+            if is_reusable and is_plain and len(_idle) < _MOST_IDLE:
+                _idle.append((key, connection))
+            else:
+                connection.close()
+
+    return receive
 
 
 def _read_response(connection: Any, method: str) -> Tuple[int, bytes, bool]:
@@ -75,7 +84,7 @@ def _read_response(connection: Any, method: str) -> Tuple[int, bytes, bool]:
 
 
 def _take_idle(key: object) -> Any:
-    """The idle connection, if it belongs to this process and address and the server has not closed it."""
+    """An idle connection, if it belongs to this process and address and the server has not closed it."""
     try:
         owner, connection = _idle.pop()
     except IndexError:
@@ -91,7 +100,10 @@ def _take_idle(key: object) -> Any:
     return None
 
 
-atexit.register(_take_idle, None)
+@atexit.register
+def _close_idle() -> None:
+    while _idle:
+        _idle.pop()[1].close()
 
 
 def _connect(address: SplitResult) -> Any:

@@ -28,7 +28,7 @@ def test_recorded(cassette, scheduler0_mock):
     assert cassette.requests == []
 
 def test_patched(scheduler0_mock, monkeypatch):
-    monkeypatch.setattr("scheduler0_mock.transport.request", lambda *_: 1 / 0)
+    monkeypatch.setattr("scheduler0_mock.transport.send", lambda *_: 1 / 0)
     assert False
 """, failed=2, passed=1)
     assert "clock: frozen, 2026-01-02" in text and "cannot be described: ZeroDivisionError" in text

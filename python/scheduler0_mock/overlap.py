@@ -1,0 +1,65 @@
+"""Lets the run's own server work while pytest reports one test and starts the next.
+
+A finished test's world is deleted without waiting. The next test's world is set up like the last one, and is used only
+if that test then asks for exactly this set-up.
+"""
+
+import os
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Any, Optional
+
+from . import control
+from .errors import MockError
+from .world import World
+
+
+class Overlap:
+    def __init__(self) -> None:
+        self._process = os.getpid()
+        self._deletions: list[Callable[[], Any]] = []
+        self._prepared: Optional[tuple[World, dict[str, Any], Callable[[], Any]]] = None
+
+    @property
+    def is_usable(self) -> bool:
+        """A forked process must not read the responses that its parent waits for."""
+        return self._process == os.getpid()
+
+    def prepare(self, world: World, set_up: dict[str, Any]) -> None:
+        self._discard()
+        with suppress(MockError):
+            self._prepared = (world, set_up, _start(world, "PUT", set_up))
+
+    def take(self, world: World, set_up: dict[str, Any]) -> Any:
+        """The response to this set-up, or None if it has not been prepared."""
+        if self._prepared and (self._prepared[0].url, self._prepared[1]) == (world.url, set_up):
+            response, self._prepared = self._prepared[2], None
+            with suppress(MockError):
+                return response()
+        self._discard()
+        return None
+
+    def delete(self, world: World) -> None:
+        self._await_deletions()
+        with suppress(MockError):
+            self._deletions.append(_start(world, "DELETE"))
+
+    def finish(self) -> None:
+        self._discard()
+        self._await_deletions()
+
+    def _discard(self) -> None:
+        prepared, self._prepared = self._prepared, None
+        if prepared:
+            with suppress(MockError):
+                prepared[2]()
+                _start(prepared[0], "DELETE")()
+
+    def _await_deletions(self) -> None:
+        while self._deletions:
+            with suppress(MockError):
+                self._deletions.pop()()
+
+
+def _start(world: World, method: str, body: Any = None) -> Callable[[], Any]:
+    return control.start(f"{world.url}/__admin/test", method, body, world._token)
