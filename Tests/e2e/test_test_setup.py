@@ -79,9 +79,12 @@ def test_without_a_clock_the_world_keeps_its_own(seeded, replays, seed):
 def test_a_seed_that_the_settings_forbid_is_named(seeded, clock):
     with seeded({"executors": [{"id": 456, "type": "webhook_url"}]}, deliveries="simulated") as server:
         body = {"clock": clock, "settings": [{"deliveries": "live"}]}
-        status, error = RawWorld(server.world("one").url).send("PUT", "/__admin/test", body)()
+        world = RawWorld(server.world("one").url)
+        status, error = world.send("PUT", "/__admin/test", body)()
         assert status == 409
         assert "seed.json: at /executors/0: webhookUrl is required" in error["error"]
+        world.admin("POST", "reset")
+        assert world.api("GET", "executors/456")["id"] == 456
 
 
 def test_a_world_has_its_seed_after_a_failed_setup():

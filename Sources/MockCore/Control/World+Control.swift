@@ -71,7 +71,7 @@ extension World {
         engine.catchUp()
         do {
             let setsTime = call.operation.id == "setClock" && call.body.has("now")
-            if !setsTime, call.operation.id != "setSettings" { try loadAwaitedSeed() }
+            if !setsTime, !["setSettings", "resetWorld"].contains(call.operation.id) { try loadAwaitedSeed() }
             guard let handler = ControlHandlers.all[call.operation.id] else {
                 throw WorldError.noHandler(operation: call.operation.id)
             }
