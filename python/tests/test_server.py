@@ -126,7 +126,7 @@ def test_a_port_in_use():
         taken.bind(("127.0.0.1", 0))
         taken.listen()
         port = taken.getsockname()[1]
-        with pytest.raises(ServerError, match=rf"does not start.*{port}"):
+        with pytest.raises(ServerError, match=rf"failed to start.*{port}"):
             Server(port=port).start()
 
 

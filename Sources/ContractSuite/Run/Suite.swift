@@ -56,7 +56,7 @@ public struct Suite: Sendable {
             report.notes = []
             routes.add(to: &report, document: document)
             if left > 0 {
-                report.notes.append("\(left) test \(left == 1 ? "row" : "rows") could not be removed")
+                report.notes.append("\(left) test \(left == 1 ? "row" : "rows") could not be deleted")
             }
             report.notes += leftovers + others
             if Task.isCancelled { report.notes.append("interrupted: not all scenarios ran") }
