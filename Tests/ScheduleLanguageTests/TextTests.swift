@@ -60,7 +60,9 @@ import WireJSON
         ("https://a.b/c", .link), ("order.created", .opaque), ("Asia/Tokyo", .zoneName),
         (
             "2026-02-01T08:00:00Z",
-            .timestamp(WrittenTimestamp(year: 2026, month: 2, day: 1, hour: 8, minute: 0, second: 0, offsetSeconds: 0))
+            .timestamp(
+                WrittenTimestamp(
+                    date: CalendarDay(month: 2, day: 1, year: 2026), clock: WrittenClock(hour: 8), offsetSeconds: 0))
         ),
     ])
     func tokensAreRecognised(text: String, kind: Token.Kind) {
@@ -70,7 +72,7 @@ import WireJSON
     @Test func easterFallsOnItsDates() {
         let dates = [2024: (3, 31), 2025: (4, 20), 2026: (4, 5), 2027: (3, 28), 2038: (4, 25), 2000: (4, 23)]
         for (year, date) in dates {
-            let easter = FloatingHoliday.easterSunday.date(year: year)
+            let easter = FloatingHoliday.easter(0).date(year: year)
             #expect(easter?.month == date.0 && easter?.day == date.1, "\(year)")
         }
     }

@@ -95,10 +95,8 @@ extension Fragment.Kind {
     /// Whether it can be the heart of a schedule; zones, bounds and exceptions only add to one.
     var saysWhen: Bool {
         switch self {
-        case .step, .days, .monthDays, .months, .dates, .moments, .elapsed, .stamp, .times, .dayPart, .minutes, .window,
-            .perUnit, .runs, .refusal:
-            true
         case .start, .end, .lasting, .zone, .except, .filler, .period: false
+        default: true
         }
     }
 }

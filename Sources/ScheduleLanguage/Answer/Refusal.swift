@@ -39,6 +39,11 @@ extension Refusal {
     static func unknownDays(_ name: String) -> Refusal {
         .clarify("days_not_said", "Which days are '\(name)'? Name them or give their dates.")
     }
+    static func taskOrSchedule(_ words: String) -> Refusal {
+        .clarify(
+            "task_or_schedule",
+            "Does '\(words)' limit the schedule or describe the task? Put a limit right after the schedule.")
+    }
     static let choiceOfDays = Refusal.clarify(
         "choice_of_days", "The prompt offers a choice of days; say which one is meant.")
     static let contradictoryTimes = Refusal.clarify(

@@ -39,8 +39,7 @@ extension Wording {
 
     private static func trimmed(_ text: String) -> String {
         let edge: (Character) -> Bool = { $0.isWhitespace || ",.;:!?-\"'“”".contains($0) }
-        var result = Substring(text)
-        while let first = result.first, edge(first) { result.removeFirst() }
+        var result = text.drop(while: edge)
         while let last = result.last, edge(last) { result.removeLast() }
         for word in ["and", "then", "please", "at", "on"] where result.lowercased().hasSuffix(" " + word) {
             result = result.dropLast(word.count + 1)

@@ -18,18 +18,14 @@ struct Wording {
             endDate: nil, timezone: request.zone.identifier, metadata: request.explain ? explanation : [])
     }
 
-    private func has(_ words: WordSet) -> Bool {
-        reader.tokens.contains { $0.kind == .word && words.contains($0.text) }
-    }
-
     // MARK: Kind
 
     var kind: JobConfiguration.Kind {
         if utterance.verb == .reminder, !isFollowUp(at: utterance.verbIndex) { return .reminder }
         if isFollowUp(at: utterance.verbIndex) || isFollowUp(at: 0) { return .followUp }
-        if has(["reminder", "reminders"]) { return .reminder }
-        if has(Self.digests) { return .digest }
-        let isForSystems = utterance.verb == .job || has(["webhook", "webhooks", "endpoint", "hook"])
+        if reader.mentions("reminder reminders") { return .reminder }
+        if reader.mentions(Self.digests) { return .digest }
+        let isForSystems = utterance.verb == .job || reader.mentions("webhook webhooks endpoint hook")
         return isForSystems || (0..<reader.count).contains { isFollowUp(at: $0) } ? .followUp : .reminder
     }
 
@@ -39,34 +35,27 @@ struct Wording {
             || reader.word(index) == "follow" && reader.word(index + 2) == "up"
     }
 
-    private static let digests = WordSet(
-        """
+    private static let digests: StaticString = """
         digest digests report reports summary summaries newsletter newsletters recap recaps roundup overview \
         briefing rundown stats statistics metrics analytics kpis dashboard
-        """)
+        """
 
     // MARK: Delivery and channel
 
     var delivery: JobConfiguration.Delivery {
-        if let said = saidDelivery { return said }
-        if request.channels.count == 1, let only = Self.delivery(named: request.channels[0]) { return only }
-        return .email
-    }
-
-    private var saidDelivery: JobConfiguration.Delivery? {
         for index in 0..<reader.count {
             let isMeans =
                 reader.isWord(index - 1, "by via through over on in to as an a using")
                 || index == utterance.verbIndex
             if isMeans, let found = Self.delivery(named: reader.word(index)) { return found }
         }
-        if reader.tokens.contains(where: { $0.kind == .link }) || has(["webhook", "webhooks", "endpoint"]) {
+        if reader.tokens.contains(where: { $0.kind == .link }) || reader.mentions("webhook webhooks endpoint") {
             return .webhook
         }
-        if reader.tokens.contains(where: { $0.kind == .channel }) || has(["slack"]) { return .slack }
-        if has(["sms"]) { return .sms }
-        if reader.tokens.contains(where: { $0.kind == .email }) || has(["email"]) { return .email }
-        return nil
+        if reader.tokens.contains(where: { $0.kind == .channel }) || reader.mentions("slack") { return .slack }
+        if reader.mentions("sms") { return .sms }
+        if reader.tokens.contains(where: { $0.kind == .email }) || reader.mentions("email") { return .email }
+        return (request.channels.count == 1 ? Self.delivery(named: request.channels[0]) : nil) ?? .email
     }
 
     private static func delivery(named name: String) -> JobConfiguration.Delivery? {
@@ -118,14 +107,7 @@ struct Wording {
     }
 
     var purpose: String? {
-        guard !request.purposes.isEmpty else {
-            switch kind {
-            case .reminder: return "reminder"
-            case .digest: return "digest"
-            case .followUp: return "follow-up"
-            }
-        }
-        return best(of: request.purposes) ?? request.purposes[0]
+        best(of: request.purposes) ?? request.purposes.first ?? kind.rawValue.lowercased().replacing("_", with: "-")
     }
 
     var event: String? { best(of: request.events) ?? (request.events.count == 1 ? request.events[0] : nil) }

@@ -22,7 +22,12 @@ struct Attributes {
             // "Remind me of the 3pm call every Tuesday": whether at 3pm is not said. "… that the match is on Saturday at 2"
             // and "…, the shop opens at 9" state facts.
             let isSaid = hasTime || strong.contains(where: \.kind.isDayPart) || weak.contains(where: \.kind.isNamedDay)
-            guard isSaid || !weak.contains(where: { $0.kind.isClock && !isInFact($0) }) else {
+            guard
+                isSaid
+                    || !weak.contains(where: {
+                        $0.kind.isClock && !(0..<$0.range.lowerBound).contains(where: reader.beginsComment)
+                    })
+            else {
                 throw .clarify("time_not_said", "At what time? The prompt only names a time of something else.")
             }
             return strong
@@ -74,10 +79,6 @@ struct Attributes {
             throw .clarify("once_or_repeating", "Is that once, or as often as the thing that is named? Say 'every'.")
         }
         return keeping(step)
-    }
-
-    private func isInFact(_ fragment: Fragment) -> Bool {
-        (0..<fragment.range.lowerBound).contains { reader.beginsComment($0) }
     }
 
     /// "Remind me to send the weekly report", "ping Bob about the daily sync".

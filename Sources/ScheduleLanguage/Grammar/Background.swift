@@ -19,7 +19,7 @@ struct Background {
         guard let request = (1..<max(reader.count, 1)).lazy.compactMap({ start($0, isOrder: isOrder) }).first
         else { return fragments }
         let own = fragments.filter { $0.range.lowerBound >= request && !$0.isWeak }
-        let hasDay = own.contains { $0.kind.isNamedDay || $0.kind == .step(Amount(count: 1, unit: .day)) }
+        let hasDay = own.contains { $0.kind.isNamedDay || $0.kind == .step(.day) }
         let hasTime = hasDay || own.contains { $0.kind.isTime || $0.kind.isDayPart }
         let clock = fragments.lazy.compactMap { $0.range.lowerBound < request ? $0.kind.clock : nil }.first
         let hasThing = reader.namesThing(0..<request, besides: fragments)

@@ -118,9 +118,7 @@ extension Reader {
     /// "after March 1": a date, not an event.
     private func dayBehind(_ index: Int) -> Bool {
         let place = skipping(index, "the")
-        return (month(place) != nil && (ordinal(place + 1) ?? number(place + 1)) != nil)
-            || (ordinal(place) != nil && month(skipping(place + 1, "of")) != nil)
-            || word(place) == "tomorrow" || { if case .date? = kind(place) { true } else { false } }()
+        return word(place) == "tomorrow" || holiday(place) == nil && (try? dateItem(place)) != nil
     }
 
     /// "starting at minute 5"
@@ -154,7 +152,15 @@ extension Reader {
         if isWord(index, "end stop"), !isWord(index + 1, "on at after") { return nil }
         if isWord(index, "ends"), isVerbOfThing(index) { return nil }
         let place = skipping(skipping(skipping(index + 1, "on after"), "and"), "including")
-        if let refusal = unclearEnd(place, isInclusive: word(index) == "through") { throw refusal }
+        // "until March" leaves open whether March is in.
+        let named = skipping(place, "the")
+        if word(index) != "through", month(named) != nil, ordinal(named + 1) == nil,
+            number(named + 1) == nil || year(named + 1) != nil
+        {
+            throw .clarify(
+                "ambiguous_end",
+                "Does it run in that month or end before it? Say 'through' with the month, or give the last day.")
+        }
         var point = try boundPoint(place, isEnd: true)
         // "until the exam on the 27th", "until we move out on 30 April"
         if point == nil, word(index) == "until" {
@@ -165,7 +171,7 @@ extension Reader {
         guard var found = point else { return nil }
         found.point.isInclusive = word(index) != "before"
         if case .inNamedMonth(.day(1), let month, let year)? = found.point.day,
-            Lexicon.month(word(found.next - 1)) != nil || year != nil, month > 0, word(index) == "through"
+            self.month(found.next - 1) != nil || year != nil, word(index) == "through"
         {
             found.point.day = .inNamedMonth(.fromEnd(0), month: month, year: year)
         }
@@ -175,17 +181,6 @@ extension Reader {
     /// "at 9am to Feb 1"
     private func isBehindClock(_ index: Int) -> Bool {
         isClockToken(index - 1) || meridiem(index - 1) != nil || clockWord(index - 1) != nil
-    }
-
-    /// "until March" and "until 2027" leave open whether March is in.
-    private func unclearEnd(_ start: Int, isInclusive: Bool) -> Refusal? {
-        let index = skipping(start, "the")
-        guard !isInclusive, month(index) != nil, ordinal(index + 1) == nil,
-            number(index + 1) == nil || year(index + 1) != nil
-        else { return nil }
-        return .clarify(
-            "ambiguous_end",
-            "Does it run in that month or end before it? Say 'through' with the month, or give the last day.")
     }
 
     // MARK: Durations and counts

@@ -32,18 +32,9 @@ enum ClockReading {
 
     /// The clock as it is meant in that part of the day.
     static func applying(_ part: DayPart, to clock: WrittenClock) throws(Refusal) -> WrittenClock {
-        if clock.reading == .exact { return try confirmed(clock, in: part) }
         let isAfternoon =
-            switch part {
-            case .morning: false
-            case .afternoon: true
-            case .evening: clock.hour != 12
-            case .night: (5...11).contains(clock.hour)
-            }
-        return try confirmed(applying(isAfternoon: isAfternoon, to: clock), in: part)
-    }
-
-    private static func confirmed(_ clock: WrittenClock, in part: DayPart) throws(Refusal) -> WrittenClock {
+            part == .night ? (5...11).contains(clock.hour) : part == .evening ? clock.hour != 12 : part == .afternoon
+        let clock = clock.reading == .exact ? clock : applying(isAfternoon: isAfternoon, to: clock)
         let fits =
             switch part {
             case .morning: clock.hour < 12
@@ -92,7 +83,7 @@ enum ClockReading {
         guard clocks.contains(where: { $0.hour > 12 }),
             zip(clocks, clocks.dropFirst()).allSatisfy({ $0.minuteOfDay < $1.minuteOfDay })
         else { return clocks }
-        return clocks.map { WrittenClock(hour: $0.hour, minute: $0.minute, second: $0.second, reading: .exact) }
+        return clocks.map { WrittenClock(hour: $0.hour, minute: $0.minute, second: $0.second) }
     }
 
     /// "8:30, 12:30 and 5:30": a time that goes back is meant for the afternoon, or is it?

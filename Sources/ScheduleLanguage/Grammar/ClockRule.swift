@@ -43,21 +43,16 @@ extension Reader {
         switch tokens[index].kind {
         case .clock(let clock): return (clock, index + 1)
         case .word: return clockWord(index).map { ($0, index + 1) }
-        case .decimal where allowsBareHour || meridiem(index + 1) != nil: return dottedClock(index)
+        // `5.30`, where a time is expected
+        case .decimal(let value) where allowsBareHour || meridiem(index + 1) != nil:
+            let (hour, minute) = (value / 1000, value % 1000 / 10)
+            guard tokens[index].text.dropLast(2).last == ".", tokens[index].text.first != "." else { return nil }
+            return (WrittenClock(hour: hour, minute: minute, reading: hour > 12 ? .exact : .face), index + 1)
         case .amount(let amounts) where amounts.count == 1 && amounts[0].unit == .hour:
             return hourAmount(amounts[0].count, index, allowsBareHour: allowsBareHour)
         case .number(let value): return try numberClock(value, index, allowsBareHour: allowsBareHour)
         default: return nil
         }
-    }
-
-    /// `5.30`, where a time is expected.
-    private func dottedClock(_ index: Int) -> ClockFound? {
-        let parts = tokens[index].text.split(separator: ".")
-        guard parts.count == 2, parts[1].count == 2, let hour = Int(parts[0]), let minute = Int(parts[1]) else {
-            return nil
-        }
-        return (WrittenClock(hour: hour, minute: minute, reading: hour > 12 ? .exact : .face), index + 1)
     }
 
     /// `17h` and `1800h`, too long for most amounts; where a time is expected also `9h`.
@@ -67,8 +62,8 @@ extension Reader {
         // "on the 28th, 9h"
         let isExpected = allowsBareHour || isMark(index - 1, ",") && index + 1 == count
         guard isExpected || !isCounted && (isFourDigits || (13...23).contains(value)) else { return nil }
-        if isFourDigits { return (WrittenClock(hour: value / 100, minute: value % 100, reading: .exact), index + 1) }
-        return (WrittenClock(hour: value, minute: 0, reading: .face), index + 1)
+        if isFourDigits { return (WrittenClock(hour: value / 100, minute: value % 100), index + 1) }
+        return (WrittenClock(hour: value, reading: .face), index + 1)
     }
 
     private func numberClock(_ value: Int, _ index: Int, allowsBareHour: Bool) throws(Refusal) -> ClockFound? {
@@ -99,9 +94,9 @@ extension Reader {
         guard digits <= 2 || isSpelled else { return nil }
         guard hasSuffix || (allowsBareHour && value <= 24 && bareHourMayEnd(index + 1)) else {
             return allowsBareHour && value > 24 && value < 60 && endsPhrase(index + 1)
-                ? (WrittenClock(hour: value, minute: 0, reading: .exact), index + 1) : nil
+                ? (WrittenClock(hour: value), index + 1) : nil
         }
-        return (WrittenClock(hour: value, minute: 0, reading: .face), index + 1)
+        return (WrittenClock(hour: value, reading: .face), index + 1)
     }
 
     /// "two puffs in the morning and *one* at night"; "at 7 in the morning and 9 at night" are times.
@@ -193,20 +188,16 @@ extension Reader {
         if let clock = clockWord(index) { return (clock, index + 1) }
         if case .clock(let clock) = tokens[index].kind { return (clock, index + 1) }
         guard let hour = number(index), (1...24).contains(hour), unit(index + 1) == nil else { return nil }
-        let clock = WrittenClock(hour: hour, minute: 0, reading: hour > 12 ? .exact : .face)
+        let clock = WrittenClock(hour: hour, reading: hour > 12 ? .exact : .face)
         guard let isAfternoon = meridiem(index + 1) else { return (clock, index + 1) }
         return (ClockReading.applying(isAfternoon: isAfternoon, to: clock), index + 2)
     }
 
     private func shifted(_ clock: WrittenClock, by minutes: Int) -> WrittenClock {
         var result = clock
-        let isFace = clock.reading == .face
-        let circle = isFace ? 720 : 1440
-        let base = isFace ? clock.hour % 12 * 60 + clock.minute : clock.minuteOfDay
-        let total = ((base + minutes) % circle + circle) % circle
-        result.hour = total / 60
-        result.minute = total % 60
-        if isFace, result.hour == 0 { result.hour = 12 }
+        let circle = clock.reading == .face ? 720 : 1440
+        let total = ((clock.minuteOfDay + minutes) % circle + circle) % circle
+        (result.hour, result.minute) = (circle == 720 && total < 60 ? 12 : total / 60, total % 60)
         return result
     }
 }

@@ -138,12 +138,6 @@ extension Reader {
         if let next = after(index, "and every"), isEvery { index = next }
         if index > start { index = skipping(index, "single the") }
         if word(index) == "from" || word(index) == "between" {
-            if word(index) == "between", let from = weekday(index + 1), word(index + 2) == "and",
-                let to = weekday(index + 3)
-            {
-                return withDayPart(
-                    DayNames(days: Self.days(from: from.day, to: to.day), habit: .range, isGroup: true), index + 4)
-            }
             guard let found = dayNames(index + 1), found.names.habit == .range else { return nil }
             return withDayPart(DayNames(days: found.names.days, habit: .range, isGroup: true), found.next)
         }
@@ -183,12 +177,11 @@ extension Reader {
             return ([.dayPart(part)], next + 2)
         }
         if let next = Self.endOfDay.end(in: self, at: start) {
-            let five = WrittenClock(hour: 17, minute: 0, reading: .exact, hasMeridiem: true)
-            return ([.times([five])], next)
+            return ([.times([WrittenClock(hour: 17, hasMeridiem: true)])], next)
         }
-        guard let part = partOfDay(start), !isGreeting(start) else { return nil }
+        guard let part = partOfDay(start), !isWord(start - 1, "good happy lovely") else { return nil }
         if isWord(start, "mornings afternoons evenings nights"), number(start - 1) == nil {
-            return ([.step(Amount(count: 1, unit: .day)), .dayPart(part)], start + 1)
+            return ([.step(.day), .dayPart(part)], start + 1)
         }
         // "tomorrow morning", "Monday night": a part of the day right behind a day.
         let isBehindDay =
@@ -201,7 +194,7 @@ extension Reader {
         guard word(start + 1) == "and", let other = partOfDay(start + 2), endsPhrase(start + 3) else {
             return isNamed ? ([.dayPart(part)], start + 1) : nil
         }
-        return ((isNamed ? [] : [.step(Amount(count: 1, unit: .day))]) + [.dayPart(part), .dayPart(other)], start + 3)
+        return ((isNamed ? [] : [.step(.day)]) + [.dayPart(part), .dayPart(other)], start + 3)
     }
 
     /// Documented: schedule-language 2: deadlines are at 17:00.
@@ -211,6 +204,4 @@ extension Reader {
         at close of business|by close of business|close of business|at end of business|by end of business
         end of business|by eod|at eod|eod|at cob|by cob|cob
         """)
-
-    private func isGreeting(_ index: Int) -> Bool { isWord(index - 1, "good happy lovely") }
 }

@@ -2,6 +2,7 @@ internal import CivilTime
 
 /// Days of a year: "April 9th", "the 9th of April 2026", "2026-02-20", "3/15/2026", lists of them, holidays.
 extension Reader {
+    typealias DateItem = (days: [CalendarDay], next: Int)
     typealias DatesFound = (days: [CalendarDay], isYearly: Bool, next: Int)
 
     func dates(_ start: Int) throws(Refusal) -> DatesFound? {
@@ -27,7 +28,7 @@ extension Reader {
     }
 
     /// "every June 1 through June 10", "every Dec 20 to Jan 5"
-    private func yearlySpan(_ first: [CalendarDay], _ next: Int) throws(Refusal) -> (days: [CalendarDay], next: Int)? {
+    private func yearlySpan(_ first: [CalendarDay], _ next: Int) throws(Refusal) -> DateItem? {
         guard first.count == 1, first[0].holiday == nil, let joint = rangeSeparator(next),
             let last = try dateItem(skipping(joint, "the")), last.days.count == 1, last.days[0].holiday == nil
         else { return nil }
@@ -41,7 +42,7 @@ extension Reader {
         return (days, last.next)
     }
 
-    func dateItem(_ index: Int) throws(Refusal) -> (days: [CalendarDay], next: Int)? {
+    func dateItem(_ index: Int) throws(Refusal) -> DateItem? {
         switch kind(index) {
         case .date(let year, let month, let day)?: return ([try checked(month: month, day: day, year: year)], index + 1)
         case .slashed(let first, let second, let year)?:
@@ -60,7 +61,7 @@ extension Reader {
     }
 
     /// "April 9th", "March 1, 10 and 20", "Oct 12, 2026", "March 1-5".
-    private func monthFirst(_ index: Int) throws(Refusal) -> (days: [CalendarDay], next: Int)? {
+    private func monthFirst(_ index: Int) throws(Refusal) -> DateItem? {
         if word(index) == "second" { return try dayFirst(index) }
         guard let month = month(index) else { return nil }
         guard var (numbers, next) = daysOfMonth(isMark(index + 1, ".") ? index + 2 : index + 1) else { return nil }
@@ -75,7 +76,7 @@ extension Reader {
     }
 
     /// "the 9th of April", "9 April 2026", "1st and 15th of March", "1st of January, April and July".
-    private func dayFirst(_ index: Int) throws(Refusal) -> (days: [CalendarDay], next: Int)? {
+    private func dayFirst(_ index: Int) throws(Refusal) -> DateItem? {
         // "the 11th of the 4th"
         if let day = ordinal(index), let place = after(index + 1, "of the"), let month = ordinal(place),
             endsPhrase(place + 1), unit(place + 1) == nil
@@ -117,9 +118,7 @@ extension Reader {
         return value
     }
 
-    private func dated(_ numbers: [Int], _ months: [Int], _ next: Int) throws(Refusal) -> (
-        days: [CalendarDay], next: Int
-    ) {
+    private func dated(_ numbers: [Int], _ months: [Int], _ next: Int) throws(Refusal) -> DateItem {
         let year = self.year(next)
         var days: [CalendarDay] = []
         for month in months {

@@ -56,7 +56,9 @@ extension Reader {
     /// One day, group or range.
     private func dayItem(_ start: Int) -> DaysFound? {
         guard let first = dayGroup(start) ?? singleDay(start) else { return nil }
-        guard first.names.days.count == 1, let separated = rangeSeparator(first.next) else { return first }
+        guard first.names.days.count == 1, let separated = rangeSeparator(first.next, itemAt: start) else {
+            return first
+        }
         let place = skipping(separated, "to on")
         guard let last = singleDay(place), let from = first.names.days.first, let to = last.names.days.first else {
             return first

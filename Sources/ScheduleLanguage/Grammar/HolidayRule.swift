@@ -46,7 +46,7 @@ extension Reader {
         (["thanksgiving day", "thanksgiving"], floating(.behind(0, nth: 4, weekday: 4, month: 11))),
         (["black friday"], floating(.behind(1, nth: 4, weekday: 4, month: 11))),
         (["cyber monday"], floating(.behind(4, nth: 4, weekday: 4, month: 11))),
-        (["easter sunday", "easter day", "easter"], floating(.easterSunday)),
+        (["easter sunday", "easter day", "easter"], floating(.easter(0))),
         (["easter monday"], floating(.easter(1))),
         (["good friday"], floating(.easter(-2))),
         (["mother's day", "mothers day"], floating(.behind(0, nth: 2, weekday: 0, month: 5))),

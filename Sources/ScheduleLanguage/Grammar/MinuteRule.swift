@@ -91,14 +91,6 @@ extension Reader {
         return word(article) == "the" || word(article) == "an" ? article + 2 : article
     }
 
-    /// "every hour on the half", "hourly on the 15"
-    private func behindHour(_ index: Int) -> (minutes: [Int], next: Int)? {
-        guard word(index) == "the", isWord(index - 2, "hour hours hourly") else { return nil }
-        guard endsPhrase(index + 2) else { return nil }
-        if word(index + 1) == "half" { return ([30], index + 2) }
-        return number(index + 1).flatMap { (0...59).contains($0) ? ([$0], index + 2) : nil }
-    }
-
     /// "on the hour and half hour", "on the hour and at half past"
     private func fixedMinutes(_ index: Int) -> (minutes: [Int], next: Int)? {
         guard let found = fixedMinute(index) else { return nil }
@@ -115,7 +107,12 @@ extension Reader {
         if let next = after(index, "the quarters|the quarter hour"), isWord(index - 2, "hour hourly minutes mins") {
             return ([0, 15, 30, 45], next)
         }
-        if let found = behindHour(index) { return found }
+        // "every hour on the half", "hourly on the 15"
+        if word(index) == "the", isWord(index - 2, "hour hours hourly"), endsPhrase(index + 2),
+            let minute = word(index + 1) == "half" ? 30 : number(index + 1), minute < 60
+        {
+            return ([minute], index + 2)
+        }
         let place = skipping(index, "the")
         guard isWord(place, "top start begin beginning bottom"), word(place + 1) == "of" else { return nil }
         return pastTheHour(place + 2).map { ([word(place) == "bottom" ? 30 : 0], $0) }

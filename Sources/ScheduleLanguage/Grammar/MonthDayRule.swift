@@ -13,12 +13,9 @@ extension Reader {
         if isEvery { index += 1 }
         index = skipping(index, "the")
         let isMonthly = isWord(isMark(start - 1, ",") ? start - 2 : start - 1, "monthly month quarterly quarter")
-        if let found = try middleOrEdge(index, isMonthly: isMonthly) {
-            return (
-                MonthDays(
-                    days: found.days, scope: found.scope, isEvery: isEvery, isMonthEnd: found.isEnd,
-                    isNamed: isWord(index, "month quarter year")), found.next
-            )
+        if var found = try middleOrEdge(index, isMonthly: isMonthly) {
+            found.days.isEvery = isEvery
+            return found
         }
         guard var item = try monthDayItem(index) else { return nil }
         var days = item.days
@@ -55,7 +52,8 @@ extension Reader {
         else {
             return nil
         }
-        if scope == nil, item.isHeaded, isEvery, isStep(days) {
+        // "every second Tuesday" may mean every other week; "every first" and "every 1st and 3rd" cannot.
+        if scope == nil, item.isHeaded, isEvery, days.count == 1, days[0].rank ?? 0 > 1 {
             throw .clarify(
                 "every_other_week",
                 "'Every second' could be every other week or the second of each month; say 'of each month' for the latter."
@@ -66,14 +64,6 @@ extension Reader {
         return (
             MonthDays(days: days, scope: scope?.scope ?? .unsaid, isEvery: isEvery || isEach), scope?.next ?? item.next
         )
-    }
-
-    /// "every second Tuesday" may mean every other week; "every first" and "every 1st and 3rd" cannot.
-    private func isStep(_ days: [MonthDay]) -> Bool {
-        switch days.first {
-        case .nthWeekday(let rank, _)?, .businessDay(let rank)?: rank > 1 && days.count == 1
-        default: false
-        }
     }
 
     /// "the 5th" where a day is expected.
@@ -158,8 +148,8 @@ extension Reader {
 
     /// "1st", "first and third", "1st to 5th", "second to last"; those from the end are below 0.
     private func ranks(_ start: Int) throws(Refusal) -> (ranks: [Int], next: Int)? {
-        guard var (rank, next) = rank(start) else { return nil }
-        var ranks = [rank]
+        guard let (rank, end) = rank(start) else { return nil }
+        var (ranks, next) = ([rank], end)
         if rank > 0, let separated = rangeSeparator(next), let to = ordinal(skipping(separated, "the")) {
             guard to > rank, to <= 31 else {
                 throw .clarify("impossible_date", "The range of days goes backwards or beyond 31.")
@@ -169,19 +159,14 @@ extension Reader {
         }
         while ranks.count < 40, let separated = listSeparator(next) {
             let place = skipping(skipping(separated, "the"), "on")
-            guard let found = self.rank(skipping(place, "the")), !startsDate(found.next, rank: found.rank) else {
+            // An ordinal before a month's name belongs to a date.
+            guard let found = self.rank(skipping(place, "the")), found.rank <= 0 || month(found.next) == nil else {
                 break
             }
-            rank = found.rank
-            ranks.append(rank)
+            ranks.append(found.rank)
             next = found.next
         }
         return (ranks, next)
-    }
-
-    /// Whether a month's name follows, so that the ordinal belongs to a date instead.
-    private func startsDate(_ next: Int, rank: Int) -> Bool {
-        rank > 0 && Lexicon.month(word(skipping(next, "of"))) != nil && ordinal(next) == nil && word(next) != "of"
     }
 
     private func rank(_ index: Int) -> (rank: Int, next: Int)? {
@@ -258,8 +243,7 @@ extension Reader {
         let first = skipping(skipping(index + 1, "the"), "day days")
         let isDay = isWord(first - 1, "day days")
         guard let from = ordinal(first) ?? (isDay ? number(first) : nil) else { return nil }
-        let joint = word(index) == "between" && word(first + 1) == "and" ? first + 2 : rangeSeparator(first + 1)
-        guard let joint else { return nil }
+        guard let joint = rangeSeparator(first + 1, itemAt: index + 1) else { return nil }
         let last = skipping(skipping(joint, "the"), "day")
         if word(last) == "last", (1...31).contains(from), endsPhrase(last + 1) || word(last + 1) == "day" {
             return ((from...31).map(MonthDay.day), skipping(last + 1, "day"))
@@ -271,10 +255,5 @@ extension Reader {
             throw .clarify("impossible_date", "The range of days goes backwards or beyond 31.")
         }
         return ((from...to).map(MonthDay.day), last + 1)
-    }
-
-    /// "from the 25th to the last": of every month.
-    func endsWithLast(_ next: Int) -> Bool {
-        word(next - 1) == "last" || word(next - 2) == "last" && word(next - 1) == "day"
     }
 }

@@ -59,25 +59,26 @@ extension Reader {
 
     /// "end of the month", "month end", "start of each quarter", "middle of the month", "mid-month", "mid-March" is
     /// none.
-    func middleOrEdge(_ index: Int, isMonthly: Bool) throws(Refusal) -> (
-        days: [MonthDay], scope: MonthDays.Scope, isEnd: Bool, next: Int
-    )? {
-        if word(index) == "midmonth" { return ([.day(15)], .everyMonth, false, index + 1) }
+    func middleOrEdge(_ index: Int, isMonthly: Bool) throws(Refusal) -> MonthDaysFound? {
+        if word(index) == "midmonth" { return (MonthDays(days: [.day(15)], scope: .everyMonth), index + 1) }
         if isWord(index + 1, "end start"), isWord(index, "month quarter year"),
             let scope = scope(index, month: .theMonth)
         {
             let isEnd = word(index + 1) == "end"
-            return ([isEnd ? .fromEnd(0) : .day(1)], scope, isEnd, index + 2)
+            return (
+                MonthDays(days: [isEnd ? .fromEnd(0) : .day(1)], scope: scope, isMonthEnd: isEnd, isNamed: true),
+                index + 2
+            )
         }
         guard isWord(index, "end start begin beginning middle close") else { return nil }
         let next = word(index + 1) == "of" ? index + 1 : index
         // "every month at the end"
         let isAlone = isMonthly && word(index - 1) == "the" && endsPhrase(index + 1)
         guard let (scope, end) = monthScope(next) ?? (isAlone ? (.unsaid, index + 1) : nil) else { return nil }
-        if isWord(index, "end close") { return ([.fromEnd(0)], scope, true, end) }
+        if isWord(index, "end close") { return (MonthDays(days: [.fromEnd(0)], scope: scope, isMonthEnd: true), end) }
         let isMiddle = word(index) == "middle"
         if isMiddle, scope == .quarter || scope == .year { throw .vague }
-        return ([.day(isMiddle ? 15 : 1)], scope, false, end)
+        return (MonthDays(days: [.day(isMiddle ? 15 : 1)], scope: scope), end)
     }
 
     // MARK: Months by name
@@ -148,9 +149,10 @@ extension Reader {
 
     /// "from June to August", "between October and March"
     func monthRange(_ start: Int) -> (names: MonthNames, next: Int)? {
-        guard let first = month(start + 1), !hasDay(start + 1) else { return nil }
-        let joint = word(start) == "between" && word(start + 2) == "and" ? start + 3 : rangeSeparator(start + 2)
-        guard let joint, let last = month(joint), !hasDay(joint), year(joint + 1) == nil else { return nil }
+        guard let first = month(start + 1), !hasDay(start + 1),
+            let joint = rangeSeparator(start + 2, itemAt: start + 1), let last = month(joint), !hasDay(joint),
+            year(joint + 1) == nil
+        else { return nil }
         return (MonthNames(months: Self.months(from: first, to: last), isRecurring: true), joint + 1)
     }
 

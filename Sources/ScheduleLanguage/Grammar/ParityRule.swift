@@ -7,8 +7,8 @@ extension Reader {
         switch isWord(parity.next, "date dates") ? .day : unit(parity.next) {
         case .minute: return ([.minutes(values(0...59))], next)
         case .hour:
-            let clocks = values(0...23).map { WrittenClock(hour: $0, minute: 0, reading: .exact) }
-            return ([.step(Amount(count: 1, unit: .day)), .times(clocks)], next)
+            let clocks = values(0...23).map { WrittenClock(hour: $0) }
+            return ([.step(.day), .times(clocks)], next)
         case .day:
             let (scope, end) = monthScope(next) ?? (.everyMonth, next)
             return ([.monthDays(MonthDays(days: values(1...31).map(MonthDay.day), scope: scope))], end)

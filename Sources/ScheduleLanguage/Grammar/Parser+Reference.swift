@@ -24,12 +24,17 @@ extension Parser {
             add([.filler], start..<found.next + 1)
             return true
         }
-        for index in fragments.indices
-        where index == place || found.amount.unit >= .day && fragments[index].kind.isOfEvent {
-            fragments[index].kind = .filler
-        }
+        dropEvent(place, withTimes: found.amount.unit >= .day)
         add([kind] + (reader.partOfDay(start + 1).map { [.dayPart($0)] } ?? []), start..<found.next)
         return true
+    }
+
+    /// The day that is counted back from is not part of the schedule, nor are its times.
+    private mutating func dropEvent(_ place: Int, withTimes: Bool) {
+        for (index, kind) in fragments.map(\.kind).enumerated()
+        where index == place || withTimes && (kind.isNamedDay || kind.isClock || kind.isPartOfDay) {
+            fragments[index].kind = .filler
+        }
     }
 
     /// "Reading week starts on 25 May, tell them on *the Friday before*"
@@ -42,9 +47,7 @@ extension Parser {
             let place = fragments.lastIndex(where: { $0.kind.singleDay != nil }),
             let event = fragments[place].kind.singleDay
         else { return false }
-        for index in fragments.indices where fragments[index].kind.isOfEvent || index == place {
-            fragments[index].kind = .filler
-        }
+        dropEvent(place, withTimes: true)
         add([.moments([.weekdayBeside(day.day, event, isBefore: true)])], start..<next)
         return true
     }
@@ -220,7 +223,7 @@ extension Reader {
     /// "the day", "the evening": one day, before something.
     fileprivate func dayBefore(_ start: Int) -> AmountFound? {
         guard word(start) == "the", word(start + 1) == "day" || partOfDay(start + 1) != nil else { return nil }
-        return ([Amount(count: 1, unit: .day)], start + 2)
+        return ([.day], start + 2)
     }
 
     /// "two days before", "a week earlier", "the evening before"
@@ -253,9 +256,6 @@ extension Fragment.Kind {
         }
     }
 
-    /// The day and time of what is counted back from.
-    fileprivate var isOfEvent: Bool { isNamedDay || isClock || isWindow || isDayPart }
-
     var isHabit: Bool { if case .days(let names) = self { names.habit == .always } else { false } }
 
     /// The same so much earlier, where that is one day or time.
@@ -267,7 +267,7 @@ extension Fragment.Kind {
                 (0..<1440).contains(clock.minuteOfDay - amount.count * seconds / 60)
             else { return nil }
             let minute = clock.minuteOfDay - amount.count * seconds / 60
-            return .times([WrittenClock(hour: minute / 60, minute: minute % 60, reading: .exact)])
+            return .times([WrittenClock(hour: minute / 60, minute: minute % 60)])
         // "our anniversary is on 8 August, remind me two weeks before every year"
         case .dates(let days, false) where days.count == 1 && everyYear && amount.unit <= .week:
             let length = amount.count * (amount.unit == .week ? 7 : 1)

@@ -225,7 +225,11 @@ struct Parser {
             return found
         }
         if let found = reader.monthRange(i) { return ([.months(found.names)], found.next) }
-        if let found = try reader.monthDays(i), found.days.scope != .unsaid || reader.endsWithLast(found.next) {
+        // "from the 25th to the last" is of every month.
+        if let found = try reader.monthDays(i),
+            found.days.scope != .unsaid || reader.word(found.next - 1) == "last"
+                || reader.after(found.next - 2, "last day") != nil
+        {
             return monthDays(found)
         }
         return nil

@@ -31,8 +31,8 @@ extension Reader {
     private func isScheduleWord(_ word: String) -> Bool {
         Self.followers.contains(word) || Self.verbs.contains(word) || Lexicon.weekday(word) != nil
             || Lexicon.month(word) != nil
-            || Lexicon.dayPart(word) != nil || Lexicon.frequency(word) != nil || Lexicon.clockWord(word) != nil
-            || ZoneNames.abbreviation(word) != nil
+            || Lexicon.dayParts[word] != nil || Lexicon.frequency(word) != nil || Lexicon.clockWord(word) != nil
+            || ZoneNames.abbreviations[word] != nil
     }
 
     static let counted = WordSet(

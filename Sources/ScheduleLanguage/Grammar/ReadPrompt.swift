@@ -27,7 +27,9 @@ final class ReadPrompt {
             .reject("question", "That is a question; say what should be scheduled and when.")
         case .negated:
             .clarify("negated_request", "Should something be scheduled or not? Say what should happen and when.")
-        case .declarative where reader.isWord(0, "i we") && isIntention(1):
+        // "I need to leave at 5" leaves open whether it asks for something.
+        case .declarative
+        where reader.isWord(0, "i we") && reader.after(1, "must|should|need|want|gotta|ought|have to") != nil:
             .clarify("unclear_request", "Is that a request? Say for example 'remind me to' and when.")
         case .declarative:
             .reject("statement", "That states something; ask for a schedule, such as 'remind me every Monday at 9am'.")
@@ -43,11 +45,6 @@ final class ReadPrompt {
     /// "Monday is fine"
     private var isAboutTime: Bool {
         fragments.first.map { $0.range.lowerBound == 0 && reader.isWord($0.range.upperBound, "is was") } ?? false
-    }
-
-    /// "I need to leave at 5" leaves open whether it asks for something.
-    private func isIntention(_ verb: Int) -> Bool {
-        reader.isWord(verb, "must should need want gotta ought") || reader.after(verb, "have to") != nil
     }
 
     private var isGreeting: Bool {

@@ -31,7 +31,7 @@ struct Reader: Sendable {
         self.letters = letters + [.space]
         marks = tokens.map { $0.kind == .mark && $0.text.utf8.count == 1 ? $0.text.utf8.first ?? 0 : 0 }
         // "to HR"
-        units = tokens.map { $0.kind != .word || $0.text == "hr" && $0.isCapitalised ? nil : Lexicon.unit($0.text) }
+        units = tokens.map { $0.kind != .word || $0.text == "hr" && $0.isCapitalised ? nil : Lexicon.units[$0.text] }
         months = tokens.map { $0.kind == .word ? Lexicon.month($0.text) : nil }
         weekdays = tokens.map { $0.kind == .word ? Lexicon.weekday($0.text) : nil }
         lastMonth = months.lastIndex { $0 != nil } ?? -1
@@ -122,7 +122,7 @@ struct Reader: Sendable {
             || word(index).hasSuffix("s") && !["ss", "us", "'s"].contains(where: word(index).hasSuffix)
     }
     /// "morning", "nights"
-    func partOfDay(_ index: Int) -> DayPart? { isWord(index) ? Lexicon.dayPart(word(index)) : nil }
+    func partOfDay(_ index: Int) -> DayPart? { isWord(index) ? Lexicon.dayParts[word(index)] : nil }
     /// "noon", "midnight"
     func clockWord(_ index: Int) -> WrittenClock? { Lexicon.clockWord(word(index)) }
     /// "daily", "weekly"
@@ -147,6 +147,11 @@ struct Reader: Sendable {
         if isMark(index, "-") { return index + 1 }
         if isMark(index, "."), isMark(index + 1, ".") { return isMark(index + 2, ".") ? index + 3 : index + 2 }
         return after(index, "up to|right through|to|through|until")
+    }
+
+    /// The same where the range's first item begins at `start`: after "between", "and" joins its ends too.
+    func rangeSeparator(_ index: Int, itemAt start: Int) -> Int? {
+        word(start - 1) == "between" && word(index) == "and" ? index + 1 : rangeSeparator(index)
     }
 
     /// Whether a word or mark stands there that adds another part: "and", "then", a comma.

@@ -31,12 +31,12 @@ extension Reader {
             let index = skipping(start, "every each")
             return partOfDay(index).map { (Fragment.Kind.dayPart($0), index + 1) }
         }
-        if let parts { return ([.step(Amount(count: 1, unit: .day))] + parts.values, parts.next) }
+        if let parts { return ([.step(.day)] + parts.values, parts.next) }
         // "every 8pm", "every noon"
         let isClock =
             isClockToken(index) || clockWord(index) != nil || number(index) != nil && meridiem(index + 1) != nil
         if isClock, let found = try times(index) {
-            return ([.step(Amount(count: 1, unit: .day)), .times(found.clocks)], found.next)
+            return ([.step(.day), .times(found.clocks)], found.next)
         }
         // "every payday (the 25th)"
         let place = skipping(index + 2, "the")
@@ -48,7 +48,7 @@ extension Reader {
             return nil
         }
         // "every day of the week"
-        if found.amounts == [Amount(count: 1, unit: .day)],
+        if found.amounts == [.day],
             let next = after(found.next, "of the week|of week|of the month|of the year")
         {
             return ([.step(found.amounts[0])], next)
@@ -83,13 +83,10 @@ extension Reader {
             // "every 7 days on a Wednesday"
             return amounts[0] == Amount(count: 7, unit: .day) ? Amount(count: 1, unit: .week) : amounts[0]
         }
-        var seconds = 0
-        for amount in amounts {
-            guard let unit = amount.unit.seconds, amount.count < 100_000 else {
-                throw .inexact(amounts.map { "\($0.count) \($0.unit.word)" }.joined(separator: " and "))
-            }
-            seconds += amount.count * unit
+        guard amounts.allSatisfy({ $0.unit < .day && $0.count < 100_000 }) else {
+            throw .inexact(amounts.map { "\($0.count) \($0.unit.word)" }.joined(separator: " and "))
         }
+        let seconds = amounts.reduce(0) { $0 + $1.count * ($1.unit.seconds ?? 0) }
         return seconds % 60 == 0 ? Amount(count: seconds / 60, unit: .minute) : Amount(count: seconds, unit: .second)
     }
 
@@ -119,7 +116,7 @@ extension Reader {
         let index = word(start) == "once" ? start + 1 : start
         let text = word(index)
         switch text {
-        case "nightly": return ([.step(Amount(count: 1, unit: .day)), .dayPart(.night)], index + 1)
+        case "nightly": return ([.step(.day), .dayPart(.night)], index + 1)
         case "semimonthly" where (index + 1..<count).contains(where: { ordinal($0) != nil }):
             return ([.perUnit(count: 2, unit: .month)], index + 1)
         case "semimonthly": return ([.monthDays(MonthDays(days: [.day(1), .day(15)], scope: .everyMonth))], index + 1)
@@ -149,16 +146,17 @@ extension Reader {
 
     /// "all days", "seven days a week", "five days a week"
     private func daysPerWeek(_ start: Int) throws(Refusal) -> KindsFound? {
-        let day = Fragment.Kind.step(Amount(count: 1, unit: .day))
-        if let next = after(start, "any day"), try except(next) != nil { return ([day], next) }
-        if let next = after(skipping(start, "on"), "all days|all seven days|all the days") { return ([day], next) }
+        if let next = after(start, "any day"), try except(next) != nil { return ([.step(.day)], next) }
+        if let next = after(skipping(start, "on"), "all days|all seven days|all the days") {
+            return ([.step(.day)], next)
+        }
         guard let value = number(start), isWord(start + 1, "days day nights mornings"),
             let next = after(start + 2, "a week|per week|each week|every week")
         else { return nil }
         guard value == 7, word(start + 1).hasPrefix("day") else {
             throw .clarify("days_not_said", "On which \(value) days of the week?")
         }
-        return ([day], next)
+        return ([.step(.day)], next)
     }
 
     /// `4x`

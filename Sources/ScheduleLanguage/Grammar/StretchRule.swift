@@ -29,9 +29,8 @@ extension Reader {
         guard let first = try boundDay(start + 1), first.next > start + 2 || weekday(start + 1) == nil else {
             return nil
         }
-        let place =
-            word(start) == "between" ? (word(first.next) == "and" ? first.next + 1 : nil) : rangeSeparator(first.next)
-        guard let place, var last = try boundDay(skipping(place, "on")) else { return nil }
+        guard let place = rangeSeparator(first.next, itemAt: start + 1), var last = try boundDay(skipping(place, "on"))
+        else { return nil }
         // "from 1 December until the 23rd"
         if case .date(let from) = first.day, case .inMonth(.day(let day), nil) = last.day {
             let isLater = day > from.day
@@ -40,7 +39,7 @@ extension Reader {
                     month: isLater ? from.month : from.month % 12 + 1, day: day,
                     year: from.year.map { isLater || from.month < 12 ? $0 : $0 + 1 }))
         }
-        if isMonthOnly(start + 1, first.next), isMonthOnly(place, last.next) { return nil }
+        if month(start + 1) != nil, first.next == start + 2, month(place) != nil, last.next == place + 1 { return nil }
         return bounds(first.day, last.day, last.next)
     }
 
@@ -93,6 +92,4 @@ extension Reader {
     private func bounds(_ first: DayReference, _ last: DayReference, _ next: Int) -> KindsFound {
         ([.start(BoundPoint(day: first)), .end(BoundPoint(day: last))], next)
     }
-
-    private func isMonthOnly(_ start: Int, _ end: Int) -> Bool { end == start + 1 && month(start) != nil }
 }

@@ -93,12 +93,7 @@ struct TaskPhrases {
         ranges.append(modifier..<end)
     }
 
-    private mutating func ask(_ range: Range<Int>) {
-        question = .clarify(
-            "task_or_schedule",
-            "Does '\(reader.quote(range))' limit the schedule or describe the task? Put a limit right after the schedule."
-        )
-    }
+    private mutating func ask(_ range: Range<Int>) { question = .taskOrSchedule(reader.quote(range)) }
 
     /// A clause, a participle after a noun ("data *unused*") or any word after a complete object ("tickets *stale*").
     private func beginsModifier(_ index: Int, in part: Range<Int>) -> Bool {

@@ -37,8 +37,7 @@ extension Reader {
         guard isWord(start, "in during"), word(start + 1) == "the", word(start + 3) == "hour",
             case .clock(let clock)? = kind(start + 2), clock.minute == 0, clock.reading == .exact, clock.hour < 24
         else { return nil }
-        let end = WrittenClock(hour: (clock.hour + 1) % 24, minute: 0, reading: .exact)
-        return (Window(from: clock, to: end), start + 4)
+        return (Window(from: clock, to: WrittenClock(hour: (clock.hour + 1) % 24)), start + 4)
     }
 
     private func businessHours(_ start: Int) -> WindowFound? {
@@ -48,9 +47,7 @@ extension Reader {
         guard isWord(during, "business working office work"), isWord(during + 1, "hours hour") else {
             return nil
         }
-        let nine = WrittenClock(hour: 9, minute: 0, reading: .exact)
-        let five = WrittenClock(hour: 17, minute: 0, reading: .exact)
-        return (Window(from: nine, to: five, isBusinessHours: true), during + 2)
+        return (Window(from: WrittenClock(hour: 9), to: WrittenClock(hour: 17), isBusinessHours: true), during + 2)
     }
 
     /// Two clocks joined as a range. Without "from" or "between" one of them must look like a time.
@@ -93,7 +90,7 @@ extension Reader {
         let digits = tokens[index].text.utf8
         let isDashed = isMark(index + 1, "-")
         if isDashed || isMark(index - 1, "-"), digits.count == 4, value <= 2400, value % 100 < 60 {
-            return (WrittenClock(hour: value / 100 % 24, minute: value % 100, reading: .exact), index + 1)
+            return (WrittenClock(hour: value / 100 % 24, minute: value % 100), index + 1)
         }
         let isSpelled = isSpelled(index)
         let isHour =
@@ -109,7 +106,7 @@ extension Reader {
             }
         guard isHour, value <= 24 else { return try clock(index, allowsBareHour: isIntroduced) }
         let isExact = isIntroduced && (value > 12 || value == 0)
-        return (WrittenClock(hour: value, minute: 0, reading: isExact ? .exact : .face), index + 1)
+        return (WrittenClock(hour: value, reading: isExact ? .exact : .face), index + 1)
     }
 
     /// "after 6pm", "before noon", "until 5pm" as ends of the daily stretch, and "from 9am" as its beginning.

@@ -80,7 +80,7 @@ enum WordRole {
         if reader.isWord(index, joints) { return .joint }
         let isNamed =
             reader.isWord(index, names) || reader.unit(index) != nil || Lexicon.frequency(word) != nil
-            || Lexicon.dayPart(word) != nil || Lexicon.clockWord(word) != nil
+            || Lexicon.dayParts[word] != nil || Lexicon.clockWord(word) != nil
             || word.utf8.count > 3 && (Lexicon.weekday(word) != nil || Lexicon.month(word) != nil && word != "march")
         return isNamed ? .name : .thing
     }

@@ -10,13 +10,10 @@ extension Reader {
     func zone(_ start: Int, followsTime: Bool) throws(Refusal) -> ZoneFound? {
         let isBracketed = isMark(start, "(")
         let place = skipping(isBracketed ? start + 1 : start, "in on")
-        let hasPreposition = place > start
         // "…, timezone America/Sao_Paulo"
         let index = skipping(skipping(place, "the"), "timezone tz")
-        guard let found = try zoneCore(index, followsTime: followsTime, hasPreposition: hasPreposition) else {
-            return nil
-        }
-        return (found.identifier, isMark(found.next, ")") && isBracketed ? found.next + 1 : found.next)
+        let found = try zoneCore(index, followsTime: followsTime, hasPreposition: place > start)
+        return found.map { ($0.identifier, isMark($0.next, ")") && isBracketed ? $0.next + 1 : $0.next) }
     }
 
     private func zoneCore(_ index: Int, followsTime: Bool, hasPreposition: Bool) throws(Refusal) -> ZoneFound? {
@@ -56,7 +53,7 @@ extension Reader {
     }
 
     private func abbreviation(_ index: Int, followsTime: Bool) -> ZoneFound? {
-        guard let identifier = ZoneNames.abbreviation(word(index)) else { return nil }
+        guard let identifier = ZoneNames.abbreviations[word(index)] else { return nil }
         // "at 12:30 eat something"
         if isWord(index, Verbs.all), !tokens[index].isCapitalised { return nil }
         let next = afterZoneNoun(index + 1)

@@ -46,11 +46,7 @@ public enum ClassificationReason: String, Hashable, Sendable, CaseIterable {
             && sentences.last.map { !$0.isNegated && $0.range.contains(where: signal.covers) } ?? false
         if isTemporal, !endsWithRequest, sentences.contains(where: \.isNegated) { return .negated }
         if isTemporal, !isRequest, moods.contains(.statement) { return .declarative }
-        switch (isTemporal, isRequest) {
-        case (true, true): return .requestWithTime
-        case (true, false): return .timeWithoutRequest
-        case (false, true): return .requestWithoutTime
-        case (false, false): return .notAScheduleRequest
-        }
+        if isRequest { return isTemporal ? .requestWithTime : .requestWithoutTime }
+        return isTemporal ? .timeWithoutRequest : .notAScheduleRequest
     }
 }

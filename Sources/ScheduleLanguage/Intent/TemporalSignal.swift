@@ -11,7 +11,7 @@ struct TemporalSignal {
         covered = Array(repeating: false, count: reader.count)
         for fragment in fragments where Self.saysWhen(fragment, reader) {
             // "not on Monday" alone denies something, "the movie starts at 8" has a verb: the first word is none of time.
-            let isException = if case .except = fragment.kind { fragment.range.lowerBound == 0 } else { false }
+            let isException = fragment.kind.isException && fragment.range.lowerBound == 0
             let isBare = isException || reader.isWord(fragment.range.lowerBound, "starts begins ends stops")
             cover(isBare ? fragment.range.dropFirst() : fragment.range, reader)
         }
@@ -67,7 +67,7 @@ extension Reader {
         guard word(index).hasSuffix("'s") else { return nil }
         let owner = String(word(index).dropLast(2))
         let isTime =
-            Lexicon.weekday(owner) != nil || Lexicon.unit(owner) != nil || Lexicon.dayPart(owner) != nil
+            Lexicon.weekday(owner) != nil || Lexicon.units[owner] != nil || Lexicon.dayParts[owner] != nil
             || ["today", "tomorrow", "tonight", "yesterday"].contains(owner)
         return isTime ? index + 1 : nil
     }

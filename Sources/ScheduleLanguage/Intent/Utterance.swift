@@ -14,10 +14,8 @@ struct Utterance {
 
     init(reader: Reader, fragments: [Fragment]) {
         self.reader = reader
-        taken = Array(repeating: false, count: reader.count)
-        for fragment in fragments where !fragment.isWeak && !fragment.kind.isRefusal {
-            for index in fragment.range { taken[index] = true }
-        }
+        let said = fragments.filter { !$0.isWeak && !$0.kind.isRefusal }
+        taken = (0..<reader.count).map { index in said.contains { $0.range.contains(index) } }
         // "Concert on Saturday at 8pm, remind me on Friday", "daily reminder at 8"
         let asked = (0..<reader.count).first {
             reader.isWord($0, "remind wake nudge ping") && reader.isWord($0 + 1, "me us")

@@ -27,15 +27,8 @@ enum DayPlan {
 
     /// Months with the same days share a cron; nil are all days.
     private static func grouped(_ months: [(month: Int, days: Set<Int>?)]) -> [CronDays] {
-        var result: [CronDays] = []
-        for (month, days) in months {
-            if let index = result.firstIndex(where: { $0.monthDays == days }) {
-                result[index].months?.insert(month)
-            } else {
-                result.append(CronDays(monthDays: days, months: [month]))
-            }
-        }
-        return result
+        Dictionary(grouping: months, by: \.days).values.sorted { $0[0].month < $1[0].month }
+            .map { CronDays(monthDays: $0[0].days, months: Set($0.map(\.month))) }
     }
 
     /// All days, or days of the week, without some dates: exact where no weekday is involved.
@@ -46,12 +39,9 @@ enum DayPlan {
         guard days.weekdays == nil, !days.exceptDates.contains(where: { $0.holiday != nil || $0.year != nil }) else {
             throw .inexact("days of the week without certain dates")
         }
-        var left: [Int] = []
-        for day in days.exceptMonthDays {
-            guard case .day(let number) = day else {
-                throw .inexact("every day except the last or a certain weekday of the month")
-            }
-            left.append(number)
+        let left = days.exceptMonthDays.compactMap(\.number)
+        guard left.count == days.exceptMonthDays.count else {
+            throw .inexact("every day except the last or a certain weekday of the month")
         }
         var result = grouped(
             (days.months ?? Set(1...12)).sorted().map { month in
@@ -67,16 +57,9 @@ enum DayPlan {
     private static func monthDaysPlan(_ days: DayPattern, from year: Int) throws(Refusal) -> Plan {
         var plan = Plan()
         let months = days.months ?? Set(1...12)
-        var numbers: Set<Int> = []
-        var listed: [MonthDay] = []
-        var ends: Set<Int> = []
-        for day in days.monthDays {
-            switch day {
-            case .day(let number): numbers.insert(number)
-            case .fromEnd(let distance): ends.insert(distance)
-            case .nthWeekday, .businessDay, .nearestWeekday: listed.append(day)
-            }
-        }
+        let numbers = Set(days.monthDays.compactMap(\.number))
+        let ends = Set(days.monthDays.compactMap { if case .fromEnd(let distance) = $0 { distance } else { nil } })
+        let listed = days.monthDays.filter { if case .fromEnd = $0 { false } else { $0.number == nil } }
         if !ends.isEmpty { addEnds(ends, months, from: year, to: &plan.cronDays) }
         if !numbers.isEmpty {
             let longest = months.map { CivilDate.daysInMonth($0, year: 2024) }.max() ?? 0

@@ -7,8 +7,6 @@ enum FloatingHoliday: Hashable, Sendable {
     /// So many days behind the nth such weekday of a month; the last one is -1.
     case behind(Int, nth: Int, weekday: Int, month: Int)
 
-    static let easterSunday = FloatingHoliday.easter(0)
-
     func date(year: Int) -> CivilDate? {
         switch self {
         case .easter(let days): Self.fullMoonSunday(year)?.adding(days: days)

@@ -57,7 +57,7 @@ struct Frame: Sendable {
         guard hasTime, other.hasTime, other.moments.isEmpty, other.dates.isEmpty, other.monthDays == nil else {
             return false
         }
-        let known = other.days?.days ?? (other.dayStep == Amount(count: 1, unit: .day) ? Reader.allDays : [])
+        let known = other.days?.days ?? (other.dayStep == .day ? Reader.allDays : [])
         let own: Set<Int>? = monthDays.map { days in
             Set(days.days.map { if case .nthWeekday(_, let weekday) = $0 { weekday } else { 0 } })
         }

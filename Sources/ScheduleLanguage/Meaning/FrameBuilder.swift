@@ -93,7 +93,7 @@ struct FrameBuilder {
         if kind.isTime, kind.isStep, frame.timeStep != nil { return true }
         if kind.isTime, frame.hasTime, frame.hasDay {
             // "every day at 2am and also at 2pm on Mondays"
-            if frame.dayStep == Amount(count: 1, unit: .day), isGapJoined(index),
+            if frame.dayStep == .day, isGapJoined(index),
                 next(after: index, { $0.isDaysOfWeek }, before: { $0.isTime })
             {
                 return true
@@ -115,7 +115,7 @@ struct FrameBuilder {
             }
         if isOtherSort { return reader.mentions("and plus also", in: gap) }
         guard case .days = kind else { return false }
-        return frame.dayStep == Amount(count: 1, unit: .day) && reader.beginsDeed(gap)
+        return frame.dayStep == .day && reader.beginsDeed(gap)
     }
 
     /// "9am ET and 5pm PT": the second time has a zone of its own.

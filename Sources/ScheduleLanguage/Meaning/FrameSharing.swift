@@ -21,7 +21,7 @@ enum FrameSharing {
             for index in frames.indices where !frames[index].isReplacement {
                 let isOther = frames[index].days?.days.isDisjoint(with: days) ?? false
                 if !isOther { frames[index].exceptions.append(Exception(days: days)) }
-                if !frames[index].hasDay { frames[index].dayStep = Amount(count: 1, unit: .day) }
+                if !frames[index].hasDay { frames[index].dayStep = Amount.day }
             }
         }
     }
@@ -93,10 +93,8 @@ enum FrameSharing {
     }
 
     private static func shareZones(_ frames: inout [Frame]) {
-        guard let zone = frames.compactMap(\.zone).last else { return }
-        for index in frames.indices where frames[index].zone == nil && !frames[index].isInOwnZone {
-            frames[index].zone = zone
-        }
+        let zone = frames.compactMap(\.zone).last
+        for index in frames.indices where !frames[index].isInOwnZone { frames[index].zone = frames[index].zone ?? zone }
     }
 
     /// Bounds at the end of a prompt are meant for all of it.

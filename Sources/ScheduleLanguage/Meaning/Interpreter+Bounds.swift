@@ -77,30 +77,21 @@ extension Interpreter {
         }
         guard date >= calendar.today else { throw .past }
         if let clock = point.clock { return CivilDateTime(date: date, hour: clock.hour, minute: clock.minute) }
-        let isExclusive = !point.isInclusive || isStartOfPeriod(point.day)
+        // "until next month", "until 2027": the period that is named is not in.
+        let isExclusive =
+            switch point.day {
+            case .startOf?, .inNamedMonth(.day(1), 1, _?)?: true
+            default: !point.isInclusive
+            }
         return CivilDateTime(date: isExclusive ? date.adding(days: -1) : date, hour: 23, minute: 59)
     }
 
-    /// "until next month", "until 2027": the period that is named is not in.
-    private func isStartOfPeriod(_ day: DayReference?) -> Bool {
-        switch day {
-        case .startOf?: true
-        case .inNamedMonth(.day(1), 1, let year?)?: year > 0
-        default: false
-        }
-    }
-
     func instant(of stamp: WrittenTimestamp) throws(Refusal) -> Instant {
-        guard
-            let local = CivilDateTime(
-                year: stamp.year, month: stamp.month, day: stamp.day, hour: stamp.hour, minute: stamp.minute,
-                second: stamp.second)
-        else { throw .impossibleDate("\(stamp.year)-\(stamp.month)-\(stamp.day) \(stamp.hour):\(stamp.minute)") }
-        guard let offset = stamp.offsetSeconds else {
-            return try calendar.instant(local.date, minute: stamp.hour * 60 + stamp.minute)
-                + .seconds(Int64(stamp.second))
-        }
-        let seconds = local.date.daysSinceEpoch * 86_400 + stamp.hour * 3600 + stamp.minute * 60 + stamp.second
-        return Instant(seconds: Int64(seconds - offset))
+        let clock = stamp.clock
+        guard let date = stamp.date.year.flatMap(stamp.date.date),
+            let local = CivilDateTime(date: date, hour: clock.hour, minute: clock.minute, second: clock.second)
+        else { throw .impossibleDate("\(stamp.date.written) \(clock.hour):\(clock.minute)") }
+        if let offset = stamp.offsetSeconds { return Instant(seconds: local.clockSeconds - Int64(offset)) }
+        return try calendar.instant(date, minute: clock.minuteOfDay) + .seconds(Int64(clock.second))
     }
 }

@@ -184,13 +184,16 @@ extension Interpreter {
 }
 
 extension MonthDay {
-    /// Whether it counts from the end of the month.
-    var isFromEnd: Bool {
+    var number: Int? { if case .day(let number) = self { number } else { nil } }
+
+    /// The place among such days of the month: 1 is the first, -1 the last.
+    var rank: Int? {
         switch self {
-        case .fromEnd: true
-        case .nthWeekday(let rank, _): rank < 0
-        case .businessDay(let rank): rank < 0
-        case .day, .nearestWeekday: false
+        case .fromEnd(let distance): -distance - 1
+        case .nthWeekday(let rank, _), .businessDay(let rank): rank
+        case .day, .nearestWeekday: nil
         }
     }
+
+    var isFromEnd: Bool { rank ?? 0 < 0 }
 }

@@ -104,6 +104,7 @@ extension Interpreter {
         // The week ends when work does; a month ends with a day.
         let isEndOfDay = references.contains { if case .endOf(.week, _) = $0 { true } else { false } }
         let minutes = try clockMinutes(defaultMinute: isEndOfDay ? 17 * 60 : Self.defaultMinute)
+        let isTonight = frame.dayParts == [.night] || frame.dayParts == [.evening]
         var result: [Instant] = []
         for minute in minutes {
             if references.isEmpty {
@@ -122,6 +123,4 @@ extension Interpreter {
         }
         return result
     }
-
-    private var isTonight: Bool { frame.dayParts == [.night] || frame.dayParts == [.evening] }
 }

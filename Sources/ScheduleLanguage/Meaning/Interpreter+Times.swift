@@ -56,7 +56,7 @@ extension Interpreter {
                 return 0
             }
             if part == .night, frame.moments == [.daysAhead(0)] { return 20 * 60 }
-            return part.defaultHour * 60
+            return part.rawValue * 60
         }
     }
 
@@ -109,7 +109,7 @@ extension Interpreter {
         let clocks = try clockMinutes()
         if clocks.count == 1, frame.start?.day != nil, frame.start?.clock == nil {
             // "every hour starting tomorrow at 9am"
-            frame.start?.clock = WrittenClock(hour: clocks[0] / 60, minute: clocks[0] % 60, reading: .exact)
+            frame.start?.clock = WrittenClock(hour: clocks[0] / 60, minute: clocks[0] % 60)
             frame.times = []
             return try steppedMinutes()
         }
@@ -149,7 +149,7 @@ extension Interpreter {
         guard hours > 0, hours <= 24, 24 % hours == 0 || (hours < 24 && windowStart != nil) else {
             throw .inexact("every \(hours) hours")
         }
-        let start = windowStart ?? WrittenClock(hour: 0, minute: 0, reading: .exact)
+        let start = windowStart ?? WrittenClock(hour: 0)
         let minutes = frame.minutes.isEmpty ? [start.minute] : frame.minutes
         var result = MinutesOfDay()
         let first = hours == 1 ? 0 : start.hour

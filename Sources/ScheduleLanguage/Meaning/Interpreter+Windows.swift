@@ -14,9 +14,8 @@ extension Interpreter {
             windows = [Window(from: start, to: frame.end?.day == nil ? frame.end?.clock : nil)]
         }
         guard !windows.isEmpty else { return minutes }
-        var allowed = MinutesOfDay()
-        for window in windows { allowed = allowed.union(try range(window)) }
-        let result = minutes.intersection(allowed)
+        let allowed = try windows.map(range)
+        let result = MinutesOfDay(minutes.minutes.filter { minute in allowed.contains { $0.contains(minute) } })
         guard !result.isEmpty else { throw .clarify("empty_window", "No run falls into that time of day.") }
         return result
     }
@@ -37,9 +36,8 @@ extension Interpreter {
             frame.windows[index] = try settled(frame.windows[index], part: frame.dayParts.first)
         }
         for index in frame.exceptions.indices {
-            if let window = frame.exceptions[index].window {
-                frame.exceptions[index].window = try settled(window, part: nil)
-            }
+            guard let window = frame.exceptions[index].window else { continue }
+            frame.exceptions[index].window = try settled(window, part: nil)
         }
     }
 

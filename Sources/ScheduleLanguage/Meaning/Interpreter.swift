@@ -48,7 +48,7 @@ struct Interpreter {
         // "the 4th day next week"
         if frame.period?.unit == .week, frame.monthDays != nil, frame.days == nil { throw .twoDays }
         // "every day at 6 and at 18 on Sunday"
-        if frame.dayStep == Amount(count: 1, unit: .day), let days = frame.days, days.habit == .single, !days.isGroup {
+        if frame.dayStep == .day, let days = frame.days, days.habit == .single, !days.isGroup {
             throw .clarify("two_days", "Every day, or only on the day that is named? Both were said.")
         }
         if let runs = frame.runs, runs < 1 || runs > 1000 {
@@ -78,7 +78,7 @@ struct Interpreter {
             return false
         }
         // "January 20 to 22, daily": those days, once.
-        if !frame.dates.isEmpty, frame.dayStep == Amount(count: 1, unit: .day), !frame.isYearly {
+        if !frame.dates.isEmpty, frame.dayStep == .day, !frame.isYearly {
             guard frame.dates.count > 1 else { throw .onceOrRepeating }
             return false
         }
@@ -99,7 +99,7 @@ struct Interpreter {
         if frame.runs != nil {
             throw .clarify("interval_not_said", "So many times, but how often? Say for example 'every day'.")
         }
-        if !frame.dates.isEmpty { return try datesRecur() }
+        if !frame.dates.isEmpty { return datesRecur() }
         if let days = frame.days { return try singleDaysRecur(days) }
         if frame.monthDays != nil { return false }
         if frame.months != nil {
@@ -131,8 +131,7 @@ struct Interpreter {
     }
 
     /// "on the 1st of March, June and September" is a yearly plan; single dates are not.
-    private func datesRecur() throws(Refusal) -> Bool {
-        if frame.days?.habit == .always { return true }
+    private func datesRecur() -> Bool {
         let isPlan =
             frame.dates.count > 1 && Set(frame.dates.map(\.day)).count == 1
             && frame.dates.allSatisfy { $0.year == nil && $0.holiday == nil }

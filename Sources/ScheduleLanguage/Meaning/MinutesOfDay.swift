@@ -1,7 +1,6 @@
 /// A set of minutes of the day: any schedule within a day, exactly.
 public struct MinutesOfDay: Hashable, Sendable {
-    /// Bit `m` of hour `h`: the minute `h:m`.
-    private(set) var hours: [UInt64] = Array(repeating: 0, count: 24)
+    private var isSet = [Bool](repeating: false, count: 1440)
 
     public init() {}
 
@@ -9,42 +8,24 @@ public struct MinutesOfDay: Hashable, Sendable {
 
     /// Inserts a minute since midnight; others are left out.
     public mutating func insert(_ minute: Int) {
-        guard (0..<1440).contains(minute) else { return }
-        hours[minute / 60] |= 1 << UInt64(minute % 60)
+        if isSet.indices.contains(minute) { isSet[minute] = true }
     }
 
-    func contains(_ minute: Int) -> Bool {
-        (0..<1440).contains(minute) && hours[minute / 60] & 1 << UInt64(minute % 60) != 0
-    }
+    func contains(_ minute: Int) -> Bool { isSet.indices.contains(minute) && isSet[minute] }
 
-    func union(_ other: MinutesOfDay) -> MinutesOfDay { combined(other) { $0 | $1 } }
-    func intersection(_ other: MinutesOfDay) -> MinutesOfDay { combined(other) { $0 & $1 } }
-    func subtracting(_ other: MinutesOfDay) -> MinutesOfDay { combined(other) { $0 & ~$1 } }
+    func subtracting(_ other: MinutesOfDay) -> MinutesOfDay { MinutesOfDay(minutes.filter { !other.contains($0) }) }
 
-    private func combined(_ other: MinutesOfDay, _ operation: (UInt64, UInt64) -> UInt64) -> MinutesOfDay {
-        var result = self
-        for hour in 0..<24 { result.hours[hour] = operation(hours[hour], other.hours[hour]) }
-        return result
-    }
+    public var isEmpty: Bool { !isSet.contains(true) }
 
-    public var isEmpty: Bool { hours.allSatisfy { $0 == 0 } }
-
-    public var count: Int { hours.reduce(0) { $0 + $1.nonzeroBitCount } }
+    public var count: Int { isSet.count { $0 } }
 
     /// Minutes since midnight, ascending.
-    public var minutes: [Int] { (0..<1440).filter(contains) }
+    public var minutes: [Int] { isSet.indices.filter { isSet[$0] } }
 
     /// The hours that share a set of minutes, by their first hour: one cron each says all of it.
     var groups: [(minutes: [Int], hours: [Int])] {
-        var result: [(mask: UInt64, hours: [Int])] = []
-        for hour in 0..<24 where hours[hour] != 0 {
-            if let index = result.firstIndex(where: { $0.mask == hours[hour] }) {
-                result[index].hours.append(hour)
-            } else {
-                result.append((hours[hour], [hour]))
-            }
-        }
-        return result.map { group in ((0..<60).filter { group.mask & 1 << UInt64($0) != 0 }, group.hours) }
+        let hours = Dictionary(grouping: 0..<24) { hour in (0..<60).filter { isSet[hour * 60 + $0] } }
+        return hours.filter { !$0.key.isEmpty }.map { ($0.key, $0.value) }.sorted { $0.hours[0] < $1.hours[0] }
     }
 
     /// From the first minute up to but without the last; wraps past midnight.

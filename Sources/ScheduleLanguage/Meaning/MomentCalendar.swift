@@ -101,26 +101,14 @@ struct MomentCalendar {
 
     /// The first day of a period. Weeks start on Monday.
     func start(of unit: TimeUnit, ahead: Int) -> CivilDate {
-        let months: Int
-        switch unit {
-        case .week: return today.adding(days: 7 * ahead - (today.weekday + 6) % 7)
-        case .month: months = ahead
-        case .quarter: months = ahead * 3 - (today.month - 1) % 3
-        case .year: months = ahead * 12 - (today.month - 1)
-        case .second, .minute, .hour, .day: return today.adding(days: ahead)
-        }
-        return today.adding(days: 1 - today.day).adding(months: months)
+        if unit == .week { return today.adding(days: 7 * ahead - (today.weekday + 6) % 7) }
+        guard let months = unit.months else { return today.adding(days: ahead) }
+        return today.adding(days: 1 - today.day).adding(months: ahead * months - (today.month - 1) % months)
     }
 
     func adding(_ amount: Amount, to date: CivilDate) throws(Refusal) -> CivilDate {
         guard amount.count < 10_000 else { throw .clarify("too_far", "That is too far in the future.") }
-        switch amount.unit {
-        case .day: return date.adding(days: amount.count)
-        case .week: return date.adding(days: 7 * amount.count)
-        case .month: return date.adding(months: amount.count)
-        case .quarter: return date.adding(months: 3 * amount.count)
-        case .year: return date.adding(months: 12 * amount.count)
-        case .second, .minute, .hour: return date
-        }
+        if let months = amount.unit.months { return date.adding(months: months * amount.count) }
+        return amount.unit < .day ? date : date.adding(days: amount.unit == .week ? 7 * amount.count : amount.count)
     }
 }

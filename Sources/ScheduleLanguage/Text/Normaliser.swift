@@ -31,7 +31,8 @@ enum Normaliser {
             case 0x60: "'"
             case ..<0x80: String(scalar)
             case 0xFF01...0xFF5E: character(value - 0xFEE0)
-            case 0x1D400...0x1D6A3: mathematicalLetter(value - 0x1D400)
+            // The mathematical alphabets repeat A to Z, a to z.
+            case 0x1D400...0x1D6A3: character(((value - 0x1D400) % 52 < 26 ? 0x41 : 0x61) + (value - 0x1D400) % 26)
             case 0x1D7CE...0x1D7FF: character(0x30 + (value - 0x1D7CE) % 10)
             case 0x2080...0x2089: character(0x30 + value - 0x2080)
             case 0x00C0...0x017F where latinBases[Int(value - 0x00C0)] != UInt8(ascii: "."):
@@ -47,12 +48,6 @@ enum Normaliser {
     }
 
     private static func character(_ value: UInt32) -> String? { Unicode.Scalar(value).map { String($0) } }
-
-    /// The mathematical alphabets repeat A to Z, a to z.
-    private static func mathematicalLetter(_ offset: UInt32) -> String? {
-        let place = offset % 52
-        return character(place < 26 ? 0x41 + place : 0x61 + place - 26)
-    }
 
     private static let single: [UInt32: String] = [
         0x00B9: "1", 0x00B2: "2", 0x00B3: "3", 0x2070: "0", 0x2074: "4", 0x2075: "5", 0x2076: "6", 0x2077: "7",

@@ -56,6 +56,8 @@ struct Amount: Hashable, Sendable {
     var count: Int
     var unit: TimeUnit
 
+    static let day = Amount(count: 1, unit: .day)
+
     /// "1 day", "90 minutes"
     var words: String { "\(count) \(unit.word)\(count == 1 ? "" : "s")" }
 
@@ -79,9 +81,9 @@ struct WrittenClock: Hashable, Sendable {
 
     /// 0 to 23 once checked; more when the prompt says something impossible.
     var hour: Int
-    var minute: Int
+    var minute = 0
     var second = 0
-    var reading: Reading
+    var reading = Reading.exact
     /// Whether am or pm was written (or noon, midnight).
     var hasMeridiem = false
 
@@ -91,12 +93,8 @@ struct WrittenClock: Hashable, Sendable {
 
 /// A date and time as in ISO 8601; the offset is nil where none is written.
 struct WrittenTimestamp: Hashable, Sendable {
-    var year: Int
-    var month: Int
-    var day: Int
-    var hour: Int
-    var minute: Int
-    var second: Int
+    var date: CalendarDay
+    var clock: WrittenClock
     var offsetSeconds: Int?
 }
 
@@ -113,6 +111,9 @@ enum TimeUnit: Comparable, Sendable {
         case .day, .week, .month, .quarter, .year: nil
         }
     }
+
+    /// Months, or nil for what is shorter than one.
+    var months: Int? { [.month: 1, .quarter: 3, .year: 12][self] }
 
     /// The English word for one.
     var word: String { "\(self)" }

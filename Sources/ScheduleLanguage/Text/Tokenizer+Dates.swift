@@ -4,38 +4,36 @@ extension Tokenizer {
         guard year.count == 4, has("-/", at: year.end), let month = digits(year.end + 1), month.count <= 2,
             byte(month.end) == byte(year.end), let day = digits(month.end + 1), day.count <= 2
         else { return false }
-        var stamp = WrittenTimestamp(
-            year: year.value, month: month.value, day: day.value, hour: 0, minute: 0, second: 0)
-        if has("t", at: day.end), let end = readTime(day.end + 1, into: &stamp) {
-            add(.timestamp(stamp), at..<end)
-            return true
-        }
+        let date = CalendarDay(month: month.value, day: day.value, year: year.value)
+        if has("t", at: day.end), readTimestamp(day.end + 1, on: date) { return true }
         guard isBoundary(day.end) else { return false }
         add(.date(year: year.value, month: month.value, day: day.value), at..<day.end)
         return true
     }
 
-    /// `06:30`, `06:30:15.123Z`, `06:30+02:00`; gives the place behind it.
-    private func readTime(_ start: Int, into stamp: inout WrittenTimestamp) -> Int? {
-        guard let hour = digits(start), hour.count == 2, has(":", at: hour.end),
-            let minute = digits(hour.end + 1), minute.count == 2
-        else { return nil }
-        (stamp.hour, stamp.minute) = (hour.value, minute.value)
-        var stop = minute.end
-        if has(":", at: stop), let second = digits(stop + 1), second.count == 2 {
-            stamp.second = second.value
-            stop = second.end
-            if has(".", at: stop), let fraction = digits(stop + 1) { stop = fraction.end }
-        }
-        if let offset = offset(at: stop) { (stamp.offsetSeconds, stop) = offset }
-        return isBoundary(stop) ? stop : nil
+    /// `06:30`, `06:30:15.123Z`, `06:30+02:00`
+    private mutating func readTimestamp(_ start: Int, on date: CalendarDay) -> Bool {
+        guard let hour = digits(start), hour.count == 2, let minute = pair(after: hour.end) else { return false }
+        let second = pair(after: minute.end)
+        var stop = (second ?? minute).end
+        if second != nil, has(".", at: stop), let fraction = digits(stop + 1) { stop = fraction.end }
+        let offset = offset(at: stop)
+        guard isBoundary(offset?.end ?? stop) else { return false }
+        let clock = WrittenClock(hour: hour.value, minute: minute.value, second: second?.value ?? 0)
+        add(.timestamp(.init(date: date, clock: clock, offsetSeconds: offset?.seconds)), at..<(offset?.end ?? stop))
+        return true
+    }
+
+    /// A colon and two digits.
+    func pair(after index: Int) -> Digits? {
+        has(":", at: index) ? digits(index + 1).flatMap { $0.count == 2 ? $0 : nil } : nil
     }
 
     /// `Z`, `+02:00`, `-0500`
     private func offset(at index: Int) -> (seconds: Int, end: Int)? {
         if has("z", at: index), isBoundary(index + 1) { return (0, index + 1) }
         guard has("+-", at: index), var figures = digits(index + 1) else { return nil }
-        if figures.count == 2, has(":", at: figures.end), let minute = digits(figures.end + 1), minute.count == 2 {
+        if figures.count == 2, let minute = pair(after: figures.end) {
             figures = Digits(value: figures.value * 100 + minute.value, end: minute.end, count: 4)
         }
         guard figures.count == 4 else { return nil }

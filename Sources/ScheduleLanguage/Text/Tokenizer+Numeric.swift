@@ -2,7 +2,7 @@
 extension Tokenizer {
     /// Tries the forms from the longest to the shortest.
     mutating func readNumeric() {
-        if has(":", at: at) { return readMinuteMark() }
+        if has(":", at: at) { return pair(after: at).map { add(.minuteMark($0.value), at..<$0.end) } ?? () }
         if let first = digits(at),
             readCompactDate(first) || readTimestampOrDate(first) || readNamedMonthDate(first)
                 || readSeparatedDate(first) || readClock(first) || readBareClock(first) || readOrdinal(first)
@@ -31,10 +31,6 @@ extension Tokenizer {
         return Digits(value: value, end: stop, count: stop - index)
     }
 
-    private mutating func readMinuteMark() {
-        if let minute = digits(at + 1), minute.count == 2 { add(.minuteMark(minute.value), at..<minute.end) }
-    }
-
     // MARK: Clocks
 
     /// `9:30`, `09:30:15`, `9:30pm`, `25:00` (a clock, but no time of day); `5.30pm`; `17h30`.
@@ -44,10 +40,7 @@ extension Tokenizer {
         var stop = minute.end
         switch Unicode.Scalar(byte(hour.end)) {
         case ":":
-            if has(":", at: stop), let second = digits(stop + 1), second.count == 2 {
-                clock.second = second.value
-                stop = second.end
-            }
+            if let second = pair(after: stop) { (clock.second, stop) = (second.value, second.end) }
             if has("0", at: at) || hour.value > 12 { clock.reading = .exact }
         case "." where minute.value < 60:
             if has("h", at: stop), isBoundary(stop + 1) {
@@ -70,7 +63,7 @@ extension Tokenizer {
     private mutating func readBareClock(_ number: Digits) -> Bool {
         let (hour, minute) = number.count > 2 ? (number.value / 100, number.value % 100) : (number.value, 0)
         if has("z", at: number.end), isBoundary(number.end + 1), number.count == 4 || number.count == 2 && hour < 24 {
-            add(.clock(WrittenClock(hour: hour, minute: minute, reading: .exact)), at..<number.end)
+            add(.clock(WrittenClock(hour: hour, minute: minute)), at..<number.end)
             return true
         }
         guard number.count <= 4, meridiem(at: number.end) != nil else { return false }

@@ -33,7 +33,7 @@ enum CompoundWords {
         guard tokens[index].kind == .word, next < tokens.count, tokens[next].kind == .word else { return false }
         let (first, second) = (tokens[index].text, tokens[next].text)
         if second == "numbered" || phrases[first]?.contains(second) == true { return true }
-        guard let hour = Lexicon.number(first), (1...12).contains(hour) else { return false }
+        guard let hour = Lexicon.numbers[first], (1...12).contains(hour) else { return false }
         let isInterval = index > 0 && ["every", "each"].contains(tokens[index - 1].text)
         return !isInterval && ["fifteen", "thirty", "forty", "fifty", "oh"].contains(second)
     }

@@ -12,31 +12,22 @@ enum Lexicon {
     /// 1 to 12.
     static func month(_ word: String) -> Int? { EnglishNames.months[word] }
 
-    static func unit(_ word: String) -> TimeUnit? { units[word] }
-
     /// Units as they may follow digits without a space.
     static func unitSuffix(_ word: String) -> TimeUnit? { suffixes[word] ?? units[word] }
 
-    static func number(_ word: String) -> Int? { numbers[word] }
-
     static func ordinal(_ word: String) -> Int? { EnglishNames.ordinals[word] }
-
-    static func dayPart(_ word: String) -> DayPart? { dayParts[word] }
 
     /// Noon, midnight and their like.
     static func clockWord(_ word: String) -> WrittenClock? {
-        guard let hour = clockWords[word] else { return nil }
-        return WrittenClock(hour: hour, minute: 0, reading: .exact, hasMeridiem: true)
+        clockWords[word].map { WrittenClock(hour: $0, hasMeridiem: true) }
     }
 
     /// Adverbs and adjectives of frequency: "daily", "hourly", "fortnightly".
-    static func frequency(_ word: String) -> Amount? {
-        frequencies[word].map { Amount(count: $0.count, unit: $0.unit) }
-    }
+    static func frequency(_ word: String) -> Amount? { frequencies[word].map(Amount.init) }
 
     private static let weekdays = EnglishNames.weekdays.merging(EnglishNames.weekdayAbbreviations) { day, _ in day }
 
-    private static let units: [String: TimeUnit] = [
+    static let units: [String: TimeUnit] = [
         "second": .second, "seconds": .second, "sec": .second, "secs": .second, "minute": .minute, "minutes": .minute,
         "min": .minute, "mins": .minute, "hour": .hour, "hours": .hour, "hr": .hour, "hrs": .hour, "day": .day,
         "days": .day, "week": .week, "weeks": .week, "wk": .week, "wks": .week, "month": .month, "months": .month,
@@ -48,9 +39,9 @@ enum Lexicon {
         "s": .second, "m": .minute, "h": .hour, "d": .day, "w": .week, "mo": .month, "mos": .month, "y": .year,
     ]
 
-    private static let numbers = EnglishNames.numbers.merging(["zero": 0, "fourty": 40, "dozen": 12]) { $1 }
+    static let numbers = EnglishNames.numbers.merging(["zero": 0, "fourty": 40, "dozen": 12]) { $1 }
 
-    private static let dayParts: [String: DayPart] = [
+    static let dayParts: [String: DayPart] = [
         "morning": .morning, "mornings": .morning, "afternoon": .afternoon, "afternoons": .afternoon,
         "evening": .evening, "evenings": .evening, "eve": .evening, "night": .night, "nights": .night, "nite": .night,
         "nighttime": .night, "daytime": .afternoon, "arvo": .afternoon, "arvos": .afternoon,
@@ -71,19 +62,12 @@ enum Lexicon {
     ]
 }
 
-/// A stretch of the day that people name instead of an hour.
-enum DayPart: Hashable, Sendable {
-    case morning, afternoon, evening, night
-
-    /// The hour that stands for it when none is said.
-    ///
-    /// Documented: schedule-language 3 for the morning (the default time, 09:00); the rest is common usage.
-    var defaultHour: Int {
-        switch self {
-        case .morning: 9
-        case .afternoon: 15
-        case .evening: 18
-        case .night: 21
-        }
-    }
+/// A stretch of the day that people name instead of an hour. The raw value is the hour assumed when none is said.
+///
+/// Documented: schedule-language 3 for the morning (the default time, 09:00); the rest is common usage.
+enum DayPart: Int, Sendable {
+    case morning = 9
+    case afternoon = 15
+    case evening = 18
+    case night = 21
 }

@@ -27,16 +27,16 @@ enum NumberWords {
         if first == "half", word(index + 1) == "a", word(index + 2) == "dozen" { return (.number(6), index + 3) }
         // "zero nine hundred", "oh six hundred hours"
         if ["zero", "oh", "o"].contains(first), word(index + 2) == "hundred",
-            let hour = Lexicon.number(word(index + 1)), (0...9).contains(hour)
+            let hour = Lexicon.numbers[word(index + 1)], (0...9).contains(hour)
         {
-            return (.clock(WrittenClock(hour: hour, minute: 0, reading: .exact)), index + 3)
+            return (.clock(WrittenClock(hour: hour)), index + 3)
         }
-        guard let value = Lexicon.number(first) else { return nil }
+        guard let value = Lexicon.numbers[first] else { return nil }
         if value >= 20, value % 10 == 0 {
             // The "five" of "twenty five", also behind a hyphen.
             let next = index + 1 < tokens.count && tokens[index + 1].isHyphen ? index + 2 : index + 1
             let last = word(next)
-            if let units = Lexicon.number(last), (1...9).contains(units) { return (.number(value + units), next + 1) }
+            if let units = Lexicon.numbers[last], (1...9).contains(units) { return (.number(value + units), next + 1) }
             if let units = last == "second" ? 2 : Lexicon.ordinal(last), (1...9).contains(units) {
                 return (.ordinal(value + units), next + 1)
             }

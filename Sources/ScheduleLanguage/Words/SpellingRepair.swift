@@ -38,7 +38,7 @@ enum SpellingRepair {
     /// "ever day" lacks a letter; "ever since" does not.
     private static func beginsInterval(_ token: Token?) -> Bool {
         switch token?.kind {
-        case .word?: token.map { Lexicon.unit($0.text) != nil || Lexicon.weekday($0.text) != nil } ?? false
+        case .word?: token.map { Lexicon.units[$0.text] != nil || Lexicon.weekday($0.text) != nil } ?? false
         case .number?, .ordinal?: true
         default: false
         }
@@ -56,7 +56,7 @@ enum SpellingRepair {
     private static func repair(_ word: String, behind token: Token?) -> String? {
         if let repaired = repair(word) { return repaired }
         guard let token else { return nil }
-        var countsUnits = ["every", "each", "other"].contains(token.text) || Lexicon.number(token.text) != nil
+        var countsUnits = ["every", "each", "other"].contains(token.text) || Lexicon.numbers[token.text] != nil
         if case .number = token.kind { countsUnits = true }
         guard countsUnits else { return nil }
         let candidates = units.filter { $0.first == word.utf8.first }
@@ -90,8 +90,8 @@ enum SpellingRepair {
 
     private static func isKnown(_ word: String) -> Bool {
         lookalikes.contains(word) || vocabulary.contains { $0.elementsEqual(word.utf8) } || Lexicon.weekday(word) != nil
-            || Lexicon.month(word) != nil || Lexicon.unit(word) != nil || Lexicon.number(word) != nil
-            || Lexicon.ordinal(word) != nil || Lexicon.dayPart(word) != nil || Lexicon.frequency(word) != nil
+            || Lexicon.month(word) != nil || Lexicon.units[word] != nil || Lexicon.numbers[word] != nil
+            || Lexicon.ordinal(word) != nil || Lexicon.dayParts[word] != nil || Lexicon.frequency(word) != nil
     }
 
     /// How many slips a word of that length may have; none when the lengths differ too much.

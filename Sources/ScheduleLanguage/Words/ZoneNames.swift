@@ -10,21 +10,15 @@ enum ZoneNames {
         return spelled.contains("/") && Zone(identifier: spelled) != nil ? spelled : nil
     }
 
-    /// A word or words that name a zone by themselves: "utc", "pst", "eastern".
-    static func abbreviation(_ word: String) -> String? { abbreviations[word] }
-
     /// A place whose name means its time: "london", "new york".
     static func place(_ words: String) -> String? { cities[words] ?? places[words] }
 
     /// The zone that is always so far ahead of UTC, where the IANA database has one.
     static func fixed(offsetMinutes: Int) -> String? {
         if offsetMinutes == 0 { return "UTC" }
-        if offsetMinutes % 60 == 0, (-12...14).contains(offsetMinutes / 60) {
-            // The names of this area have the sign of POSIX: Etc/GMT-2 is two hours ahead.
-            let hours = offsetMinutes / 60
-            return hours > 0 ? "Etc/GMT-\(hours)" : "Etc/GMT+\(-hours)"
-        }
-        return fractional[offsetMinutes]
+        guard offsetMinutes % 60 == 0, (-12...14).contains(offsetMinutes / 60) else { return fractional[offsetMinutes] }
+        // The names of this area have the sign of POSIX: Etc/GMT-2 is two hours ahead.
+        return "Etc/GMT\(offsetMinutes > 0 ? "-" : "+")\(abs(offsetMinutes / 60))"
     }
 
     /// Zones without summer time at fractional offsets.
@@ -36,12 +30,7 @@ enum ZoneNames {
     private static func capitalised(_ part: String) -> String {
         if let fixed = spellings[part] { return fixed }
         if part.hasPrefix("gmt") { return part.uppercased() }
-        var result = ""
-        for character in part {
-            let isStart = result.last.map { "_-+".contains($0) } ?? true
-            result += isStart ? character.uppercased() : String(character)
-        }
-        return result
+        return zip("_" + part, part).map { "_-+".contains($0) ? $1.uppercased() : String($1) }.joined()
     }
 
     /// Parts that are not written with capitals at the start of each word only.
@@ -51,7 +40,8 @@ enum ZoneNames {
         "dumontdurville": "DumontDUrville", "mcmurdo": "McMurdo",
     ]
 
-    private static let abbreviations = EnglishNames.zones.merging([
+    /// Words that name a zone by themselves: "utc", "pst", "eastern".
+    static let abbreviations = EnglishNames.zones.merging([
         "zulu": "UTC", "eastern": "America/New_York", "central": "America/Chicago", "mountain": "America/Denver",
         "pacific": "America/Los_Angeles",
     ]) { $1 }
