@@ -9,7 +9,7 @@ import Testing
         ("every day at 6am", "0 6 * * *"), ("every Monday at 9am", "0 9 * * 1"), ("every hour", "0 * * * *"),
         ("every 15 minutes", "*/15 * * * *"), ("on the 1st of every month at 8am", "0 8 1 * *"),
         ("at 5pm on weekdays", "0 17 * * 1-5"), ("daily at noon", "0 12 * * *"), ("every night at 2am", "0 2 * * *"),
-        ("hourly", "0 * * * *"),
+        ("hourly", "0 * * * *"), ("each Friday at 4pm", "0 16 * * 5"),
     ]
 
     /// NOUN and ADJ stand for invented words, so that no word list can pass.
@@ -26,12 +26,21 @@ import Testing
         list NOUNs ending in 3 days|bill NOUNs whose NOUN is today|delete the NOUNs that were ADJed in December
         send a list of NOUNs ADJing in the next 7 days|email last week's NOUNs|text NOUNs with a NOUN tomorrow
         print the NOUN for next week|send the NOUNs for March|flag NOUNs ADJ since 6am
+        bill NOUNs on the annual plan|email the quarterly NOUNs|test the Friday NOUN|email the Friday 5pm NOUN
+        review the June 5 NOUN|email NOUNs on the Friday NOUN|check the daily, weekly and monthly NOUNs
+        text NOUNs with a NOUN at 10am tomorrow|check NOUNs from last Friday
+        compile the NOUN for Q3 2025|export NOUNs from January 2026|review the NOUNs in 2025
+        ping the NOUN unless the NOUN ADJed in the last hour|ping the NOUN unless the NOUN is ADJ
+        ping the NOUN as long as the NOUN ADJed in the past 2 days|ping me except when the NOUN ADJed yesterday
         """
     private static let unclearTasks = """
         archive NOUN ADJ for 14 days|close the NOUNs ADJ for 14 days|close NOUNs in NOUN for 3 days
         cancel NOUNs ADJed before 5pm|list NOUNs ADJed on weekends|email NOUNs who ADJed in until June
         count NOUNs ADJed between 9am and 5pm|list NOUNs due on Friday|send the NOUN for the next 7 days
         list NOUNs with NOUNs in April|list NOUNs on NOUN until April 10|delete NOUNs from January
+        email NOUNs ADJed monthly|email NOUNs who ADJ annually|list the NOUNs at 10am tomorrow
+        pay weekend NOUNs|email NOUNs with NOUNs for Saturday|confirm the NOUN at 3pm tomorrow
+        prepare for the NOUN on June 5|check NOUNs for the NOUN in June|remind me of the NOUN at 10am tomorrow
         """
 
     /// The crons and end dates of the jobs, or the decision. It is Tuesday, 10 March 2026.
@@ -59,6 +68,18 @@ import Testing
                     if isClear { #expect(classify(prompt).decision == .allow, "\(prompt)") }
                 }
             }
+        }
+    }
+
+    @Test(arguments: [
+        "unless it is Sunday", "provided it is a weekday", "if it is December", "unless today is the 1st",
+        "if the build passed in the last hour and it is Monday", "unless yesterday was a holiday",
+    ]) func aConditionOnTheCalendarIsNotDropped(condition: String) {
+        for task in ["ping the team", "close tickets stale for 14 days"] {
+            for prompt in [
+                "\(task) \(condition) every day at 6am", "every day at 6am, \(task) \(condition)",
+                "\(task) every day at 6am \(condition)",
+            ] { #expect(reading(prompt) == "clarify", "\(prompt)") }
         }
     }
 
@@ -101,6 +122,19 @@ import Testing
         ("remind me tomorrow that the meeting moved from", "0 9 11 3 * to 2026-03-11"),
         ("2nd fri of feb 2027", "0 9 12 2 * to 2027-02-12"),
         ("3rd thursday this september", "0 9 17 9 * to 2026-09-17"),
+        ("Ash Wednesday at 7am", "clarify"), ("Super Bowl Sunday at 5pm", "clarify"), ("Pancake Tuesday", "clarify"),
+        ("Text the choir Blorzim Sunday at 8am", "clarify"), ("Call Anna Friday at 5pm", "0 17 13 3 * to 2026-03-13"),
+        ("Standup Monday 9am", "0 9 16 3 * to 2026-03-16"), ("Taco Tuesday every week at 6pm", "0 18 * * 2"),
+        ("every hour, remind me tomorrow to stretch", "0 * * * * to 2026-03-11"),
+        ("check the server tomorrow every hour", "0 * * * * to 2026-03-11"),
+        ("run the backup tomorrow and every Monday at 8am", "0 8 11 3 * to 2026-03-11; 0 8 * * 1"),
+        ("text patients with a booking tomorrow at 10am, every Monday", "clarify"),
+        ("every day at 6am run the backup until December 2025", "clarify"),
+        ("daily at 6am ping me unless it ran in the last hour until May 1", "0 6 * * * to 2026-05-01"),
+        ("send weekday reminders every hour", "clarify"), ("send the biweekly report each Friday", "clarify"),
+        ("tell me which tickets are open, every day at 6am", "0 6 * * *"),
+        ("tell me which jobs run every day", "reject"),
+        ("invoice clients billed monthly every hour", "0 * * * *"), ("+2 hours", "0 12 10 3 * to 2026-03-10"),
     ]) func reads(prompt: String, expected: String) { #expect(reading(prompt) == expected) }
 
     @Test(arguments: [

@@ -34,4 +34,6 @@ public struct ScheduleRequest: Sendable {
     ///
     /// Observed: server-behaviour 10.1, check 9.
     public static let maximumPromptBytes = 160
+
+    var today: CivilDate { zone.civil(at: now).date }
 }

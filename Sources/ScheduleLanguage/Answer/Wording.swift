@@ -114,6 +114,7 @@ struct Wording {
 
     /// The name that shares the most words, by their stems, with the prompt; the first of equals.
     private func best(of names: [String]) -> String? {
+        guard !names.isEmpty else { return nil }
         let stems = Set(reader.tokens.filter { $0.kind == .word }.map { Self.stem($0.text) })
         let scored = names.map { name in
             let words = name.lowercased().split { !$0.isLetter && !$0.isNumber }

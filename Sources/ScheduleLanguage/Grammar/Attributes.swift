@@ -33,7 +33,8 @@ struct Attributes {
             return strong
         }
         guard let step else {
-            if hasTime, weak.contains(where: \.kind.isDay) {
+            // "test the Friday build every hour" needs no day.
+            if hasTime, !strong.contains(where: \.kind.repeats), weak.contains(where: \.kind.isDay) {
                 throw .clarify("day_not_said", "On which day? The prompt only names a day of something else.")
             }
             return strong

@@ -23,6 +23,10 @@ struct Background {
         let hasTime = hasDay || own.contains { $0.kind.isTime || $0.kind.isDayPart }
         let clock = fragments.lazy.compactMap { $0.range.lowerBound < request ? $0.kind.clock : nil }.first
         let hasThing = reader.namesThing(0..<request, besides: fragments)
+        // "*Every hour*, remind me of the match tomorrow"
+        if !hasThing, fragments.contains(where: { $0.range.lowerBound < request && $0.kind.repeats }) {
+            return fragments
+        }
         let isOnce = own.contains { $0.kind.singleDay != nil }
         let hasDate = own.contains { $0.kind.date != nil }
         let event = hasDate ? nil : fragments.first { $0.range.lowerBound < request && $0.kind.date != nil }?.kind.date

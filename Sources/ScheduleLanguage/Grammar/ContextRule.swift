@@ -1,6 +1,6 @@
 /// What words around a phrase make of it: attributes, fillers, parts of the day.
 ///
-/// Documented: schedule-language 5, point 11 ("distractor numbers and names stay in the object").
+/// Documented: schedule-language 5, point 11 (numbers and names that only look like times stay in the task).
 extension Reader {
     // MARK: Attributes
 
@@ -17,11 +17,20 @@ extension Reader {
             isWord(range.upperBound) && !connects(range.upperBound) && unit(range.upperBound) == nil
         switch kind {
         case .step:
-            let isFrequency = frequency(range.lowerBound) != nil || word(range.lowerBound) == "nightly"
+            guard range.count == 1, frequency(range.lowerBound) != nil || word(range.lowerBound) == "nightly" else {
+                return false
+            }
+            // "the *annual* plan", "email *annual and* monthly subscribers", "clients billed *monthly* every Friday"
+            let last =
+                list(range.lowerBound) { index in frequency(index).map { ($0, index + 1) } }?.next ?? range.upperBound
+            let isListed = last > range.upperBound && (isWord(before, Verbs.all) || frequency(before - 1) != nil)
+            if isListed && isWord(last) && !connects(last) { return true }
+            if isWord(before, "the my our a an") || isRateOfObject(range.lowerBound) { return true }
             // "daily ring the bell"
             let isOrder =
                 isWord(range.upperBound, Verbs.all) && isWord(range.upperBound + 1, Sentence.determiners)
-            return range.count == 1 && isFrequency && precedesNoun && !isOrder
+                && word(range.upperBound + 1) != "each"
+            return precedesNoun && !isOrder
         case .monthDays(let days) where days.isNamed: return precedesNoun
         // "the 24/7 vet"
         case .filler, .dayPart: return isDetermined && precedesNoun
@@ -48,6 +57,15 @@ extension Reader {
             return isDetermined && precedesNoun && !isWord(range.lowerBound, "at on in every each")
         default: return false
         }
+    }
+
+    /// A frequency of a week or more that ends a modifier, beside a schedule: "members who pay *annually*, every Friday".
+    private func isRateOfObject(_ index: Int) -> Bool {
+        let next = isMark(index + 1) ? index + 2 : index + 1
+        let others = next == count ? 0..<index : next..<next + 6
+        return (isParticiple(index - 1) || isClause(index - 2) || isWord(index - 1, "is are"))
+            && frequency(index).map { $0.unit > .day && $0.count == 1 } == true && !mentions("and then")
+            && mentions("every each daily hourly", in: others)
     }
 
     /// "Tuesday Smith" is somebody.

@@ -115,8 +115,8 @@ struct Edges {
         if isBehindTime, reader.isMark(index - 1), reader.correction(index) != nil { return true }
         return isBehindTime && reader.word(index) == "if" && !reader.isWord(index - 1, "check see ask know")
             && (index + 1..<reader.count).contains {
-                reader.weekday($0) != nil || reader.isWord($0, "weekend holiday weekday")
-                    || reader.isClockToken($0) || reader.word($0 - 1) == "at" && reader.number($0) != nil
+                reader.namesCalendarDay($0) || reader.isClockToken($0)
+                    || reader.word($0 - 1) == "at" && reader.number($0) != nil
             }
     }
 
@@ -133,6 +133,7 @@ struct Edges {
         {
             return last - 1
         }
+        if isNameOfDay(last + 1) { return last }
         // "feeding *9, 13* and 18:00"
         let isList = reader.isMark(last, ",") && reader.number(last + 1) != nil && reader.listSeparator(last + 2) != nil
         if last > gap.lowerBound, reader.word(last) == "and" || isList,
@@ -151,6 +152,21 @@ struct Edges {
             reader.word(last) != "to" || !gap.contains(where: { reader.isWord($0, Self.moves) })
         else { return nil }
         return max(gap.lowerBound, last - 1)
+    }
+
+    /// "*Super Bowl* Sunday": capitalised words before a weekday are part of its name, unless they are an object ("call
+    /// *Anna* Friday") or the task ("*Standup* Monday", "*Dentist* Friday 3pm").
+    private func isNameOfDay(_ day: Int) -> Bool {
+        guard reader.weekday(day) != nil, reader.word(day).hasSuffix("day"), reader.tokens[day].isCapitalised,
+            reader.dayNames(day)?.names.single != nil, !reader.mentions("every each weekly"),
+            reader.ordinal(reader.skipping(day + 1, "the")) ?? reader.number(day + 1) ?? reader.month(day + 1) == nil,
+            let start = (0..<day).reversed().prefix(while: { roles[$0] == .thing && reader.tokens[$0].isCapitalised })
+                .last,
+            !reader.isWord(day - 1, Sentence.wanted),
+            start < day - 1 || !reader.isClockToken(day + 1)
+        else { return false }
+        if start == 0 { return !reader.isWord(0, Verbs.all) }
+        return !reader.isWord(start - 1, Verbs.all) && !reader.isWord(start - 1, "with to at from in of and the my our")
     }
 
     /// A word behind a time that opens neither a thing nor a deed, where the thing has been said: "at 9 *in term time*".

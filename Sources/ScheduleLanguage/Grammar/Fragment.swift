@@ -14,7 +14,7 @@ struct Fragment: Hashable, Sendable {
         /// "in 35 minutes"
         case elapsed(seconds: Int)
         /// A whole date and time, such as an RFC 3339 one.
-        case stamp(WrittenTimestamp)
+        indirect case stamp(WrittenTimestamp)
         case times([WrittenClock])
         case dayPart(DayPart)
         /// "at 10 and 40 minutes past the hour"
@@ -262,4 +262,9 @@ struct Exception: Hashable, Sendable {
 
     var isOfDays: Bool { !days.isEmpty || !months.isEmpty || !monthDays.isEmpty || !dates.isEmpty }
     var isEmpty: Bool { !isOfDays && window == nil && times.isEmpty }
+}
+
+extension ArraySlice<Fragment> {
+    /// From the first word of the first fragment to the last word of the last.
+    var range: Range<Int> { (first?.range.lowerBound ?? 0)..<(last?.range.upperBound ?? 0) }
 }

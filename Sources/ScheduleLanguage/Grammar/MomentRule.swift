@@ -92,8 +92,8 @@ extension Reader {
 
     /// "in two weeks", "3 days from now", "a week from Monday", "in 2 business days".
     private func countedMoment(_ index: Int) throws(Refusal) -> MomentFound? {
-        let isIn = isWord(index, "in after")
-        let place = skipping(isIn ? index + 1 : index, "exactly about")
+        let isIn = isWord(index, "in after") || index == 1 && isMark(0, "+")
+        let place = skipping(skipping(index, "in after"), "exactly about")
         if let value = number(place), isWord(place + 1, "business working work"),
             isWord(place + 2, "day days")
         {
@@ -159,7 +159,7 @@ extension Reader {
             isIn ? start + 1 : start, "exactly just another the like about around roughly approximately")
         guard let found = amount(place) else { return nil }
         let later = after(found.next, "from now|later|hence|time|from this moment")
-        guard isIn || later != nil else { return nil }
+        guard isIn || later != nil || start == 1 && isMark(0, "+") else { return nil }
         if isIn, place > start + 1, word(start + 1) == "the" { return nil }
         // "after 5 minutes of silence" waits for something.
         if word(start) == "after", isWord(found.next, "of without") { throw .eventRelative }

@@ -1,3 +1,5 @@
+internal import CivilTime
+
 /// A prompt taken apart once, for everything that is asked of it.
 final class ReadPrompt {
     /// The prompt as written, and the same with the time phrases of its task hidden from the grammar.
@@ -8,10 +10,10 @@ final class ReadPrompt {
     /// What sort of sentence it is.
     private(set) lazy var reason = ClassificationReason.of(reader, fragments)
 
-    init(_ text: String) {
+    init(_ text: String, today: CivilDate? = nil) {
         var tokens = Tokenizer.tokens(of: text)
         written = Reader(tokens: tokens)
-        let found = Parser.fragments(written), task = TaskPhrases(reader: written, fragments: found)
+        let found = Parser.fragments(written), task = TaskPhrases(reader: written, fragments: found, today: today)
         for index in task.ranges.joined() { (tokens[index].kind, tokens[index].text) = (.opaque, "") }
         reader = task.ranges.isEmpty ? written : Reader(tokens: tokens)
         fragments =

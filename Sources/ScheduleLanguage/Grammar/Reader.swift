@@ -121,6 +121,20 @@ struct Reader: Sendable {
         isWord(index, "anything everything anyone everyone anybody everybody people children men women")
             || word(index).hasSuffix("s") && !["ss", "us", "'s"].contains(where: word(index).hasSuffix)
     }
+    func isYear(_ index: Int) -> Bool { number(index).map((1970...2099).contains) ?? false }
+
+    func isClause(_ index: Int) -> Bool {
+        isWord(index, "that which who whose whom where if when whenever whether not without")
+            || after(index, "with no") != nil
+    }
+
+    func isParticiple(_ index: Int) -> Bool {
+        word(index).hasSuffix("ed") && !word(index).hasSuffix("eed") && !isPlural(index + 1)
+            || word(index).hasSuffix("ing") && isPlural(index - 1) || word(index).hasSuffix("due")
+            || isWord(index, "bought sold sent paid made left taken written held")
+            || word(index).hasPrefix("un") && !word(index).hasPrefix("uni") && !isPlural(index + 1)
+    }
+
     /// "morning", "nights"
     func partOfDay(_ index: Int) -> DayPart? { isWord(index) ? Lexicon.dayParts[word(index)] : nil }
     /// "noon", "midnight"

@@ -1,3 +1,5 @@
+internal import CivilTime
+
 /// Words that forbid guessing: past, dependent on an event, impossible.
 ///
 /// Documented: schedule-language 3 and 4, point 11.
@@ -69,6 +71,18 @@ extension Reader {
         return (.past, index + 2)
     }
 
+    /// "from *last Friday*", "*for March 2025*", "*from 2023*"; not "on the last Friday" or "until 2025".
+    func isPast(_ phrase: Range<Int>, today: CivilDate?) -> Bool {
+        if isWord(phrase.lowerBound, "from for"), isYear(skipping(phrase.lowerBound + 1, "before")) { return true }
+        let last = skipping(phrase.lowerBound, "since")
+        if word(last) == "last" {
+            return isWord(last - 1, "from of for since with") && phrase.contains(last + 1) && word(last + 1) != "time"
+        }
+        guard let today, let year = phrase.filter(isYear).compactMap(number).max() else { return false }
+        let hasEnd = mentions("until through to ending", in: phrase) || mentions("for", in: phrase.dropFirst())
+        return !hasEnd && (year, phrase.compactMap(month).max() ?? 12) < (today.year, today.month)
+    }
+
     /// "2 days after the demo", "when the build finishes", "before lunch", "once it is done".
     private func eventTime(_ start: Int) -> RefusalFound? {
         if let next = eventClause(start) { return (.eventRelative, next) }
@@ -94,7 +108,8 @@ extension Reader {
     /// Words that begin a clause about something that has to happen first.
     private func eventClause(_ index: Int) -> Int? {
         switch word(index) {
-        case "whenever", "upon", "unless": return index + 1
+        case "whenever", "upon", "unless", "assuming": return index + 1
+        case "provided", "providing": return isWord(index + 1, "that the it it's there") ? index + 1 : nil
         // "check if the ticket is still open in 3 days"
         case "if" where isWord(index - 1, "check see ask know"): return nil
         case "if": return Sentence.courtesyPhrases.end(in: self, at: index) == nil ? index + 1 : nil
@@ -113,6 +128,18 @@ extension Reader {
         case "once": return isWord(index + 1, "the it i we they he she my our this that") ? index + 1 : nil
         default: return nil
         }
+    }
+
+    func beginsCondition(_ index: Int) -> Bool {
+        eventClause(index) != nil && !isWord(index, "that which each every any")
+    }
+
+    /// Whether a condition with that word depends on the calendar: "Sunday", "the 1st", "a holiday"; not "since Sunday".
+    func namesCalendarDay(_ index: Int) -> Bool {
+        let isNamed =
+            dayNames(index) != nil || month(index) ?? ordinal(index) != nil || holiday(index) != nil
+            || isWord(index, "holiday holidays") || isYear(index)
+        return isNamed && (!isWord(index - 1, "since last") || word(index - 2) == "the")
     }
 
     static let closely: StaticString = "right just straight immediately directly shortly"

@@ -23,7 +23,7 @@ public func classify(_ text: String) -> Classification {
 
 /// Classifies a prompt, and answers it when it is allowed, as the real service does; it is read once for both.
 public func classifyAndSchedule(_ request: ScheduleRequest) -> (Classification, ScheduleAnswer?) {
-    let prompt = ReadPrompt(request.prompt)
+    let prompt = ReadPrompt(request.prompt, today: request.today)
     let classification = Classification(text: request.prompt, reason: prompt.reason)
     return (classification, classification.decision == .allow ? schedule(request, prompt) : nil)
 }

@@ -42,14 +42,14 @@ extension Sentence {
     /// "do you know", "walk me through"; "let me know" only with what: "let me know when it is done" asks for a message.
     private func isCurious(_ index: Int) -> Bool {
         guard let next = Self.curiosities.end(in: reader, at: index) else { return false }
-        return reader.word(index) != "let" || isWhClause(next)
+        return reader.word(index) != "let" || isWhClause(next) && !isScheduled
     }
 
     /// "tell me why" asks; "tell Bob at 9", "tell me to drink" and "show me the numbers every Monday" schedule.
     private func asksToTell(_ index: Int) -> Bool {
         let object = reader.skipping(index + 1, "me us")
         // "once a day, at 6pm, tell me how many …"
-        if isWhClause(object) { return !hasTimeInFront }
+        if isWhClause(object) { return !isScheduled }
         // "tell me tomorrow at 8 that it is garbage day"
         let isTimed = signal.covers(object) && !reader.word(object).hasSuffix("'s")
         guard reader.word(object) != "to", reader.word(index + 1) != "of", !isTimed else { return false }
@@ -71,6 +71,12 @@ extension Sentence {
                 && (reader.isWord(index, "every each weekdays weekends")
                     || Lexicon.frequency(reader.word(index)) != nil && reader.endsPhrase(index + 1))
         }
+    }
+
+    /// Whether a schedule is set apart from an embedded question; in "tell me which jobs run every day" it is part of it.
+    private var isScheduled: Bool {
+        hasTimeInFront
+            || clauses.contains { signal.covers($0) && reader.mentions("every each daily hourly", in: $0..<$0 + 6) }
     }
 
     var hasTimeInFront: Bool {

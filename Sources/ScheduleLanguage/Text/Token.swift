@@ -13,8 +13,8 @@ struct Token: Hashable, Sendable {
         case clock(WrittenClock)
         /// `2026-02-20`, `3 Mar 2026` is not one: the months rule reads that.
         case date(year: Int, month: Int, day: Int)
-        /// `2026-02-20T06:30:00Z`.
-        case timestamp(WrittenTimestamp)
+        /// `2026-02-20T06:30:00Z`. Indirect, to keep tokens small.
+        indirect case timestamp(WrittenTimestamp)
         /// `3/4`, `3/4/2026`: day and month in an order still to be told.
         case slashed(Int, Int, year: Int?)
         /// `1h30m`, `15min`: an amount of time written together.
