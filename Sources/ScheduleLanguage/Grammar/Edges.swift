@@ -155,7 +155,7 @@ struct Edges {
     }
 
     /// "*Super Bowl* Sunday": capitalised words before a weekday are part of its name, unless they are an object ("call
-    /// *Anna* Friday") or the task ("*Standup* Monday", "*Dentist* Friday 3pm").
+    /// *Anna* Friday") or the task, whose capital may only begin the sentence ("*Dentist* Friday at 3pm").
     private func isNameOfDay(_ day: Int) -> Bool {
         guard reader.weekday(day) != nil, reader.word(day).hasSuffix("day"), reader.tokens[day].isCapitalised,
             reader.dayNames(day)?.names.single != nil, !reader.mentions("every each weekly"),
@@ -163,7 +163,7 @@ struct Edges {
             let start = (0..<day).reversed().prefix(while: { roles[$0] == .thing && reader.tokens[$0].isCapitalised })
                 .last,
             !reader.isWord(day - 1, Sentence.wanted),
-            start < day - 1 || !reader.isClockToken(day + 1)
+            start < day - 1 || start > 0 && !reader.isClockToken(day + 1)
         else { return false }
         if start == 0 { return !reader.isWord(0, Verbs.all) }
         return !reader.isWord(start - 1, Verbs.all) && !reader.isWord(start - 1, "with to at from in of and the my our")
