@@ -42,18 +42,19 @@ extension Engine {
         guard !faults.isEmpty else { return ask() }
         let before = faults
         faults.forgetMet()
-        let operation = document.operation(of: call)
-        let subject = call.faultSubject(operation)
+        let namesOperation = faults.active.contains { $0.rule.place[.operation] != nil }
+        let subject = call.faultSubject(namesOperation ? document.operation(of: call) : nil)
         if let met = meet(FaultInstead.self, subject) {
             var reply = met.effect.reply(refuse)
-            reply.operation = operation
+            reply.operation = document.operation(of: call)
             reply.notes.isBeyondTheDocument = true
             return .reply(changed(reply, subject, met: faults.met))
         }
         switch ask() {
         case .reply(let reply): return .reply(changed(reply, subject, met: faults.met))
         case .call(let errand):
-            let met = faults.met, began = generation
+            // Other faults may be on when the call has ended.
+            let met = faults.met, began = generation, subject = call.faultSubject(document.operation(of: call))
             return .call(
                 Errand(delivery: errand.delivery) { engine, result in
                     let reply = try errand.finish(engine, result)

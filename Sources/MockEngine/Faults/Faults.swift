@@ -187,22 +187,27 @@ package struct Faults {
 
 /// A path as a condition has it: `/jobs/7`, `/jobs/{id}` (any id), `/jobs*` (whatever follows).
 package struct PathPattern {
-    private let segments: [Substring]
+    private let segments: [Substring.UTF8View]
     private let isOpen: Bool
 
     package init(_ text: String) {
         isOpen = text.hasSuffix("*")
-        segments = (isOpen ? text.dropLast() : text[...]).split(separator: "/", omittingEmptySubsequences: false)
+        segments = Self.segments(isOpen ? text.dropLast() : text[...])
     }
 
     /// Whether it may mean this path, or a path of this template.
     package func meets(_ path: String) -> Bool {
-        let found = path.split(separator: "/", omittingEmptySubsequences: false)
+        let found = Self.segments(path[...])
         guard isOpen ? segments.count <= found.count : segments.count == found.count else { return false }
+        let parameter = UInt8(ascii: "{")
         return segments.indices.allSatisfy { index in
-            let wanted = segments[index]
-            if wanted == found[index] || wanted.hasPrefix("{") || found[index].hasPrefix("{") { return true }
-            return isOpen && index == segments.count - 1 && found[index].hasPrefix(wanted)
+            let wanted = segments[index], given = found[index]
+            if wanted.first == parameter || given.first == parameter { return true }
+            return isOpen && index == segments.count - 1 ? given.starts(with: wanted) : given.elementsEqual(wanted)
         }
+    }
+
+    private static func segments(_ path: Substring) -> [Substring.UTF8View] {
+        path.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     }
 }
