@@ -121,7 +121,7 @@ def main() -> None:
     parser.add_argument("--tests", type=int, default=1_000, help="tests in the pytest suite")
     parser.add_argument("--seconds", type=int, default=3, help="length of each wrk run")
     parser.add_argument("--warm-up", type=int, default=30, help="seconds of load on each stub before measuring")
-    parser.add_argument("--rounds", type=int, default=3, help="measurements of each side; the median counts")
+    parser.add_argument("--rounds", type=int, default=7, help="measurements of each side; the median counts")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         compare_suites(Path(folder), options.tests, options.rounds)
