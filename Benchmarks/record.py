@@ -6,6 +6,7 @@
 Each pair is measured in turns in one run: the same server with and without its record, with and without a fault.
 """
 
+import contextlib
 import statistics
 import sys
 import time
@@ -19,14 +20,23 @@ def without_record() -> run.Program:
     return run.Program(str(run.BUILD / "bare-server"), "without-record")
 
 
-def ratio(one, other, rounds: int = 5) -> float:
-    """The rate of one as a part of the other's, the median of pairs."""
-    return statistics.median(one() / other() for _ in range(rounds))
+def ratio(start_one, start_other, path: str, rounds: int = 11) -> float:
+    """The request rate of one server relative to the other's, as the median of the rounds.
+
+    Two processes of the same program can differ by several percent for as long as they run, so each round starts new
+    ones. It measures both twice, in mirrored order.
+    """
+
+    def one_round() -> float:
+        with start_one() as one, start_other() as other:
+            rates = [run.rate(server.url + path, None, seconds=1) for server in (one, other, other, one)]
+        return (rates[0] + rates[3]) / (rates[1] + rates[2])
+
+    return statistics.median(one_round() for _ in range(rounds))
 
 
 def measure_record(path: str):
-    with run.serve() as ours, without_record() as bare:
-        part = ratio(lambda: run.rate(ours.url + path, None), lambda: run.rate(bare.url + path, None))
+    part = ratio(run.serve, without_record, path)
     run.report("requests per second with the record, to those without", part, "x", 0.9, at_most=False)
 
 
@@ -43,20 +53,20 @@ def measure_memory(path: str):
     run.report(f"memory of {ROWS:,} requests on record", sizes[0] - sizes[1], "MiB", 60, at_most=True)
 
 
+@contextlib.contextmanager
+def with_fault(switched_off: bool):
+    with run.serve() as server:
+        server.send("PUT", "/__admin/faults/x", {"fault": "status", "where": {"path": "/accounts"}})
+        if switched_off:
+            server.send("DELETE", "/__admin/faults")
+        yield server
+
+
 def measure_faults(path: str):
-    elsewhere = {"fault": "status", "where": {"path": "/accounts"}}
-    with run.serve() as never, run.serve() as ended, run.serve() as other:
-        ended.send("PUT", "/__admin/faults/x", elsewhere)
-        ended.send("DELETE", "/__admin/faults")
-        other.send("PUT", "/__admin/faults/x", elsewhere)
-
-        def plain():
-            return run.rate(never.url + path, None)
-
-        off = ratio(lambda: run.rate(ended.url + path, None), plain)
-        run.report("requests per second with a fault that is off", off, "x", 0.95, at_most=False)
-        on = ratio(lambda: run.rate(other.url + path, None), plain)
-        run.report("… with one that is on for another path", on, "x", 0.8, at_most=False)
+    off = ratio(lambda: with_fault(switched_off=True), run.serve, path)
+    run.report("requests per second with a fault that is off", off, "x", 0.95, at_most=False)
+    on = ratio(lambda: with_fault(switched_off=False), run.serve, path)
+    run.report("… with one that is on for another path", on, "x", 0.8, at_most=False)
 
 
 def main():
