@@ -13,7 +13,7 @@ SOURCES       := Package.swift Sources Tests
 
 SUITES        := test-unit test-sockets test-json-schema test-document test-cron test-flask test-differences test-sdk \
 	test-page test-disk test-schemathesis test-python test-e2e
-BENCHMARKS    := bench-peers bench-run bench-prompts bench-proxy bench-record bench-firing bench-sweep
+BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy bench-record bench-firing bench-sweep
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js
 
 .PHONY: help run build debug check test wheel bench soak lint format packages test-packages notices test-install fuzz \
