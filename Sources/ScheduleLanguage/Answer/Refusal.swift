@@ -65,6 +65,11 @@ extension Refusal {
         "weekday_does_not_match", "That date is not the day of the week that was named.")
     static let twoDays = Refusal.clarify("two_days", "Different days were given; which ones are meant?")
     static let twoTimes = Refusal.clarify("two_times", "Two times were given; which one is meant?")
+    static let twoIntervals = Refusal.clarify("two_intervals", "Two intervals were given; which one is meant?")
+    static let intervalAndTimes = Refusal.clarify("two_intervals", "An interval and times were given; which is meant?")
+    static let intervalAndDays = Refusal.clarify("two_intervals", "An interval and days were given; which is meant?")
+    static let emptySchedule = Refusal.clarify("empty_schedule", "The exceptions leave nothing of that schedule.")
+    static let noMonthDay = Refusal.clarify("day_not_said", "On which day of the month? Say for example 'on the 1st'.")
     static let noTime = Refusal.clarify("time_not_said", "When? Say a day and a time.")
     static func inexact(_ text: String) -> Refusal {
         .clarify(

@@ -247,6 +247,8 @@ struct Window: Hashable, Sendable {
     var to: WrittenClock?
     /// "between 2 and 3": some time in it.
     var isBetween = false
+    /// "from 9 through 10": with a run at its end.
+    var includesEnd = false
     /// Business hours bring their days along.
     var isBusinessHours = false
 }

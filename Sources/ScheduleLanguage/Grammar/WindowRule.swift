@@ -71,7 +71,7 @@ extension Reader {
         var last = to.clock
         // "past every hour from 8 through 18": with the whole of the last hour.
         if word(from.next) == "through", isWord(start - 2, "hour hours"), last.minute == 0 { last.minute = 59 }
-        return (Window(from: from.clock, to: last), to.next)
+        return (Window(from: from.clock, to: last, includesEnd: word(from.next) == "through"), to.next)
     }
 
     /// "Mon-Fri 9-5": bare hours count right behind days or in front of them.

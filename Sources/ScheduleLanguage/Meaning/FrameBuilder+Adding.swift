@@ -43,9 +43,7 @@ extension FrameBuilder {
             return
         }
         // "every day of every week": the finer one decides, unless it is "every 2 weeks".
-        guard known.count == 1 || amount.count == 1, !isGapJoined(index) else {
-            throw .clarify("two_intervals", "Two intervals were given; which one is meant?")
-        }
+        guard known.count == 1 || amount.count == 1, !isGapJoined(index) else { throw .twoIntervals }
         frame.dayStep = (known.count, amount.unit) > (amount.count, known.unit) ? known : amount
     }
 

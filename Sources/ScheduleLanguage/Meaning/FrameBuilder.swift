@@ -18,13 +18,15 @@ struct FrameBuilder {
 
     private mutating func take(_ index: Int) throws(Refusal) {
         let item = items[index]
-        if item.kind.isDay, frame.hasDay, gap(before: index).count == 1, reader.word(item.range.lowerBound - 1) == "or"
-        {
-            throw .choiceOfDays
+        if item.kind.isDay, frame.hasDay, gap(before: index).count == 1, follows("or", index) { throw .choiceOfDays }
+        // "every 15 minutes of every hour"
+        if case .step(let amount) = item.kind, amount.unit == .hour, frame.timeStep != nil, follows("of", index) {
+            guard amount.count == 1, frame.windows.isEmpty else { throw .twoIntervals }
+            return
         }
         if try startsNewFrame(index) {
             // "every hour until noon, then every two hours"
-            if frame.end != nil || frame.lasting != nil, reader.word(item.range.lowerBound - 1) == "then" {
+            if frame.end != nil || frame.lasting != nil, follows("then", index) {
                 throw .clarify(
                     "two_intervals", "One schedule after the other is not known here; ask for each with its dates.")
             }
@@ -37,24 +39,30 @@ struct FrameBuilder {
             frame.isBehindComma = gap.first.map { reader.isMark($0, ",") } ?? false
             isTimeFirst = false
         }
+        // "every 6 hours and at 1am": the time is a further run, not the start of the steps.
+        let isFurther = item.kind.isStep || frame.timeStep != nil && frame.times.isEmpty && frame.minutes.isEmpty
+        let isAdded = follows("and plus also", index) && reader.word(item.range.upperBound) != "thereafter"
+        if item.kind.isTime, frame.hasTime, isFurther, isAdded { throw .intervalAndTimes }
         if item.kind.isTime, !frame.hasDay { isTimeFirst = true }
         try add(item, at: index)
     }
 
     /// "but at 10 on Sundays", "on Sundays at 10 instead"
     private func replaces(_ index: Int) -> Bool {
-        isBehindBut(index) && reader.word(items[index].range.lowerBound) != "only"
+        follows("but", index) && reader.word(items[index].range.lowerBound) != "only"
             || items[index...].prefix(3).contains { reader.word($0.range.lowerBound) == "instead" }
     }
 
-    private func isBehindBut(_ index: Int) -> Bool { reader.word(items[index].range.lowerBound - 1) == "but" }
+    private func follows(_ words: StaticString, _ index: Int) -> Bool {
+        reader.isWord(items[index].range.lowerBound - 1, words)
+    }
 
     // MARK: Where schedules end
 
     private func startsNewFrame(_ index: Int) throws(Refusal) -> Bool {
         let kind = items[index].kind
         guard kind.isDay || kind.isTime || kind.isDayPart else { return false }
-        if replaces(index), !frame.isEmpty, !frame.isReplacement || isBehindBut(index) { return true }
+        if replaces(index), !frame.isEmpty, !frame.isReplacement || follows("but", index) { return true }
         // "every day at 3, retry after 5 minutes"
         if case .elapsed = kind, frame.dayStep != nil || frame.days != nil { throw .eventRelative }
         if case .elapsed = kind { return !frame.elapsed.isEmpty || frame.hasDay && frame.hasTime }
@@ -199,9 +207,7 @@ struct FrameBuilder {
                     "At both times on those days? Say 'and also on', or leave the days out with 'except'.")
             }
             // "that there is no standup next Monday, on Friday at 4pm"
-            if !before.moments.isEmpty, !before.hasTime {
-                throw .clarify("two_days", "Different days were given; which one is meant?")
-            }
+            if !before.moments.isEmpty, !before.hasTime { throw .twoDays }
         }
         return FrameSharing.shared(all)
     }

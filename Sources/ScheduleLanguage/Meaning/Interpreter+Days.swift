@@ -62,7 +62,7 @@ extension Interpreter {
         let isAtEnd = monthDays.days.contains(where: \.isFromEnd)
         switch monthDays.scope {
         case .unsaid, .theMonth, .everyMonth, .ahead: break
-        case .everyMonths(let count): days.months = try months(every: count)
+        case .everyMonths(let count): days.months = try months(every: count, among: days.months)
         case .months(let months): days.months = months
         case .quarter:
             guard !isAtEnd || monthDays.days.allSatisfy(\.isFromEnd) else {
@@ -73,12 +73,16 @@ extension Interpreter {
         }
     }
 
-    private func months(every count: Int) throws(Refusal) -> Set<Int> {
+    /// One named month says where the steps begin; several also limit them: "every 2 months from March to July".
+    private func months(every count: Int, among named: Set<Int>?) throws(Refusal) -> Set<Int> {
         guard (1...12).contains(count), 12 % count == 0 else { throw .inexact("every \(count) months") }
+        let starts = named?.filter { named?.contains(($0 + 10) % 12 + 1) == false } ?? []
         var first = 1
         if case .date(let day)? = frame.start?.day { first = day.month }
         if case .inNamedMonth(_, let month, _)? = frame.start?.day { first = month }
-        return Set((0..<(12 / count)).map { (first - 1 + $0 * count) % 12 + 1 })
+        let steps = Set((0..<(12 / count)).map { ((starts.min() ?? first) - 1 + $0 * count) % 12 + 1 })
+        guard steps.isSuperset(of: starts) else { throw .twoDays }
+        return named?.count == 1 && count > 1 ? steps : steps.intersection(named ?? steps)
     }
 
     /// "every 3 days", "weekly", "every 2 months" with what else was said about days.
@@ -87,9 +91,7 @@ extension Interpreter {
         case .day: try addDays(step.count, to: &days)
         case .week:
             guard step.count == 1 else { throw .inexact("every \(step.count) weeks") }
-            guard days.monthDays.isEmpty else {
-                throw .clarify("two_intervals", "Every week and a day of the month were both said.")
-            }
+            guard days.monthDays.isEmpty else { throw .intervalAndDays }
             if days.weekdays == nil, let start = frame.start?.day {
                 // "weekly from April 3 on": a week later is the same day of the week.
                 days.weekdays = [try asker.date(of: start, minute: nil).weekday]
@@ -99,15 +101,13 @@ extension Interpreter {
             }
         case .month:
             try checkWhichWeek(days)
-            if step.count > 1 { days.months = try months(every: step.count) }
+            if step.count > 1 { days.months = try months(every: step.count, among: days.months) }
             addDefaultDay(to: &days)
         case .quarter:
             guard step.count == 1 || step.count == 2 else { throw .inexact("every \(step.count) quarters") }
             try checkWhichWeek(days)
-            let ends = days.monthDays.contains(where: \.isFromEnd)
-            if days.months == nil {
-                days.months = step.count == 1 ? (ends ? [3, 6, 9, 12] : try months(every: 3)) : [1, 7]
-            }
+            let isAtEnd = step.count == 1 && days.monthDays.contains(where: \.isFromEnd)
+            days.months = try months(every: 3 * step.count, among: days.months ?? (isAtEnd ? [3] : nil))
             addDefaultDay(to: &days)
         case .year:
             guard step.count == 1 else { throw .inexact("every \(step.count) years") }
@@ -140,9 +140,7 @@ extension Interpreter {
     private mutating func addDays(_ count: Int, to days: inout DayPattern) throws(Refusal) {
         guard count > 1 else { return }
         guard count <= 15, count % 7 != 0 else { throw .inexact("every \(count) days") }
-        guard days.weekdays == nil, days.monthDays.isEmpty else {
-            throw .clarify("two_intervals", "An interval of days and certain days were both given; which one is meant?")
-        }
+        guard days.weekdays == nil, days.monthDays.isEmpty else { throw .intervalAndDays }
         notes.append("approximate: every \(count) days, counted anew from the 1st of each month")
         days.monthDays = stride(from: 1, through: 31, by: count).map(MonthDay.day)
     }
@@ -177,9 +175,7 @@ extension Interpreter {
             days.exceptDates += exception.dates
         }
         if days.weekdays == Reader.allDays { days.weekdays = nil }
-        guard days.weekdays?.isEmpty != true, days.months?.isEmpty != true else {
-            throw .clarify("empty_schedule", "Nothing is left of that schedule once the exceptions are taken away.")
-        }
+        guard days.weekdays?.isEmpty != true, days.months?.isEmpty != true else { throw .emptySchedule }
     }
 }
 

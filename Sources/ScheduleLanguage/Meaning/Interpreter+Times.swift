@@ -66,9 +66,7 @@ extension Interpreter {
     mutating func minutesOfDay() throws(Refusal) -> MinutesOfDay {
         var minutes = try steppedMinutes()
         for exception in frame.exceptions { try remove(exception, from: &minutes) }
-        guard !minutes.isEmpty else {
-            throw .clarify("empty_schedule", "Nothing is left of that schedule once the exceptions are taken away.")
-        }
+        guard !minutes.isEmpty else { throw .emptySchedule }
         return minutes
     }
 
@@ -116,9 +114,7 @@ extension Interpreter {
         let length = step.count * (step.unit == .hour ? 60 : 1)
         guard step.unit != .second, length > 0, 1440 % length == 0, length >= 120, let first = clocks.first,
             clocks.allSatisfy({ $0 % length == first % length })
-        else {
-            throw .clarify("two_intervals", "An interval and times were both given; which one is meant?")
-        }
+        else { throw .intervalAndTimes }
         return try within(MinutesOfDay(stride(from: first % length, to: 1440, by: length)))
     }
 

@@ -74,7 +74,7 @@ extension Interpreter {
         var end = to.minuteOfDay
         guard from != end else { throw .clarify("empty_window", "A window needs two different ends.") }
         // 16:59 means up to and with that minute, as tools write it.
-        if end % 60 == 59 || isHourly { end = (end + 1) % 1440 }
+        if end % 60 == 59 || isHourly || window.includesEnd { end = (end + 1) % 1440 }
         if end == 0, from == 0 { return MinutesOfDay(0..<1440) }
         return .range(from: from, to: end)
     }

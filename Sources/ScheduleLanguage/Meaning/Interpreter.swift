@@ -89,9 +89,7 @@ struct Interpreter {
         if let months = frame.months, months.isRecurring {
             // "worm the sheep in March and June": not on each of their days
             guard frame.hasTime || months.isEvery || frame.days != nil || frame.monthDays != nil else {
-                throw .clarify(
-                    "day_not_said",
-                    "On which day of those months? Say for example 'on the 1st', or 'every day in' them.")
+                throw .noMonthDay
             }
             return true
         }
@@ -104,8 +102,7 @@ struct Interpreter {
         if frame.monthDays != nil { return false }
         if frame.months != nil {
             if isOfJob, frame.hasTime { return true }
-            throw .clarify(
-                "day_not_said", "On which day of the month? Say for example 'on the 1st', or 'every day in' the month.")
+            throw .noMonthDay
         }
         return try timesRecur()
     }
