@@ -18,7 +18,7 @@ struct FrameBuilder {
 
     private mutating func take(_ index: Int) throws(Refusal) {
         let item = items[index]
-        if item.kind.isDay, frame.hasDay, gap(before: index).count == 1, follows("or", index) { throw .choiceOfDays }
+        if item.kind.isDay, frame.hasDay, gap(before: index).count <= 2, follows("or", index) { throw .choiceOfDays }
         // "every 15 minutes of every hour"
         if case .step(let amount) = item.kind, amount.unit == .hour, frame.timeStep != nil, follows("of", index) {
             guard amount.count == 1, frame.windows.isEmpty else { throw .twoIntervals }
