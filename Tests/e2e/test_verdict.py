@@ -263,3 +263,51 @@ def test_exec_exempts_its_server_from_proxies(cli, given, expected):
         script = 'curl -sfm 20 -o out $SCHEDULER0_BASE_URL/api/v1/healthcheck && echo "$http_proxy $no_proxy $NO_PROXY"'
         done = cli("exec", "--", "sh", "-c", script, env={"PATH": os.environ["PATH"], "http_proxy": proxy, **given})
     assert done.stdout == f"{proxy} {expected}\n"
+
+
+@pytest.mark.parametrize("workers", ["0", "2"])
+@pytest.mark.parametrize(
+    ("job", "quirks", "passes"),
+    [({}, {}, False), ({"startDate": "2026-01-01T09:00:00Z"}, {}, True), ({}, {"first-run-at-once": False}, True)],
+)
+def test_strict_mode_sees_the_differences_of_a_markers_seed(pytester, workers, job, quirks, passes):
+    seed = {"jobs": [{"spec": "0 0 9 * * *", "executorId": 456, **job}]}
+    pytester.makepyfile(f"""
+import pytest
+
+@pytest.mark.scheduler0_mock(seed={seed!r}, quirks={quirks!r})
+def test_week(scheduler0_mock):
+    assert scheduler0_mock.advance(days=7).fired == 7
+""")
+    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "-n", workers)
+    assert (result.ret == 0) == passes
+    assert ("first-run-at-once" in result.stdout.str()) != passes
+
+
+def test_a_loaded_state_reports_what_a_seed_file_reports(scheduler0_mock_server):
+    world = scheduler0_mock_server.world("loaded")
+    for count in [1, 2]:
+        world.call("PUT", "state", {"jobs": [{"spec": "0 0 9 * * *", "executorId": 456}]})
+        rows = world.call("GET", "differences")["differences"]
+        assert [(row["name"], row["count"]) for row in rows] == [("first-run-at-once", count)]
+
+
+@pytest.mark.parametrize("workers", ["0", "2"])
+def test_pytest_names_the_variables_that_it_does_not_read(pytester, monkeypatch, workers):
+    for name, value in {"STRIKT": "1", "SWEEP": "1", "PROFILE": "server", "SERVICE_HOST": "mock"}.items():
+        monkeypatch.setenv(f"SCHEDULER0_MOCK_{name}", value)
+    pytester.makepyfile("def test_one(scheduler0_mock): scheduler0_mock.client().get_project('123')")
+    result = pytester.runpytest_subprocess("-q", "-n", workers)
+    assert result.ret == 0
+    assert [line for line in result.outlines if "SCHEDULER0_MOCK_" in line] == [
+        "scheduler0-mock: warning: pytest does not read SCHEDULER0_MOCK_STRIKT; did you mean SCHEDULER0_MOCK_STRICT?",
+        "scheduler0-mock: warning: pytest does not read SCHEDULER0_MOCK_SWEEP",
+    ]
+
+
+@pytest.mark.parametrize("name", ["strict", "fail_on_ignored"])
+def test_a_misspelt_switch_does_not_turn_a_check_off(pytester, name):
+    pytester.makepyfile("def test_one(scheduler0_mock): pass")
+    result = pytester.runpytest_subprocess("-o", f"scheduler0_mock_{name}=ture")
+    assert result.ret == pytest.ExitCode.USAGE_ERROR
+    assert f"scheduler0_mock_{name}: 'ture' is not one of" in result.stderr.str()

@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 from difflib import get_close_matches
 from typing import Any, Dict, List, NoReturn, Optional, Tuple
 
@@ -26,6 +27,7 @@ OPTIONS = {
     "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
     "min_coverage": "fail the run if the tests saw a smaller percentage of the documented response statuses",
 }
+_ON, _OFF = ["1", "true", "yes", "on"], ["0", "false", "no", "off"]
 _KINDS: Dict[str, Dict[str, Any]] = {
     "strict": {"action": "store_true", "default": None},
     "fail_on_ignored": {"action": "store_true", "default": None},
@@ -107,7 +109,27 @@ def option(config: pytest.Config, name: str) -> Optional[str]:
 
 
 def is_on(value: object) -> bool:
-    return str(value).lower() in ("1", "true", "yes", "on")
+    return str(value).lower() in _ON
+
+
+def check_switches(config: pytest.Config) -> None:
+    """A misspelt value must not turn a check off."""
+    for name in ["strict", "fail_on_ignored"]:
+        value = option(config, name)
+        if value and str(value).lower() not in _ON + _OFF:
+            raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
+
+
+def unread_variables() -> List[str]:
+    """A warning for each variable with the plugin's prefix that is not one of its options."""
+    prefix, warnings = "SCHEDULER0_MOCK_", []
+    for variable in sorted(os.environ):
+        name = variable[len(prefix):].lower()
+        # Kubernetes sets these for a Service named scheduler0-mock.
+        if variable.startswith(prefix) and name not in OPTIONS and not re.search(r"(^|_)(service|port)(_|$)", name):
+            guess = "".join(f"; did you mean {prefix}{near.upper()}?" for near in get_close_matches(name, OPTIONS, 1))
+            warnings.append(f"scheduler0-mock: warning: pytest does not read {variable}{guess}")
+    return warnings
 
 
 def is_strict(item: pytest.Item) -> bool:

@@ -10,8 +10,8 @@ import pytest
 from . import hooks
 from .files import real_files
 from .options import (  # noqa: F401 (all have been importable from this module)
-    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, choose, detect_exec, fail, is_strict, marked, option,
-    read_run_settings,
+    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, choose, detect_exec, fail, is_strict,
+    marked, option, read_run_settings,
 )
 from .sweep_options import RUN
 
@@ -41,6 +41,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     detect_exec(config)
     read_run_settings(config)
+    check_switches(config)
     config.addinivalue_line(
         "markers",
         f"scheduler0_mock({', '.join(f'{name}=…' for name in MARKER + SETTINGS)}): the world of this test",

@@ -11,7 +11,7 @@ from typing import Any, Dict, List, Optional, Tuple
 import pytest
 
 from .files import real_files
-from .options import EXEC, is_on, option
+from .options import EXEC, is_on, option, unread_variables
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
 _SUMMARY = pytest.StashKey[str]()
@@ -113,6 +113,10 @@ def _is_remarkable(parts: List[Dict[str, Any]]) -> bool:
 
 
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
-    if _SUMMARY in config.stash:
+    lines = [config.stash[_SUMMARY]] if _SUMMARY in config.stash else []
+    # `exec` reads more variables, and rejects unknown ones itself.
+    if _PARTS in config.stash and not config.stash[EXEC]:
+        lines += unread_variables()
+    if lines:
         terminalreporter.write_sep("=", "scheduler0-mock")
-        terminalreporter.write_line(config.stash[_SUMMARY])
+        terminalreporter.write_line("\n".join(lines))

@@ -27,7 +27,7 @@ class Server:
     """`scheduler0-mock serve` on a free port, or a server that runs already.
 
     Options are those of `serve`: `Server(seed_file="seed.json", strict_contract=True)`. The API level is that of the
-    installed SDK unless said.
+    installed SDK by default.
     """
 
     def __init__(

@@ -78,13 +78,19 @@ public final class Differences {
         for (difference, condition) in met where condition.holds(status) {
             if told.contains(where: { $0.name == difference.name }) { continue }
             told.append(difference)
-            if let index = entries.firstIndex(where: { $0.difference.name == difference.name }) {
-                entries[index].count += 1
+        }
+        add(told.map { Entry(difference: $0, count: 1, request: nil) })
+        return told
+    }
+
+    func add(_ others: [Entry]) {
+        for other in others {
+            if let index = entries.firstIndex(where: { $0.difference.name == other.difference.name }) {
+                entries[index].count += other.count
             } else {
-                entries.append(Entry(difference: difference, count: 1, request: nil))
+                entries.append(other)
             }
         }
-        return told
     }
 
     /// The request that has met these is in the record by now.
