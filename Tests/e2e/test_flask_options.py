@@ -1,6 +1,7 @@
 """The command-line options of the Flask-APScheduler API. Tests/flask-apscheduler compares it with the library."""
 
 import json
+import sys
 
 import pytest
 import requests
@@ -65,3 +66,16 @@ def test_invalid_values_are_rejected(cli, option, value, example):
     assert result.returncode == 2
     assert option in result.stderr
     assert example in result.stderr
+
+
+@pytest.mark.parametrize("command", [["exec"], ["sweep", "--variant", "webhook-twice"]])
+def test_a_commands_server_takes_the_prefix_and_origins(cli, command):
+    check = f"""
+import os, requests
+url = os.environ["SCHEDULER0_BASE_URL"] + "/api/scheduler/jobs"
+response = requests.get(url, headers={{"Origin": "{DASHBOARD}"}})
+print(response.json(), response.headers["Access-Control-Allow-Origin"])
+"""
+    options = ["--flask-prefix", "/api/scheduler", "--allowed-origin", DASHBOARD]
+    done = cli(*command, *options, "--", sys.executable, "-c", check)
+    assert f"[] {DASHBOARD}" in done.stdout, done.stderr

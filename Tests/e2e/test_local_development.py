@@ -91,6 +91,16 @@ def test_the_guides_webhook_is_the_one_sent(app):
     assert json.loads(shown) == body
 
 
+def test_exec_forwards_webhooks(cli, program, app, tmp_path):
+    executor = {"id": 1, "type": "webhook_url", "webhookUrl": "http://app.invalid/hook"}
+    seed = {"executors": [executor], "jobs": [{"spec": "0 0 9 * * *", "executorId": 1}]}
+    (tmp_path / "seed.json").write_text(json.dumps(seed))
+    options = ["--seed-file", "seed.json", "--now", "2026-01-01", "--forward-to", app.url]
+    done = cli("exec", *options, "--", program, "advance", "2d")
+    assert done.returncode == 0, done.stderr
+    assert [call[0] for call in app.calls] == ["/hook"] * 2
+
+
 @pytest.mark.parametrize("profile", ["documented", "server"])
 @pytest.mark.scheduler0_mock(profile="server", deliveries="simulated")
 def test_an_export_keeps_times_but_no_secret_or_address(scheduler0_mock, cli, app, tmp_path, profile):

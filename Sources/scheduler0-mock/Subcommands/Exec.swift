@@ -20,6 +20,8 @@ struct Exec: ParsableCommand {
             check enabled by a Verdict option or by --strict-contract failed.
             """)
 
+    @OptionGroup var network: NetworkFlags
+
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
@@ -47,6 +49,7 @@ struct Exec: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .warning))
         options.port = 0
+        try network.apply(to: &options, environment)
         let folder = try RecordingFolder(save, environment)
         if folder != nil { options.instruments.archive = RecordingArchive() }
         let destinations = try reports.destinations(environment)

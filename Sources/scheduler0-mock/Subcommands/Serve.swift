@@ -2,7 +2,6 @@ import ArgumentParser
 import MockCore
 import MockServer
 import Sockets
-import UserInput
 
 /// `serve`, the default: runs the server until SIGTERM or SIGINT.
 struct Serve: ParsableCommand {
@@ -30,9 +29,6 @@ struct Serve: ParsableCommand {
     @Option(help: ArgumentHelp("Threads that serve connections. (default: one per core)", valueName: "count"))
     var threads: Int?
 
-    @Option(help: ArgumentHelp("Send all webhooks to this origin, keeping their path and query.", valueName: "url"))
-    var forwardTo: String?
-
     @Flag(help: "Disable the control API (/__admin) and the web UI.")
     var noAdmin = false
 
@@ -41,16 +37,10 @@ struct Serve: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Allow control API requests to this dotted host name. Repeatable.", valueName: "name"))
+            "Accept control API requests for this Host, such as mock.example.com. Repeatable.", valueName: "name"))
     var allowedHost: [String] = []
 
-    @Option(
-        help: ArgumentHelp("The path prefix of the Flask-APScheduler API. (default: /scheduler)", valueName: "path"))
-    var flaskPrefix: String?
-
-    @OptionGroup var cors: OriginFlags
-
-    @OptionGroup var trust: TrustFlags
+    @OptionGroup var network: NetworkFlags
 
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
@@ -90,28 +80,12 @@ struct Serve: ParsableCommand {
         var options = ServerOptions(world: try world.options(environment), logger: try log.logger(environment))
         if let value = try environment.value(host, "host") { options.host = value }
         if let value = try environment.value(port, "port") { options.port = value.number }
-        options.caFile = try trust.path(environment)
-        if let url = try environment.value(forwardTo, "forward-to") {
-            guard options.world.deliveries == .live else {
-                throw .cannotStart("--forward-to has no effect with --deliveries simulated")
-            }
-            let base: BaseURL
-            do { base = try BaseURL(url) } catch { throw .cannotStart("--forward-to: \(error)") }
-            options.world.forwardTo = base.origin + base.path
-        }
+        try network.apply(to: &options, environment)
         options.unixSocketPath = try environment.value(unixSocket, "unix-socket")
         options.databasePath = try environment.value(database, "database")
         guard options.databasePath != "" else { throw .cannotStart("--database: the path is empty") }
         let hosts = try environment.value(nil as String?, "allowed-host")?.split(separator: ",").map(String.init) ?? []
         options.allowedHosts = Set((allowedHost.isEmpty ? hosts : allowedHost).map { $0.lowercased() })
-        options.allowedOrigins = try cors.origins(environment)
-        if let prefix: String = try environment.value(flaskPrefix, "flask-prefix") {
-            guard prefix.hasPrefix("/"), prefix.count > 1, !prefix.hasSuffix("/") else {
-                throw .cannotStart(
-                    "--flask-prefix: \"\(prefix)\" must start with a slash and not end with one, as in /api/scheduler")
-            }
-            options.flaskPrefix = prefix
-        }
         let token = try environment.value(adminToken, "admin-token")
         if try environment.isSet(noAdmin, "no-admin") {
             options.admin = .nobody

@@ -22,7 +22,7 @@ struct Sweep: ParsableCommand {
     @Flag(help: "Also try every fault at every call and run.")
     var all = false
 
-    @Option(help: ArgumentHelp("Maximum variants per test. (default: 200)", valueName: "number"))
+    @Option(help: ArgumentHelp("Maximum variants per test. (default: 200)", valueName: "count"))
     var budget: Count?
 
     @Option(
@@ -44,6 +44,8 @@ struct Sweep: ParsableCommand {
 
     @OptionGroup var reports: ReportFlags
 
+    @OptionGroup var network: NetworkFlags
+
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
@@ -63,6 +65,7 @@ struct Sweep: ParsableCommand {
         var options = ServerOptions(
             world: try world.options(environment), logger: try log.logger(environment, default: .error))
         options.port = 0
+        try network.apply(to: &options, environment)
         let folder = try RecordingFolder(save, environment)
         var runner = SweepRunner(
             command: command, flags: world, options: options, environment: environment, keepsRecordings: folder != nil)

@@ -1,0 +1,38 @@
+import ArgumentParser
+import MockCore
+import MockServer
+import UserInput
+
+/// How the server and the application reach each other; `serve`, `exec` and `sweep` share these options.
+struct NetworkFlags: ParsableArguments {
+    @Option(help: ArgumentHelp("Send all webhooks to this origin, keeping their path and query.", valueName: "url"))
+    var forwardTo: String?
+
+    @OptionGroup var trust: TrustFlags
+
+    @Option(
+        help: ArgumentHelp("The path prefix of the Flask-APScheduler API. (default: /scheduler)", valueName: "path"))
+    var flaskPrefix: String?
+
+    @OptionGroup var cors: OriginFlags
+
+    func apply(to options: inout ServerOptions, _ environment: Environment) throws(CommandFailure) {
+        options.caFile = try trust.path(environment)
+        options.allowedOrigins = try cors.origins(environment)
+        if let url = try environment.value(forwardTo, "forward-to") {
+            guard options.world.deliveries == .live else {
+                throw .cannotStart("--forward-to has no effect with --deliveries simulated")
+            }
+            let base: BaseURL
+            do { base = try BaseURL(url) } catch { throw .cannotStart("--forward-to: \(error)") }
+            options.world.forwardTo = base.origin + base.path
+        }
+        if let prefix: String = try environment.value(flaskPrefix, "flask-prefix") {
+            guard prefix.hasPrefix("/"), prefix.count > 1, !prefix.hasSuffix("/") else {
+                throw .cannotStart(
+                    "--flask-prefix: \"\(prefix)\" must start with a slash and not end with one, as in /api/scheduler")
+            }
+            options.flaskPrefix = prefix
+        }
+    }
+}
