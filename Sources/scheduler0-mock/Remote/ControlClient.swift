@@ -37,8 +37,14 @@ struct ControlClient: Sendable {
         guard let json = try? JSON.parse(response.body) else { throw notAMock }
         if response.status < 300 { return json }
         guard json["error"] != .none else { throw notAMock }
-        let hint = response.status == 401 ? "give the server's token with --admin-token" : json.shown("hint")
+        let hint = response.status == 401 ? "give the server's token with --admin-token" : Self.hint(of: json)
         throw CommandFailure.cannotStart(json.shown("error") + (hint.isEmpty ? "" : "; \(hint)"))
+    }
+
+    /// An error's hint, with commands in place of the routes that have one.
+    private static func hint(of error: JSON) -> String {
+        error.shown("hint").replacing("GET /__admin/jobs lists", with: "'scheduler0-mock jobs' lists")
+            .replacing("GET /__admin/faults/catalog", with: "'scheduler0-mock faults'")
     }
 
     /// The ID of the newest row of `requests` or `deliveries`; 0 when there is none.

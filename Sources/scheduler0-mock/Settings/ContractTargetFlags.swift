@@ -5,9 +5,7 @@ import Sockets
 
 /// The options that name the server to check and say who asks.
 struct ContractTargetFlags: ParsableArguments {
-    @Option(
-        help: ArgumentHelp(
-            "The server's base URL. With contract --har: check only requests to this server.", valueName: "url"))
+    @Option(help: ArgumentHelp("The server's base URL.", valueName: "url"))
     var baseURL: String?
 
     @Option(help: ArgumentHelp("An API key.", valueName: "key"))

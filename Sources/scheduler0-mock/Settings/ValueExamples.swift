@@ -7,6 +7,7 @@ enum ValueExamples {
         [
             (Moment.self, ["date", "rfc3339"], "a date such as \(Instant.inputExamples)"),
             (Period.self, ["duration"], "a positive duration such as \(Span.inputExamples)"),
+            (Count.self, ["count"], "a whole number of at least 1"),
             (Seconds.self, ["seconds"], "seconds or a duration of up to a day, such as 30, 0.5 or 2m"),
         ]
     }

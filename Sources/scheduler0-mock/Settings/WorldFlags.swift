@@ -54,11 +54,11 @@ struct WorldFlags: ParsableArguments {
     @Option(
         name: .customLong("lease-ttl"),
         help: ArgumentHelp(
-            "How long a pull keeps a local executor's lease, as PT5M or 5m. (default: 5m)", valueName: "duration"))
+            "How long a local executor counts as alive after it pulls its jobs. (default: 5m)", valueName: "duration"))
     var leaseTTL: Period?
 
     @Option(
-        help: ArgumentHelp("Maximum number of events in one clock advance. (default: 10000000)", valueName: "number")
+        help: ArgumentHelp("Maximum number of events in one clock advance. (default: 10000000)", valueName: "count")
     )
     var maxEvents: Count?
 

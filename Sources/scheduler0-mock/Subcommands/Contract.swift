@@ -11,8 +11,9 @@ struct Contract: ParsableCommand {
         commandName: "contract",
         abstract: "Check a server, or recorded traffic, against the contract.",
         discussion: """
-            Credentials are also read from SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET, \
+            The URL and credentials are also read from SCHEDULER0_BASE_URL, SCHEDULER0_API_KEY, SCHEDULER0_API_SECRET, \
             SCHEDULER0_ACCOUNT_ID, SCHEDULER0_USERNAME and SCHEDULER0_PASSWORD, which `exec` sets for its command.
+            With --har, --base-url selects the requests to check.
             With the operator's login or a key with scope admin, the suite runs in accounts of its own. With another key \
             it runs in the given account and lists the checks it skipped.
             Violations with the same cause are reported as one finding. Those in a baseline do not fail the run.

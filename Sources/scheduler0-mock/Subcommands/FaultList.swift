@@ -58,7 +58,7 @@ struct FaultList: ParsableCommand {
         | `chance` | a probability from 0 to 1, drawn from the world's random seed, so runs are repeatable |
         | `for` | a duration on the world's clock, such as `PT10M` |
         | `where` | a filter such as `{"method":"POST","path":"/jobs"}`; `{id}` matches any ID, a trailing `*` any suffix |
-        | `fault` | the catalogue name, if the URL has a name of your own; this lets one fault be on twice |
+        | `fault` | the catalogue name, if the URL has a name of your own; use it to set the same fault twice with different parameters |
 
         `GET $W/__admin/faults` shows how often each fault matched and was applied. `DELETE $W/__admin/faults` or a reset
         switches them all off. An affected response has the header `X-Mock-Fault`, and the request and delivery logs name
