@@ -191,3 +191,29 @@ def test_an_invalid_profile_file_is_explained_without_the_control_api(file):
     result = run("calibrate", "--check", file)
     assert result.returncode == 2 and "quirks.zero-dates" in result.stderr
     assert result.stderr.endswith('example: {"profile": "server", "quirks": {"zero-dates": false}}\n')
+
+
+@pytest.mark.parametrize("status", [401, 500, 503])
+@pytest.mark.parametrize("failing", [range(40, 10_000), range(60, 80)], ids=["to the end", "for a while"])
+@pytest.mark.parametrize("option", ["--output", "--check"])
+def test_an_outage_is_neither_a_change_nor_a_profile(file, status, failing, option):
+    with mock("--no-admin") as url:
+        calibrate(url, file, *KEY)
+        before, numbers = file.read_text(), iter(range(10_000))
+        with gateway(lambda r: envelope(status, "down") if next(numbers) in failing else r.send(url)) as front:
+            result = run("calibrate", "--base-url", front.url, *KEY, option, file)
+    assert result.returncode == 2 and f'returns {status} "down"' in result.stderr, result.stdout + result.stderr
+    assert file.read_text() == before
+
+
+def test_an_unknown_account_gives_no_profile(file):
+    with mock("--no-admin") as url:
+        result = run("calibrate", "--base-url", url, *OPERATOR, "--account-id", "999", "--output", file)
+    assert result.returncode == 2 and not file.exists()
+
+
+def test_check_says_when_the_api_level_was_not_verified(file):
+    file.write_text(json.dumps({"apiLevel": "1.0", "quirks": {"executor-required": True}}))
+    with mock("--no-admin", "--profile", "server", "--api-level", "1.2") as url:
+        result = run("calibrate", "--base-url", url, *KEY, "--check", file)
+    assert result.returncode == 0 and "not verified: apiLevel" in result.stdout

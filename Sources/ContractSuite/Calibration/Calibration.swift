@@ -4,7 +4,7 @@ package struct Calibration: Sendable {
         case present, absent
         /// A response fits neither behaviour.
         case unrecognized
-        /// The probe needs other credentials or `--may-harm`, or got no response from the server itself.
+        /// The probe needs other credentials or `--may-harm`, or the server failed before it could decide.
         case notProbed
         /// The response is possible with and without the quirk.
         case inconclusive
@@ -27,6 +27,8 @@ package struct Calibration: Sendable {
     }
 
     var results: [String: Result] = [:]
+    /// Why probing stopped early.
+    var outage: String?
     /// `1.0` or `1.2`; nil when undecided.
     package internal(set) var apiLevel: String?
     /// What the run left on the server, one line each.

@@ -105,6 +105,8 @@ extension RawAnswer {
         guard !matches(Pattern(integerLiteral: status)) else { return data }
         let request = source.map { "\($0.exchange.method) \($0.exchange.path)" } ?? "a request"
         let found = self.status == status ? "an unexpected body" : summary
-        throw Calibration.Result(.unrecognized, "a preparatory step failed: \(request) returns \(found)")
+        let isOutage = self.status == 401 || self.status >= 500
+        throw Calibration.Result(
+            isOutage ? .notProbed : .unrecognized, "a preparatory step failed: \(request) returns \(found)")
     }
 }

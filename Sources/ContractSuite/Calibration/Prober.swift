@@ -9,10 +9,12 @@ final class Prober {
     /// The API level, as the response to a prompt has shown it.
     var promptLevel: String?
     private var validJob: JSONObject?
+    private var ownProject: Int64?
 
     /// The start of every active job, so that none runs. It is a time of the jobs' spec.
     static let start = "2099-01-01T00:00:00Z"
     static let unknownID: Int64 = 999_999_999
+    private static let missingScope = "the key lacks a scope"
 
     init(_ test: TestContext) { self.test = test }
 
@@ -30,7 +32,7 @@ final class Prober {
 
     func send(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> RawAnswer {
         let response = try await test.raw(method, path, body)
-        try needs(!response.matches(.error(403, "scope")), "the key lacks a scope: \(response.summary)")
+        try needs(!response.matches(.error(403, "scope")), "\(Self.missingScope): \(response.summary)")
         return response
     }
 
@@ -51,6 +53,25 @@ final class Prober {
             throw Calibration.Result(.unrecognized, "a preparatory step failed: a new row has no id")
         }
         return id
+    }
+
+    private func project() async throws -> Int64 {
+        if let ownProject { return ownProject }
+        let body: JSON = ["name": .string(test.unique()), "description": "calibration", "createdBy": author]
+        let created = try id(of: await send("POST", "/projects", body).required(201))
+        ownProject = created
+        return created
+    }
+
+    /// Why the server cannot be probed now; nil if it accepts a write that no quirk affects.
+    func outage() async -> String? {
+        let control = Probe("outage") { server in
+            let response = try await server.update("/projects/\(try await server.project())", ["description": "probed"])
+            if response.status == 401 || response.status >= 500 { try response.required(200) }
+            return Calibration.Result(.absent, "")
+        }
+        let result = await control.result(with: self)
+        return result.outcome == .absent || result.reason.hasPrefix(Self.missingScope) ? nil : result.reason
     }
 
     func postExecutor(_ changes: JSONObject = [:]) async throws -> RawAnswer {
@@ -81,9 +102,8 @@ final class Prober {
     /// due to what was changed.
     private func jobBody() async throws -> JSONObject {
         if let validJob { return validJob }
-        let project: JSON = ["name": .string(test.unique()), "description": "calibration", "createdBy": author]
         var body: JSONObject = [
-            "projectId": .int(try id(of: await send("POST", "/projects", project).required(201))),
+            "projectId": .int(try await project()),
             "spec": "0 0 0 1 1 *", "timezone": "UTC", "startDate": .string(Self.start), "status": "inactive",
             "createdBy": author,
         ]

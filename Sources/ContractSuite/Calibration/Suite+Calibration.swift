@@ -11,13 +11,15 @@ extension Suite {
         let session = session(progress)
         var calibration = try await session.run { server, client async throws(CouldNotRun) in
             let callers = try await Self.probingCallers(session, client, isAdmin: server.isAdmin(client))
-            var calibration = await session.probe(Probe.all, callers, progress: progress)
+            var calibration = await session.probe(Probe.all, callers, stopsAtOutage: true, progress: progress)
             for account in callers.accounts?.made ?? [] {
                 calibration.notes.append(
                     "created account \(account); accounts cannot be deleted, so later runs reuse it")
             }
             if Task.isCancelled { throw CouldNotRun("interrupted") }
-            if let reason = session.recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
+            if let reason = session.recorder.end ?? calibration.outage {
+                throw CouldNotRun("\(client.baseURL): \(reason)")
+            }
             return calibration
         }
         calibration.notes += session.leftovers
@@ -56,12 +58,22 @@ extension Suite {
 
 extension Session {
     /// Runs the probes as one scenario.
-    func probe(_ probes: [Probe], _ callers: Callers, progress: (Check) -> Void = { _ in }) async -> Calibration {
+    ///
+    /// - Parameter stopsAtOutage: After an undecided probe, check with a write that the server still works.
+    func probe(
+        _ probes: [Probe], _ callers: Callers, stopsAtOutage: Bool = false, progress: (Check) -> Void = { _ in }
+    ) async -> Calibration {
         await scenario("calibration", callers) { test in
             var calibration = Calibration()
             let prober = Prober(test)
-            for probe in probes where !Task.isCancelled && recorder.end == nil {
-                calibration.results[probe.quirk] = await probe.result(with: prober)
+            // From these on, a gateway may have dropped the server because of a probe.
+            let watched = probes.map(\.quirk).prefix { $0 != Probe.closedConnections.first?.quirk }
+            for probe in probes where !Task.isCancelled && recorder.end == nil && calibration.outage == nil {
+                let result = await probe.result(with: prober)
+                calibration.results[probe.quirk] = result
+                if stopsAtOutage, watched.contains(probe.quirk), [.unrecognized, .notProbed].contains(result.outcome) {
+                    calibration.outage = await prober.outage()
+                }
                 progress(Check(name: probe.quirk, story: test.story, outcome: .passed))
             }
             calibration.settleAPILevel(promptLevel: prober.promptLevel)

@@ -130,6 +130,8 @@ struct Calibrate: ParsableCommand {
         if let was = file.apiLevel?.rawValue, let now = calibration.apiLevel, was != now {
             changed.append("apiLevel")
             Standard.output.write("changed: apiLevel was \(was), is now \(now)\n")
+        } else if file.apiLevel != nil, calibration.apiLevel == nil {
+            Standard.output.write("not verified: apiLevel: needs a successful prompt, with --may-harm\n")
         }
         for (name, was) in file.quirks.sorted(by: { $0.key < $1.key }) {
             let result = calibration.result(for: name)
