@@ -207,3 +207,15 @@ def test_an_application_on_the_synchronised_clock_meets_the_dates(sweep):
         """
     )
     assert findings(result.stdout) == {("month-end", "test_it"), ("response-lost:createJobs", "test_it")}, result.stdout
+
+
+def test_a_finding_under_exec_reproduces_with_its_options(cli, tmp_path):
+    job = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z", "executorId": 456}
+    (tmp_path / "my seed.json").write_text(json.dumps({"jobs": [job]}))
+    (tmp_path / "test_it.py").write_text(HEADER + COUNTS_JOBS.replace("== 1", "== 2"))
+    options = ["--seed-file", "my seed.json", "--min-coverage", "0.1", "--report=json=report.json"]
+    result = cli("exec", *options, "--", sys.executable, "-m", "pytest", "-q", SWEEP)
+    command = re.search(r"Reproduce: (.*)", result.stdout)[1]
+    assert "coverage" not in command and "report" not in command
+    pasted = subprocess.run(command, shell=True, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert (pasted.returncode, "assert 3 == 2" in pasted.stdout) == (1, True), pasted.stdout

@@ -34,7 +34,7 @@ _KINDS: Dict[str, Dict[str, Any]] = {
     "report": {"action": "append", "metavar": "FORMAT=FILE"},
 }
 
-#: What `scheduler0-mock exec` says of its server: `url`, the `settings` given to it, and whether it set the `clock`.
+#: What `scheduler0-mock exec` says of its server: `url`, `command`, its `settings`, and whether it set the `clock`.
 EXEC = pytest.StashKey[Dict[str, Any]]()
 #: The settings for all worlds of the run, weakest first.
 RUN_SETTINGS = pytest.StashKey[List[Dict[str, Any]]]()

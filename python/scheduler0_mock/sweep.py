@@ -170,6 +170,6 @@ class _TestSweep:
         for previous, word in zip(["", *given], given):
             if previous in REPEATED or word.partition("=")[0] in REPEATED:
                 words.append(word)
-        if profile := config.stash[EXEC].get("settings", {}).get("profile"):
-            words.insert(words.index("pytest") + 1, f"--scheduler0-mock-profile={profile}")
+        if outer := config.stash[EXEC].get("command"):
+            words = [*outer, "--", *words]
         return shlex.join([*words, "--scheduler0-mock-variant", variant])

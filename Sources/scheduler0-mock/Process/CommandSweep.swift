@@ -95,10 +95,7 @@ struct CommandSweep {
     /// This command line, with one variant in place of the options of a whole sweep.
     private func reproduction(of variant: Variant, _ selector: WorldSelector, timedOut: Bool) -> String {
         let dropped = ["--budget", "--accept", "--report", "--save"]
-        let given = Array(CommandLine.arguments.prefix { $0 != "--" })
-        var words = zip([""] + given, given).filter { previous, word in
-            word != "--all" && !dropped.contains(previous) && !dropped.contains(String(word.prefix { $0 != "=" }))
-        }.map { $0.1 }
+        var words = CommandLine.ownArguments(without: dropped).filter { $0 != "--all" }
         if timedOut, let limit = runner.limit, !words.contains(where: { $0.hasPrefix("--timeout") }) {
             words += ["--timeout", "\(limit.components.seconds)s"]
         }

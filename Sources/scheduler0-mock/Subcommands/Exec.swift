@@ -87,7 +87,9 @@ struct Exec: ParsableCommand {
         var seed: JSON = [:]
         if case .document(let document, _) = options.seed { seed = document }
         let mode = try environment.value(world.clock, "clock"), now = try environment.value(world.now, "now")
+        let command = CommandLine.ownArguments(without: ["--report", "--save", "--min-coverage"])
         return [
+            "command": .array(command.map(JSON.string)),
             "url": .string(server.baseURL), "settings": options.chosenSettings,
             "apiLevel": options.chosenSettings["apiLevel"] ?? seed["settings"]?["apiLevel"] ?? .null,
             "clock": .bool(mode == .real || now != nil || seed["clock"] != nil),
