@@ -57,7 +57,7 @@ extension Engine {
 
     private func single<Source: JobSource>(_ job: Int64, of source: Source) throws -> Run<Source.Job>? {
         guard var run = try source.find(job) else { return nil }
-        (run.runAt, run.attemptAt, run.attempt) = (clock.now, clock.now, 0)
+        (run.runAt, run.attemptAt, run.attempt, run.isManual) = (clock.now, clock.now, 0, true)
         return run
     }
 

@@ -28,6 +28,8 @@ package struct Run<Job> {
     package let pending: Outcome?
     /// What goes wrong with it.
     package var fault: MetFault<RunFault>?
+    /// Whether it was started by hand. Such a run is never retried.
+    package internal(set) var isManual = false
     package let job: Job
 
     /// What a query selects first, before the columns of its own.

@@ -67,6 +67,7 @@ def scenario(rng):
             (1, ("PUT", "api/v1/executors/457", rng.choice([HOOK, AUTHOR, {**HOOK, "tags": ["a"]}]))),
             (1, ("POST", "api/v1/projects", {"name": rng.choice(["p", 1]), "description": "d", **AUTHOR})),
             (1, ("POST", "api/v1/ai/prompt", {"prompt": rng.choice(["Remind me every Monday at 9", " "])})),
+            (1, ("POST", "__admin/jobs/1/run", None)),
             (5, ("GET", f"api/v1/{rng.choice(READS)}", None)),
             (5, ("POST", "__admin/clock/advance", {"by": rng.choice(["PT6S", "PT9H", "P1D"])})),
         ]
@@ -93,7 +94,7 @@ def run(server, steps, settings):
             connection.request(method, f"/worlds/scenario/{path}", body and json.dumps(body).encode(), LOGIN)
             response = connection.getresponse()
             content = json.loads(response.read() or "null")
-            assert response.status < 300 or path.startswith("api/"), content
+            assert response.status < 300 or path.startswith(("api/", "__admin/jobs/")), content
             return response.status, content
 
         send("PUT", "__admin/settings", settings)
@@ -127,3 +128,26 @@ def test_retries_that_end_in_success_are_reported(server):
         ("POST", "__admin/clock/advance", {"by": "PT10H"}),
     ]
     assert run(server, steps, {"profile": "documented"})[1] == {"retries-of-retries"}
+
+
+@pytest.mark.parametrize(
+    "steps",
+    [
+        [("PUT", "__admin/sinks/hook", {"answers": [{"status": 500}]}), ("POST", "__admin/jobs/1/run", None)],
+        [("PUT", "api/v1/jobs/1", {"projectId": 123, "status": status, **AUTHOR}) for status in ("inactive", "active")],
+    ],
+    ids=["a manual run fails", "a job is paused between runs"],
+)
+def test_both_profiles_keep_the_same_execution_log(server, steps):
+    steps = [("POST", "api/v1/jobs", [{**JOB, "retryMax": 1}]), *steps]
+    ours = run(server, steps, {"quirks": dict.fromkeys(NEVER_WARN, True)})[0]
+    assert ours[-3] == run(server, steps, {"profile": "server"})[0][-3]
+
+
+def test_a_paused_job_that_returns_with_another_time_is_reported(server):
+    changes = [{"status": "inactive"}, {"status": "active", "startDate": "2027-11-01T09:00:00+00:00"}]
+    updates = [("PUT", "api/v1/jobs/1", {"projectId": 123, **AUTHOR, **change}) for change in changes]
+    steps = [("POST", "api/v1/jobs", [JOB]), *updates, ("POST", "__admin/clock/advance", {"by": "P1D"})]
+    assert "planned-run-stays" in run(server, steps, {"profile": "documented"})[1]
+    webhooks = run(server, steps, {"quirks": {"planned-run-stays": True}})[0][-1]
+    assert len(webhooks) == len(run(server, steps, {"profile": "server"})[0][-1]) == 1

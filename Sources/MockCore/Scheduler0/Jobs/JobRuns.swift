@@ -177,7 +177,7 @@ final class JobRuns: JobSource {
 
     func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws {
         // The calls of one round are one attempt to the real server.
-        if outcome == .failure, api.quirks.contains(.retriesOfRetries),
+        if outcome == .failure, !run.isManual, api.quirks.contains(.retriesOfRetries),
             !RealRetries(run.job, retryMax: run.job.retryMax).isLastOfRound(run.attempt + 1)
         {
             return

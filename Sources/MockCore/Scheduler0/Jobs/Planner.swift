@@ -21,7 +21,8 @@ struct Planner {
         if next == nil { _ = try endIfOver(job) }
         if old.runAt == next, old.dueAt == next { return }
         try schedules.change(job: id, next: next, version: old.version)
-        try note(job, next: next, version: old.version)
+        // A job that was paused and is back before its run already has this row.
+        if old.runAt != next { try note(job, next: next, version: old.version) }
     }
 
     /// Plans anew after a request changed the job. The real server leaves alone what is queued, and what has left the
@@ -35,11 +36,15 @@ struct Planner {
             // The instant stays: back before it, the job has missed nothing anywhere.
             return api.quirks.contains(.idleJobsStayIdle) ? () : try unplan(job: id)
         }
-        if let next, next != old.dueAt {
-            if let planned = old.dueAt {
-                let words = "on the real server the next run stays at \(planned); here it is at \(next)"
-                if api.follows(.plannedRunStays, words) { return }
-            } else if old.runAt ?? .epoch <= now {
+        // On the real server, a paused job stays in the queue until it is due.
+        let queued = old.dueAt ?? old.runAt.flatMap { $0 > now ? $0 : nil }
+        if let next, next != queued {
+            if let queued {
+                let words = "on the real server the next run stays at \(queued); here it is at \(next)"
+                if api.follows(.plannedRunStays, words) {
+                    return old.dueAt == nil ? try schedules.change(job: id, next: queued, version: old.version) : ()
+                }
+            } else {
                 let words = "the real server does not run the job again: it left the queue while it was inactive"
                 if api.follows(.idleJobsStayIdle, words) { return }
             }
