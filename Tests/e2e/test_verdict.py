@@ -311,3 +311,29 @@ def test_a_misspelt_switch_does_not_turn_a_check_off(pytester, name):
     result = pytester.runpytest_subprocess("-o", f"scheduler0_mock_{name}=ture")
     assert result.ret == pytest.ExitCode.USAGE_ERROR
     assert f"scheduler0_mock_{name}: 'ture' is not one of" in result.stderr.str()
+
+
+@pytest.mark.parametrize(
+    ("job", "code"),
+    [
+        ({"spec": "0 9 * * *"}, 1),
+        ({"spec": "0 9 * * MON"}, 1),
+        ({"spec": "0 9 * * *", "status": "inactive"}, 0),
+        ({"spec": "0 0 9 * * *"}, 0),
+    ],
+)
+def test_a_seeds_five_field_spec_is_a_difference(cli, tmp_path, job, code):
+    (tmp_path / "seed.json").write_text(json.dumps({"jobs": [{"startDate": "2026-01-05T09:00:00Z", **job}]}))
+    done = cli("exec", "--fail-on-differences", "--seed-file", "seed.json", "--now", "2026-01-01", "--", "true")
+    assert (done.returncode, "cron-seconds-first" in done.stderr) == (code, code == 1), done.stderr
+
+
+@pytest.mark.scheduler0_mock(profile="server")
+def test_a_closed_connection_has_no_status_in_the_log(scheduler0_mock, cli, tmp_path):
+    requests.get(f"{scheduler0_mock.url}/api/v1/projects/123", headers=HEADERS)
+    with pytest.raises(requests.ConnectionError):
+        requests.get(f"{scheduler0_mock.url}/api/v1/executions?limit=-1", headers=HEADERS)
+    assert [row["status"] for row in scheduler0_mock.call("GET", "requests")["requests"]] == [200, None]
+    (tmp_path / "log.har").write_text(json.dumps(scheduler0_mock.call("GET", "requests.har")))
+    done = cli("contract", "--har", "log.har", "--profile", "server")
+    assert done.returncode == 0, done.stdout

@@ -9,7 +9,7 @@ struct RequestRow: RecordRow {
     var id: Int64 = 0
     /// Without the world, as the API sees it.
     let call: Call
-    /// 0 when a fault has let no answer out.
+    /// 0 when no response was sent.
     let status: Int
     let answerHeaders: [Header]
     let answerBody: [UInt8]
@@ -23,9 +23,10 @@ struct RequestRow: RecordRow {
     /// `reply` has been encoded.
     init(_ call: Call, _ reply: Reply, took: Duration) {
         self.call = call
-        status = reply.manner.hasStatus ? reply.status : 0
         answerHeaders = reply.headers
         if case .bytes(let bytes) = reply.encoded { answerBody = bytes } else { answerBody = [] }
+        let isCutWhole = if case .cut = reply.manner { answerBody.isEmpty } else { false }
+        status = reply.manner.hasStatus && !isCutWhole ? reply.status : 0
         operation = reply.operationID
         notes = reply.notes
         differences = reply.differences

@@ -87,6 +87,13 @@ struct JobRules {
         if spec == nil { throw Problem.jobSpecInvalid(text) }
     }
 
+    /// Reports a spec in a seed that the real server reads differently.
+    func report(seededSpec text: String) throws {
+        guard !api.quirks.contains(.cronSecondsFirst) else { return }
+        let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).storedCronSpec(text)
+        try compare(text, try? api.quirks.storedCronSpec(text), secondsFirst, at: "")
+    }
+
     private func compare(_ text: String, _ spec: CronSpec?, _ there: CronSpec?, at place: String) throws {
         if there == spec { return }
         guard let there else { return try api.refuse(.cronSecondsFirst, .jobSpecInvalid(text), at: place) }

@@ -72,7 +72,13 @@ final class SeedRows {
         try complete(&row, of: table.name)
         try insert(row, into: table)
         if table.name == "accounts" { try addFeatures(of: row) }
-        if table.name == "jobs" { try noteLastRun(of: row) }
+        guard table.name == "jobs" else { return }
+        try noteLastRun(of: row)
+        if let spec = row["spec"]?.stringValue, !spec.isEmpty, row["status"] != "inactive",
+            row["dateDeleted"]?.stringValue == nil, !api.timetables.isPortable(spec)
+        {
+            try JobRules(api: api, account: row["accountId"]?.intValue ?? 0, db).report(seededSpec: spec)
+        }
     }
 
     private func complete(_ row: inout JSONObject, of list: String) throws {
