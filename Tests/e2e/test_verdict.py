@@ -318,6 +318,9 @@ def test_a_misspelt_switch_does_not_turn_a_check_off(pytester, name):
     [
         ({"spec": "0 9 * * *"}, 1),
         ({"spec": "0 9 * * MON"}, 1),
+        ({"spec": "0 9 * * *", "dateDeleted": "0001-01-01T00:00:00Z"}, 1),
+        ({"spec": "0 9 * * *", "dateDeleted": ""}, 1),
+        ({"spec": "0 9 * * *", "dateDeleted": "2025-01-01T00:00:00Z"}, 0),
         ({"spec": "0 9 * * *", "status": "inactive"}, 0),
         ({"spec": "0 0 9 * * *"}, 0),
     ],

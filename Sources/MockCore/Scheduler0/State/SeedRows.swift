@@ -1,3 +1,4 @@
+import Scheduler0API
 import WireJSON
 
 /// Completes the rows of a seed that were written by hand or copied from the API's responses. See `docs/seeds.md`.
@@ -74,11 +75,15 @@ final class SeedRows {
         if table.name == "accounts" { try addFeatures(of: row) }
         guard table.name == "jobs" else { return }
         try noteLastRun(of: row)
-        if let spec = row["spec"]?.stringValue, !spec.isEmpty, row["status"] != "inactive",
-            row["dateDeleted"]?.stringValue == nil, !api.timetables.isPortable(spec)
-        {
-            try JobRules(api: api, account: row["accountId"]?.intValue ?? 0, db).report(seededSpec: spec)
-        }
+        try reportSpec(of: row)
+    }
+
+    /// Only a job that will run can differ from the real server.
+    private func reportSpec(of row: JSONObject) throws {
+        guard let spec = row["spec"]?.stringValue, !spec.isEmpty, !api.timetables.isPortable(spec),
+            let id = row["id"]?.intValue, let job = try StoredJob.find(id, in: db), job.status == .active
+        else { return }
+        try JobRules(api: api, account: job.accountID, db).report(seededSpec: spec)
     }
 
     private func complete(_ row: inout JSONObject, of list: String) throws {
