@@ -94,7 +94,8 @@ def run(server, steps, settings):
             connection.request(method, f"/worlds/scenario/{path}", body and json.dumps(body).encode(), LOGIN)
             response = connection.getresponse()
             content = json.loads(response.read() or "null")
-            assert response.status < 300 or path.startswith(("api/", "__admin/jobs/")), content
+            has_no_job = path == "__admin/jobs/1/run" and response.status in (404, 409)
+            assert response.status < 300 or path.startswith("api/") or has_no_job, content
             return response.status, content
 
         send("PUT", "__admin/settings", settings)

@@ -81,6 +81,9 @@ extension RawAnswer {
 
     var text: String { String(decoding: body, as: UTF8.self) }
 
+    /// For a valid request: whether the server is failing or no longer accepts the credentials.
+    var isOutage: Bool { status == 401 || status >= 500 }
+
     func matches(_ pattern: Pattern) -> Bool {
         guard status == pattern.status else { return false }
         guard status == 204 || json?["success"]?.boolValue == (status < 300) else { return false }
@@ -105,7 +108,6 @@ extension RawAnswer {
         guard !matches(Pattern(integerLiteral: status)) else { return data }
         let request = source.map { "\($0.exchange.method) \($0.exchange.path)" } ?? "a request"
         let found = self.status == status ? "an unexpected body" : summary
-        let isOutage = self.status == 401 || self.status >= 500
         throw Calibration.Result(
             isOutage ? .notProbed : .unrecognized, "a preparatory step failed: \(request) returns \(found)")
     }

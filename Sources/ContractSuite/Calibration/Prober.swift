@@ -67,7 +67,7 @@ final class Prober {
     func outage() async -> String? {
         let control = Probe("outage") { server in
             let response = try await server.update("/projects/\(try await server.project())", ["description": "probed"])
-            if response.status == 401 || response.status >= 500 { try response.required(200) }
+            if response.isOutage { try response.required(200) }
             return Calibration.Result(.absent, "")
         }
         let result = await control.result(with: self)

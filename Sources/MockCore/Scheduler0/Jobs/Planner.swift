@@ -42,7 +42,8 @@ struct Planner {
             if let queued {
                 let words = "on the real server the next run stays at \(queued); here it is at \(next)"
                 if api.follows(.plannedRunStays, words) {
-                    return old.dueAt == nil ? try schedules.change(job: id, next: queued, version: old.version) : ()
+                    if old.dueAt == nil { try schedules.change(job: id, next: queued, version: old.version) }
+                    return
                 }
             } else {
                 let words = "the real server does not run the job again: it left the queue while it was inactive"
