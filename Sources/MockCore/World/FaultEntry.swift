@@ -145,8 +145,8 @@ extension FaultEntry {
         FaultEntry(
             "follower", .cluster, ["leader": "http://127.0.0.1:7080"],
             sees:
-                "Redirects writes to the leader with 302 (301 for another node); under `--profile server` the body "
-                + "has two JSON documents.",
+                "Redirects writes to the leader with 302 (301 if the caller is another node); under "
+                + "`--profile server` the body has two JSON documents.",
             there: "on every follower node"
         ) {
             let leader = $0.text("leader") ?? ""

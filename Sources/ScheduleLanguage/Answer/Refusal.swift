@@ -69,7 +69,8 @@ extension Refusal {
     static let intervalAndTimes = Refusal.clarify("two_intervals", "An interval and times were given; which is meant?")
     static let intervalAndDays = Refusal.clarify("two_intervals", "An interval and days were given; which is meant?")
     static let emptySchedule = Refusal.clarify("empty_schedule", "The exceptions leave nothing of that schedule.")
-    static let noMonthDay = Refusal.clarify("day_not_said", "On which day of the month? Say for example 'on the 1st'.")
+    static let noMonthDay = Refusal.clarify(
+        "day_not_said", "On which day of the month? Say for example 'on the 1st', or 'every day in' the month.")
     static let noTime = Refusal.clarify("time_not_said", "When? Say a day and a time.")
     static func inexact(_ text: String) -> Refusal {
         .clarify(

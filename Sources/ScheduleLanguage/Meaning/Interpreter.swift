@@ -88,9 +88,8 @@ struct Interpreter {
         if let days = frame.monthDays, try monthDaysRecur(days) { return true }
         if let months = frame.months, months.isRecurring {
             // "worm the sheep in March and June": not on each of their days
-            guard frame.hasTime || months.isEvery || frame.days != nil || frame.monthDays != nil else {
-                throw .noMonthDay
-            }
+            guard frame.hasTime || months.isEvery || frame.days != nil || frame.monthDays != nil
+            else { throw .noMonthDay }
             return true
         }
         if frame.runs == 1 { return false }
