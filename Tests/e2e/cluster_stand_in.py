@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, replace
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import urlsplit
 
+from scheduler0_mock import Server
 from scheduler0_mock.binary import find_program
 
 OPERATOR = ["--username", "username", "--password", "password"]
@@ -58,14 +59,10 @@ def envelope(status, data, headers=()):
 
 
 @contextmanager
-def mock(*options):
-    """Yields the URL of a mock started with these command-line options."""
-    command = [find_program(), "serve", "--port", "0", *options]
-    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True) as process:
-        try:
-            yield process.stdout.readline().split()[-1]
-        finally:
-            process.terminate()
+def mock(api_level=None, **options):
+    """Yields the URL of a mock whose API level does not depend on the installed SDK."""
+    with Server(api_level=api_level, **options) as server:
+        yield server.url
 
 
 @contextmanager

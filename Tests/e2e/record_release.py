@@ -1,19 +1,20 @@
 """Writes Fixtures/releases/NAME with a release's own program. Run it once per release.
 
-Usage: .venv/e2e/bin/python Tests/e2e/record_release.py NAME CHECKOUT
+Usage: PYTHONPATH=python .venv/e2e/bin/python Tests/e2e/record_release.py NAME CHECKOUT
 CHECKOUT is that release, after `make debug`.
 """
 
 import contextlib
 import gzip
 import json
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
 import requests
 from public_names import LISTERS
+
+from scheduler0_mock import Server
 
 RELEASES = Path(__file__).resolve().parents[2] / "Fixtures/releases"
 LOGIN = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
@@ -28,12 +29,10 @@ def call(url, method, path, body=None, headers=LOGIN):
 @contextlib.contextmanager
 def serve(program, folder):
     """Ends with SIGKILL, so that the data is still in the write-ahead log."""
-    options = ["--port", "0", "--database", "world.db", "--clock", "frozen", "--now", "2026-01-01T00:00:00Z"]
-    with subprocess.Popen([program, "serve", *options], cwd=folder, stdout=subprocess.PIPE, text=True) as process:
-        try:
-            yield process.stdout.readline().split()[-1]
-        finally:
-            process.kill()
+    files = {"database": Path(folder, "world.db"), "backup_dir": Path(folder, "backups")}
+    with Server(binary=str(program), api_level=None, clock="frozen", now="2026-01-01T00:00:00Z", **files) as server:
+        yield server.url
+        server.kill()
 
 
 def fill(url):

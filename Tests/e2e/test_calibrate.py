@@ -17,9 +17,8 @@ def names():
 
 
 @contextmanager
-def cluster(quirks, *options):
-    switches = [word for name in quirks for word in ("--quirk", name)]
-    with mock("--no-admin", *switches, *options) as url, gateway(lambda request: request.send(url)) as front:
+def cluster(quirks, **options):
+    with mock(no_admin=True, quirk=list(quirks), **options) as url, gateway(lambda request: request.send(url)) as front:
         yield front
 
 
@@ -41,7 +40,7 @@ def calibrate(url, file, *options):
 def test_a_random_subset_of_quirks_is_detected(names, file, seed, level, options, least, inverted):
     chance = random.Random(seed)
     present = {name for name in names if (chance.random() < 0.5) != inverted}
-    with cluster(present, "--api-level", level) as front:
+    with cluster(present, api_level=level) as front:
         profile, printed = calibrate(front.url, file, *options)
     assert profile["quirks"] == {name: name in present for name in profile["quirks"]}
     assert len(profile["quirks"]) >= least, printed
@@ -53,7 +52,7 @@ def test_a_random_subset_of_quirks_is_detected(names, file, seed, level, options
 
 
 def test_by_default_nothing_is_spent_called_or_changed(file):
-    with mock("--profile", "server") as url, gateway(lambda request: request.send(url)) as front:
+    with mock(profile="server") as url, gateway(lambda request: request.send(url)) as front:
 
         def state():
             paths = ["accounts/123/tokens", "accounts/123/execution-count", "ai/prompt-requests", "ai/settings"]
@@ -71,7 +70,7 @@ def test_by_default_nothing_is_spent_called_or_changed(file):
 
 @pytest.mark.parametrize("status", [None, 418])
 def test_a_response_that_fits_neither_behaviour_is_undecided(file, status):
-    with mock("--no-admin", "--profile", "server") as url:
+    with mock(no_admin=True, profile="server") as url:
 
         def respond(request):
             response = request.send(url)
@@ -85,7 +84,7 @@ def test_a_response_that_fits_neither_behaviour_is_undecided(file, status):
 
 
 def test_an_older_server_is_calibrated_where_it_has_routes(file):
-    with mock("--no-admin", "--quirk", "cron-seconds-first") as url, gateway(older_server(url)) as front:
+    with mock(no_admin=True, quirk="cron-seconds-first") as url, gateway(older_server(url)) as front:
         profile, printed = calibrate(front.url, file, *OPERATOR)
     assert [name for name, is_present in profile["quirks"].items() if is_present] == ["cron-seconds-first"]
     assert re.search(r"^hourly-analytics +undecided +needs a route", printed, re.MULTILINE)
@@ -100,7 +99,7 @@ def test_the_profile_file_reproduces_the_cluster_and_detects_a_change(file):
         assert run(*contract, front.url).returncode == 0
         weaker = run(*check, front.url, *KEY)
         assert weaker.returncode == 2 and "not verified: missing-account-is-server-error" in weaker.stdout
-    with mock("--profile-file", str(file)) as url:
+    with mock(profile_file=str(file)) as url:
         assert run(*check, url, *OPERATOR).returncode == 0
     with cluster([*quirks, "job-creator-required"]) as front:
         assert run(*contract, front.url).returncode == 1
@@ -120,7 +119,7 @@ def test_the_profile_file_reproduces_the_cluster_and_detects_a_change(file):
 )
 def test_contract_accepts_the_quirks_of_a_profile_file(file, quirks, options):
     file.write_text(json.dumps({"quirks": dict.fromkeys(quirks, True)}))
-    with cluster(quirks, "--backup-dir", str(file.parent)) as front:
+    with cluster(quirks, backup_dir=file.parent) as front:
         result = run("contract", "--base-url", front.url, "--profile-file", file, *options)
     assert result.returncode == 0, result.stdout
 
@@ -129,7 +128,7 @@ def test_a_run_that_fails_keeps_the_old_file(file):
     file.write_text("old")
     numbers = iter(range(10_000))
     limited = envelope(429, "slow down", {"Retry-After": "3600"})
-    with mock("--no-admin") as url, gateway(lambda r: r.send(url) if next(numbers) < 40 else limited) as front:
+    with mock(no_admin=True) as url, gateway(lambda r: r.send(url) if next(numbers) < 40 else limited) as front:
         result = run("calibrate", "--base-url", front.url, *KEY, "--output", file)
         system = run("calibrate", "--base-url", url, *OPERATOR, "--account-id", "1", "--output", file)
     assert result.returncode == 2 and "left on the server: projects" in result.stderr
@@ -139,7 +138,7 @@ def test_a_run_that_fails_keeps_the_old_file(file):
 
 def test_a_regression_that_resembles_an_absent_quirk_is_a_violation():
     options = ["--only", "job-rules", "--profile", "server", "--report", "json=-"]
-    with mock("--no-admin", "--quirk", "executor-required") as url:
+    with mock(no_admin=True, quirk="executor-required") as url:
 
         def respond(request):
             # Fails the same check as retry-max-three, which would reject 4 retries too.
@@ -197,7 +196,7 @@ def test_an_invalid_profile_file_is_explained_without_the_control_api(file):
 @pytest.mark.parametrize("failing", [range(40, 10_000), range(60, 80)], ids=["to the end", "for a while"])
 @pytest.mark.parametrize("option", ["--output", "--check"])
 def test_an_outage_is_neither_a_change_nor_a_profile(file, status, failing, option):
-    with mock("--no-admin") as url:
+    with mock(no_admin=True) as url:
         calibrate(url, file, *KEY)
         before, numbers = file.read_text(), iter(range(10_000))
         with gateway(lambda r: envelope(status, "down") if next(numbers) in failing else r.send(url)) as front:
@@ -207,13 +206,13 @@ def test_an_outage_is_neither_a_change_nor_a_profile(file, status, failing, opti
 
 
 def test_an_unknown_account_gives_no_profile(file):
-    with mock("--no-admin") as url:
+    with mock(no_admin=True) as url:
         result = run("calibrate", "--base-url", url, *OPERATOR, "--account-id", "999", "--output", file)
     assert result.returncode == 2 and not file.exists()
 
 
 def test_check_says_when_the_api_level_was_not_verified(file):
     file.write_text(json.dumps({"apiLevel": "1.0", "quirks": {"executor-required": True}}))
-    with mock("--no-admin", "--profile", "server", "--api-level", "1.2") as url:
+    with mock(no_admin=True, profile="server", api_level="1.2") as url:
         result = run("calibrate", "--base-url", url, *KEY, "--check", file)
     assert result.returncode == 0 and "not verified: apiLevel" in result.stdout

@@ -156,6 +156,7 @@ def test_worlds_tokens_json_and_errors(cli):
         assert "did not exist" in cli("jobs", *options).stderr
         for command, words in [
             ("advance soon", "soon"), ("advance 1h --next", "one of"), ("run 9", "job 9"),
+            ("run 9", "'scheduler0-mock jobs' lists"), ("faults on statu", "'scheduler0-mock faults' lists"),
             ("faults on statu", "status"),
             ("faults on status 503", "key=value"), ("faults on status times=1 times=2", "twice"),
         ]:

@@ -313,6 +313,17 @@ def test_a_misspelt_switch_does_not_turn_a_check_off(pytester, name):
     assert f"scheduler0_mock_{name}: 'ture' is not one of" in result.stderr.str()
 
 
+@pytest.mark.parametrize("place", ["marker", "hook"])
+def test_a_misspelt_strict_option_of_a_test_does_not_turn_the_check_off(pytester, place):
+    if place == "hook":
+        pytester.makeconftest("def pytest_scheduler0_mock_configure(options): options['strict'] = 'ture'")
+    marker = "@pytest.mark.scheduler0_mock(strict='ture')" if place == "marker" else ""
+    pytester.makepyfile(f"import pytest\n{marker}\ndef test_one(scheduler0_mock): pass")
+    result = pytester.runpytest_subprocess()
+    result.assert_outcomes(errors=1)
+    assert "strict='ture': expected True or False" in result.stdout.str()
+
+
 @pytest.mark.parametrize(
     ("job", "code"),
     [

@@ -12,7 +12,7 @@ from . import run_report
 from .control import members, query, rfc3339
 from .errors import MockError, Refused
 from .files import read_bytes
-from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, is_on, marked, option
+from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, asks_for_strict, fail, is_on, marked, option
 from .overlap import Overlap
 from .server import Server
 from .world import World, sdk_level
@@ -159,7 +159,7 @@ class WorldsOfTest:
     def _forbidden(self, options: Dict[str, Any]) -> Dict[str, str]:
         """The kinds of findings that fail the test, each with the option that says so."""
         config, kinds = self._item.config, {}
-        if is_on(options.get("strict", option(config, "strict"))):
+        if asks_for_strict(options, config):
             kinds = dict.fromkeys(["difference", "request", "response"], "strict")
         if is_on(option(config, "fail_on_ignored")):
             kinds["ignored"] = "fail-on-ignored"

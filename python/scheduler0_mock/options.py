@@ -133,7 +133,15 @@ def unread_variables() -> List[str]:
 
 
 def is_strict(item: pytest.Item) -> bool:
-    return is_on(marked(item).get("strict", option(item.config, "strict")))
+    return asks_for_strict(marked(item), item.config)
+
+
+def asks_for_strict(options: Dict[str, Any], config: pytest.Config) -> bool:
+    """The options of a test decide, else those of the run."""
+    value = options.get("strict", option(config, "strict"))
+    if value and str(value).lower() not in _ON + _OFF:
+        fail(f"strict={value!r}: expected True or False")
+    return is_on(value)
 
 
 def marked(item: pytest.Item) -> Dict[str, Any]:

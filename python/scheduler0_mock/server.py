@@ -86,6 +86,8 @@ class Server:
         if self._is_ours and not self._process:
             with real_files():
                 self._launch(find_program(self._binary))
+        if self._options.get("no_admin"):
+            return self
         self._check_version()
         if self._options.get("profile_file"):
             self._api_level = self._api_level or self.world().settings()["apiLevel"]

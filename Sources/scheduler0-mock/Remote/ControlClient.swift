@@ -43,8 +43,9 @@ struct ControlClient: Sendable {
 
     /// An error's hint, with commands in place of the routes that have one.
     private static func hint(of error: JSON) -> String {
-        error.shown("hint").replacing("GET /__admin/jobs lists", with: "'scheduler0-mock jobs' lists")
-            .replacing("GET /__admin/faults/catalog", with: "'scheduler0-mock faults'")
+        error.shown("hint").replacing(/GET \S*\/__admin\/(jobs|faults)(?:\/catalog)? lists/) {
+            "'scheduler0-mock \($0.1)' lists"
+        }
     }
 
     /// The ID of the newest row of `requests` or `deliveries`; 0 when there is none.
