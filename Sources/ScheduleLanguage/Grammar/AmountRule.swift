@@ -46,8 +46,10 @@ extension Reader {
             return nil
         }
         if isMark(index, "-"), unit(index + 1) != nil { index += 1 }
-        if isWord(index, "fortnight fortnights"), thousandths % 1000 == 0 {
-            return ([Amount(count: thousandths / 500, unit: .week)], index + 1)
+        if isWord(index, "fortnight fortnights decade decades century centuries") {
+            let (factor, unit) =
+                word(index).first == "f" ? (2, TimeUnit.week) : (word(index).first == "d" ? 10 : 100, .year)
+            return fraction(thousandths * factor, unit).map { ($0, index + 1) }
         }
         // "every 6 h"
         guard let unit = unit(index) ?? (word(index) == "h" ? .hour : nil) else { return nil }

@@ -214,7 +214,8 @@ extension Reader {
         if isMark(found.next - 2, "-"), !endsPhrase(found.next) { return nil }
         // "a call for three days from now" is on that day.
         if after(found.next, "from now|from today") != nil { return nil }
-        return ([.lasting(found.amounts[0])], found.next)
+        let minutes = Amount(count: found.amounts.map(\.minutes).reduce(0, +), unit: .minute)
+        return ([.lasting(found.amounts.count == 1 ? found.amounts[0] : minutes)], found.next)
     }
 
     var repeatsWithinDay: Bool {

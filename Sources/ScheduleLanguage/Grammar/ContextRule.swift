@@ -197,6 +197,15 @@ extension Reader {
         if let next = Self.endOfDay.end(in: self, at: start) {
             return ([.times([WrittenClock(hour: 17, hasMeridiem: true)])], next)
         }
+        // "at 7 in the early evening", "late afternoon at 5", "Morning at 8": the part only says am or pm.
+        let name = after(start, "in the early|in the late|early|late") ?? start
+        if let part = partOfDay(name), word(name).last != "s", name > start || start == 0,
+            word(name + 1) == "at"
+                ? try times(name + 1) != nil
+                : (isClockToken(start - 1) || word(start - 2) == "at") && endsPhrase(name + 1)
+        {
+            return ([.dayPart(part)], name + 1)
+        }
         guard let part = partOfDay(start), !isWord(start - 1, "good happy lovely") else { return nil }
         if isWord(start, "mornings afternoons evenings nights"), number(start - 1) == nil {
             return ([.step(.day), .dayPart(part)], start + 1)

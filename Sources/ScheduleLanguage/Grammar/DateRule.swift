@@ -10,8 +10,7 @@ extension Reader {
         // "at 18 Feb"
         if word(index) == "at", month(skipping(index + 2, "of")) != nil { index += 1 }
         let isEvery = isWord(index, "every each")
-        if isEvery { index += 1 }
-        index = skipping(index, "the")
+        index = skipping(skipping(index, "every each"), "the")
         guard var found = try dateItem(index) else { return nil }
         var days = found.days
         if isEvery, let span = try yearlySpan(found.days, found.next) {
@@ -48,6 +47,7 @@ extension Reader {
         case .slashed(let first, let second, let year)?:
             return try slashedDate(first, second, year).map { ([$0], index + 1) }
         case .word?:
+            let index = skipping(index, "next this")
             if let holiday = holiday(index) {
                 let year = year(holiday.next)
                 var day = holiday.day
@@ -64,7 +64,7 @@ extension Reader {
     private func monthFirst(_ index: Int) throws(Refusal) -> DateItem? {
         if word(index) == "second" { return try dayFirst(index) }
         guard let month = month(index) else { return nil }
-        guard var (numbers, next) = daysOfMonth(isMark(index + 1, ".") ? index + 2 : index + 1) else { return nil }
+        guard var (numbers, next) = daysOfMonth(isMark(index + 1, "./") ? index + 2 : index + 1) else { return nil }
         // "March 5, 10 and 11 am" lists times after the date.
         while let separated = listSeparator(next), meridiem(self.numbers(separated).next) == nil {
             let place = skipping(separated, "the")

@@ -59,7 +59,7 @@ struct Edges {
         // What stands between commas is judged by itself; behind "that" and "about" all belongs to the thing.
         var start = gap.lowerBound
         for end in gap.lowerBound...gap.upperBound where end == gap.upperBound || reader.isMark(end, ",;") {
-            if let place = untouched(start..<end, isFirst: start == gap.lowerBound) { return place }
+            if let place = untouched(start..<end, isFirst: start <= gap.lowerBound + 1) { return place }
             if (start..<end).contains(where: { roles[$0] == .opener }) { return nil }
             start = end + 1
         }

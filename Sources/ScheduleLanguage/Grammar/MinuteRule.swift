@@ -11,16 +11,14 @@ extension Reader {
             return ([offset], skipping(next + 1, "minutes minute mins min"))
         }
         if let found = list(index, minuteMark) {
-            return (
-                found.values, isWord(found.next, "past after") ? pastTheHour(found.next + 1) ?? found.next : found.next
-            )
+            let end = isWord(found.next, "past after") ? pastTheHour(found.next + 1) : nil
+            return (found.values, end ?? found.next)
         }
         index = skipping(index, "the")
         if isWord(index, "minute minutes"), number(index + 1) != nil {
             let found = numbers(index + 1)
-            return (
-                found.values, pastTheHour(skipping(found.next, "past after")) ?? pastTheHour(found.next) ?? found.next
-            )
+            let end = pastTheHour(skipping(found.next, "past after")) ?? pastTheHour(found.next)
+            return (found.values, end ?? found.next)
         }
         let isMarked = isWord(isMark(index + 1, "-") ? index + 3 : index + 2, "mark marks")
         if ordinal(index) != nil || number(index) != nil && isMarked { return ordinalMinutes(index) }
@@ -102,8 +100,7 @@ extension Reader {
     }
 
     private func fixedMinute(_ index: Int) -> (minutes: [Int], next: Int)? {
-        if let next = after(index, "the hour") { return ([0], next) }
-        if let next = after(index, "the half hour") { return ([30], next) }
+        if let next = after(index, "the hour|the half hour") { return ([word(index + 1) == "half" ? 30 : 0], next) }
         if let next = after(index, "the quarters|the quarter hour"), isWord(index - 2, "hour hourly minutes mins") {
             return ([0, 15, 30, 45], next)
         }

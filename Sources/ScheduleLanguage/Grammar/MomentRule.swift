@@ -48,14 +48,10 @@ extension Reader {
             return (.shifted(base.day, Amount(count: word(next - 1) == "before" ? -1 : 1, unit: .day)), base.next)
         }
         if let next = after(article, "next day") { return word(next) == "of" ? nil : (.daysAhead(1), next) }
-        switch word(index) {
-        case "today":
-            // "later today" needs a time to mean something.
-            let isTimed = word(index + 1) == "at" || isClockToken(index + 1)
-            return word(start) == "later" && !isTimed ? nil : (.daysAhead(0), index + 1)
-        case "tomorrow": return (.daysAhead(1), index + 1)
-        default: return nil
-        }
+        if word(index) == "tomorrow" { return (.daysAhead(1), index + 1) }
+        // "later today" needs a time to mean something.
+        let isVague = word(start) == "later" && word(index + 1) != "at" && !isClockToken(index + 1)
+        return word(index) == "today" && !isVague ? (.daysAhead(0), index + 1) : nil
     }
 
     // MARK: Weeks, months, years
@@ -79,9 +75,7 @@ extension Reader {
         place = skipping(place, "next this following current")
         // "the end of the quarter, every quarter" repeats.
         guard let unit = unit(place), unit >= .week, !comesEvery(unit) else { return nil }
-        return (
-            word(index) == "end" ? .endOf(unit, ahead: ahead) : .startOf(unit, ahead: ahead == 0 ? 1 : ahead), place + 1
-        )
+        return (word(index) == "end" ? .endOf(unit, ahead: ahead) : .startOf(unit, ahead: 1), place + 1)
     }
 
     func comesEvery(_ unit: TimeUnit) -> Bool {
@@ -100,13 +94,15 @@ extension Reader {
             if isIn { return (.businessDaysAhead(value), place + 3) }
             return after(place + 3, "from now").map { (.businessDaysAhead(value), $0) }
         }
-        guard let found = amount(place), found.amounts.count == 1, found.amounts[0].unit >= .day,
-            found.amounts[0].count < 10_000
-        else { return nil }
-        let amount = found.amounts[0]
-        if let next = after(found.next, "from now|from today|later|hence|time|from this moment") {
-            return (.ahead(amount), next)
+        guard let found = amount(place), found.amounts.allSatisfy({ $0.unit >= .day && $0.count < 10_000 }) else {
+            return nil
         }
+        let (amount, more) = (found.amounts[0], found.amounts.dropFirst())
+        let ahead = more.reduce(.ahead(amount), DayReference.shifted)
+        if let next = after(found.next, "from now|from today|later|hence|time|from this moment") {
+            return (ahead, next)
+        }
+        guard more.isEmpty else { return isIn ? (ahead, found.next) : nil }
         if amount.unit == .week, isWord(found.next, "today tomorrow") {
             return (.shifted(.daysAhead(word(found.next) == "today" ? 0 : 1), amount), found.next + 1)
         }
@@ -123,8 +119,7 @@ extension Reader {
             }
             guard isBefore else { return nil }
         }
-        guard isIn, amount.count > 0 else { return nil }
-        return (.ahead(amount), found.next)
+        return isIn && amount.count > 0 ? (ahead, found.next) : nil
     }
 
     /// A single date, as a moment.
@@ -138,8 +133,7 @@ extension Reader {
     /// "next year", "of next year", "this year"
     func yearsAhead(_ start: Int) -> (years: Int, next: Int)? {
         let index = skipping(start, "of in")
-        if let next = after(index, "next year") { return (1, next) }
-        return after(index, "this year").map { (0, $0) }
+        return after(index, "next year|this year").map { (word(index) == "next" ? 1 : 0, $0) }
     }
 
     // MARK: Hours and minutes from now
@@ -165,14 +159,12 @@ extension Reader {
         if word(start) == "after", isWord(found.next, "of without") { throw .eventRelative }
         var seconds = 0
         for amount in found.amounts {
-            let isOfSeveral = amount.unit == .day && found.amounts.count > 1
-            guard let unit = amount.unit.seconds ?? (isOfSeveral ? 86_400 : nil) else { return nil }
+            guard amount.unit < .day || found.amounts.count > 1 else { return nil }
+            guard amount.unit <= .week else { throw .unread(self, place..<found.next) }
             guard amount.count < 1_000_000 else { throw .clarify("too_far", "That is too far in the future.") }
-            seconds += amount.count * unit
+            seconds += amount.unit == .second ? amount.count : amount.minutes * 60
         }
-        guard seconds > 0 else {
-            throw .clarify("impossible_interval", "An amount of time must be longer than nothing.")
-        }
+        guard seconds > 0 else { throw .emptyInterval }
         return (seconds, later ?? found.next)
     }
 
@@ -205,8 +197,7 @@ extension Reader {
         var index = skipping(start, "the")
         if let next = after(index, "week after next") {
             let place = skipping(skipping(isMark(next, ",") ? next + 1 : next, "on"), "the")
-            guard let day = weekday(place), !day.isPlural else { return nil }
-            return (.inWeek(weekday: day.day, ahead: 2), place + 1)
+            return weekday(place).flatMap { $0.isPlural ? nil : (.inWeek(weekday: $0.day, ahead: 2), place + 1) }
         }
         let modifier = word(index)
         let isModified = ["next", "this", "coming", "upcoming", "following"].contains(modifier)
@@ -216,20 +207,16 @@ extension Reader {
         let next = isMark(index + 1, ".") && word(index).utf8.count < 6 && index + 2 < count ? index + 2 : index + 1
         if let end = after(next, "after next") { return (.inWeek(weekday: day.day, ahead: 2), end) }
         if let ahead = weeksAhead(next) { return (.inWeek(weekday: day.day, ahead: ahead.weeks), ahead.next) }
-        switch modifier {
-        case "next": return (.inWeek(weekday: day.day, ahead: 1), next)
-        case "this": return (.inWeek(weekday: day.day, ahead: 0), next)
-        default: return isModified || allowsBare ? (.coming(weekday: day.day), next) : nil
-        }
+        if let ahead = ["this": 0, "next": 1][modifier] { return (.inWeek(weekday: day.day, ahead: ahead), next) }
+        return isModified || allowsBare ? (.coming(weekday: day.day), next) : nil
     }
 
     /// "next week", "of next week", "the week after next", "this week" behind a weekday.
     private func weeksAhead(_ start: Int) -> (weeks: Int, next: Int)? {
         let index = skipping(start, "of in")
         if let next = after(skipping(index, "the"), "week after next") { return (2, next) }
-        if let next = after(index, "next week|the following week|this week") {
-            return (word(index) == "this" ? 0 : 1, next)
-        }
+        if let next = after(index, "next week|the following week") { return (1, next) }
+        if let next = after(index, "this week") { return (0, next) }
         // "Monday in two weeks"
         guard word(start) == "in", let found = amount(index), found.amounts.count == 1, found.amounts[0].unit == .week
         else { return nil }

@@ -151,9 +151,7 @@ extension Reader {
         guard let (rank, end) = rank(start) else { return nil }
         var (ranks, next) = ([rank], end)
         if rank > 0, let separated = rangeSeparator(next), let to = ordinal(skipping(separated, "the")) {
-            guard to > rank, to <= 31 else {
-                throw .clarify("impossible_date", "The range of days goes backwards or beyond 31.")
-            }
+            guard to > rank, to <= 31 else { throw .impossibleRange }
             ranks += (rank + 1)...to
             next = skipping(separated, "the") + 1
         }
@@ -251,9 +249,7 @@ extension Reader {
         guard let to = ordinal(last) ?? (isDay ? number(last) : nil), month(skipping(last + 1, "of")) == nil else {
             return nil
         }
-        guard from < to, to <= 31, from >= 1 else {
-            throw .clarify("impossible_date", "The range of days goes backwards or beyond 31.")
-        }
+        guard from < to, to <= 31, from >= 1 else { throw .impossibleRange }
         return ((from...to).map(MonthDay.day), last + 1)
     }
 }

@@ -11,7 +11,11 @@ extension Reader {
         if unit(named + 1) == .month, isWord(named, "next following this current") {
             return (.ahead(isWord(named, "next following") ? 1 : 0), named + 2)
         }
-        if word(index) == "this", let month = month(index + 1) { return (.months([month]), index + 2) }
+        // "the last day of next year": the year is read as a period.
+        if after(start, "of this year|of next year|next year") != nil, !mentions("every each monthly") {
+            return (.year, index)
+        }
+        if isWord(index, "this next"), let month = month(index + 1) { return (.months([month]), index + 2) }
         guard hasPreposition else { return nil }
         // "for a year" says how long.
         let isDuration = word(start) == "for" || word(index - 1) == "for"
@@ -29,7 +33,8 @@ extension Reader {
     func certainDays(_ found: MonthDaysFound, isOnce: Bool) -> (days: [DayReference], next: Int)? {
         let (days, year) = (found.days.days, year(found.next))
         if case .ahead(let months) = found.days.scope { return (days.map { .inMonth($0, ahead: months) }, found.next) }
-        guard case .months(let months) = found.days.scope, isOnce || year != nil || word(found.next - 2) == "this"
+        guard case .months(let months) = found.days.scope,
+            isOnce || year != nil || isWord(found.next - 2, "this next")
         else { return nil }
         return (
             months.sorted().flatMap { month in days.map { .inNamedMonth($0, month: month, year: year?.value) } },

@@ -48,9 +48,7 @@ extension Reader {
             return nil
         }
         // "every day of the week"
-        if found.amounts == [.day],
-            let next = after(found.next, "of the week|of week|of the month|of the year")
-        {
+        if found.amounts == [.day], let next = after(found.next, "of the week|of week|of the month|of the year") {
             return ([.step(found.amounts[0])], next)
         }
         // "every 60 minutes (1 hour)"
@@ -77,9 +75,7 @@ extension Reader {
     /// One interval of several parts: "every 1 hour and 30 minutes".
     func total(_ amounts: [Amount]) throws(Refusal) -> Amount {
         if amounts.count == 1 {
-            guard amounts[0].count > 0 else {
-                throw .clarify("impossible_interval", "An interval must be longer than nothing.")
-            }
+            guard amounts[0].count > 0 else { throw .emptyInterval }
             // "every 7 days on a Wednesday"
             return amounts[0] == Amount(count: 7, unit: .day) ? Amount(count: 1, unit: .week) : amounts[0]
         }
@@ -105,7 +101,7 @@ extension Reader {
         guard let unit = unit(place) else { return nil }
         // "every 5th day of the month" is a day of the month.
         if unit == .day, word(index) != "other", monthScope(place + 1) != nil { return nil }
-        guard count > 0 else { throw .clarify("impossible_interval", "An interval must be longer than nothing.") }
+        guard count > 0 else { throw .emptyInterval }
         return ([.step(Amount(count: count, unit: unit))], place + 1)
     }
 
@@ -174,11 +170,11 @@ extension Reader {
             let place = skipping(skipping(index + 1, "a an every each"), "single")
             if let unit = unit(place) { return ([.perUnit(count: count, unit: unit)], place + 1) }
             if dayGroup(place) != nil || dayNames(place) != nil { return ([.perUnit(count: count, unit: .day)], index) }
+            // "3 times every 5 minutes": in all, or each time?
+            if word(index) == "every", amount(place) != nil { throw .unread(self, start..<index) }
             return nil
         }
-        if let amount = frequency(index), amount.count == 1 {
-            return ([.perUnit(count: count, unit: amount.unit)], index + 1)
-        }
-        return nil
+        guard let amount = frequency(index), amount.count == 1 else { return nil }
+        return ([.perUnit(count: count, unit: amount.unit)], index + 1)
     }
 }

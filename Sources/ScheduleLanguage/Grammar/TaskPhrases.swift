@@ -173,7 +173,9 @@ struct TaskPhrases {
         guard end > time else { return }
         let kind = fragment(at: time)?.kind ?? .filler
         guard let modifier else {
-            if part.prefix(upTo: time).contains(where: isNoun), cannotLimit(time..<end) {
+            if part.prefix(upTo: time).contains(where: isNoun), !reader.isWord(time - 1, "me us"),
+                cannotLimit(time..<end)
+            {
                 ranges.append(time..<end)
             } else if mayDescribeObject(kind, at: time, in: part) {
                 ask(time..<end)

@@ -55,7 +55,7 @@ extension Reader {
         // "backup 0100 and 1300", "Mondays 1500", "1500 daily"
         if isHourOfDay(index), month(index - 1) == nil || year(index) == nil {
             let opens = index == 0 || isJoint(index - 1) || isMark(index - 1, ":") || word(index - 1) == "job"
-            if tokens[index].text.utf8.first == UInt8(ascii: "0") || isBehindWeekday
+            if tokens[index].text.utf8.first == UInt8(ascii: "0") && word(index + 1) != "at" || isBehindWeekday
                 || opens && isWord(index + 1, "daily every each on weekdays")
             {
                 return true

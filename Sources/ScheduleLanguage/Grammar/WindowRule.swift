@@ -44,9 +44,7 @@ extension Reader {
         let during = skipping(
             skipping(skipping(skipping(start, "only"), "during within in throughout"), "the"),
             "normal regular standard our my local")
-        guard isWord(during, "business working office work"), isWord(during + 1, "hours hour") else {
-            return nil
-        }
+        guard isWord(during, "business working office work"), isWord(during + 1, "hours hour") else { return nil }
         return (Window(from: WrittenClock(hour: 9), to: WrittenClock(hour: 17), isBusinessHours: true), during + 2)
     }
 

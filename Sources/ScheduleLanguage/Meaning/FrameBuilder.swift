@@ -66,7 +66,7 @@ struct FrameBuilder {
         // "every day at 3, retry after 5 minutes"
         if case .elapsed = kind, frame.dayStep != nil || frame.days != nil { throw .eventRelative }
         if case .elapsed = kind { return !frame.elapsed.isEmpty || frame.hasDay && frame.hasTime }
-        if !frame.elapsed.isEmpty || !frame.stamps.isEmpty { return kind.isDay || kind.isTime }
+        if !frame.elapsed.isEmpty || !frame.stamps.isEmpty { return !kind.isDayPart && isBehindJoint(index) }
         // "every year on March 1 and every month on the 1st"
         if case .step(let amount) = kind, amount.unit >= .day, frame.dayStep != nil, isJoined(index) {
             if frame.days != nil || frame.monthDays != nil || !frame.dates.isEmpty { return true }
@@ -136,11 +136,7 @@ struct FrameBuilder {
     private func next(after index: Int, _ wanted: (Fragment.Kind) -> Bool, before other: (Fragment.Kind) -> Bool)
         -> Bool
     {
-        for item in items[(index + 1)...] {
-            if wanted(item.kind) { return true }
-            if other(item.kind) { return false }
-        }
-        return false
+        items[(index + 1)...].map(\.kind).first { wanted($0) || other($0) }.map(wanted) ?? false
     }
 
     /// Whether "and", a comma or a stop joins a fragment to the one before it.

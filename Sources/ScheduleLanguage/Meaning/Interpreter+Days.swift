@@ -52,7 +52,7 @@ extension Interpreter {
         }
         if let monthDays = frame.monthDays { try add(monthDays, to: &days) }
         if let step = frame.dayStep { try add(step, to: &days) }
-        if frame.months?.isEvery == true, frame.dayStep == nil, frame.timeStep == nil { addDefaultDay(to: &days) }
+        if frame.months?.isEvery == true, frame.dayStep == nil, frame.timeStep == nil { try addDefaultDay(to: &days) }
         if let perUnit = frame.perUnit, perUnit.unit > .day { try checkPerUnit(perUnit.count, perUnit.unit, days) }
         return days
     }
@@ -77,9 +77,7 @@ extension Interpreter {
     private func months(every count: Int, among named: Set<Int>?) throws(Refusal) -> Set<Int> {
         guard (1...12).contains(count), 12 % count == 0 else { throw .inexact("every \(count) months") }
         let starts = named?.filter { named?.contains(($0 + 10) % 12 + 1) == false } ?? []
-        var first = 1
-        if case .date(let day)? = frame.start?.day { first = day.month }
-        if case .inNamedMonth(_, let month, _)? = frame.start?.day { first = month }
+        let first = try startDate()?.month ?? 1
         let steps = Set((0..<(12 / count)).map { ((starts.min() ?? first) - 1 + $0 * count) % 12 + 1 })
         guard steps.isSuperset(of: starts) else { throw .twoDays }
         return named?.count == 1 && count > 1 ? steps : steps.intersection(named ?? steps)
@@ -92,28 +90,24 @@ extension Interpreter {
         case .week:
             guard step.count == 1 else { throw .inexact("every \(step.count) weeks") }
             guard days.monthDays.isEmpty else { throw .intervalAndDays }
-            if days.weekdays == nil, let start = frame.start?.day {
-                // "weekly from April 3 on": a week later is the same day of the week.
-                days.weekdays = [try asker.date(of: start, minute: nil).weekday]
-            } else if days.weekdays == nil {
-                notes.append("no day was said: Monday is assumed")
-                days.weekdays = [1]
-            }
+            guard days.weekdays == nil else { break }
+            if frame.start?.day == nil { notes.append("no day was said: Monday is assumed") }
+            days.weekdays = [try startDate()?.weekday ?? 1]
         case .month:
             try checkWhichWeek(days)
             if step.count > 1 { days.months = try months(every: step.count, among: days.months) }
-            addDefaultDay(to: &days)
+            try addDefaultDay(to: &days)
         case .quarter:
             guard step.count == 1 || step.count == 2 else { throw .inexact("every \(step.count) quarters") }
             try checkWhichWeek(days)
             let isAtEnd = step.count == 1 && days.monthDays.contains(where: \.isFromEnd)
             days.months = try months(every: 3 * step.count, among: days.months ?? (isAtEnd ? [3] : nil))
-            addDefaultDay(to: &days)
+            try addDefaultDay(to: &days)
         case .year:
             guard step.count == 1 else { throw .inexact("every \(step.count) years") }
             if days.months == nil { try checkWhichWeek(days) }
-            if days.months == nil { days.months = [1] }
-            addDefaultDay(to: &days)
+            if days.months == nil { days.months = [try startDate()?.month ?? 1] }
+            try addDefaultDay(to: &days)
         case .second, .minute, .hour: break
         }
     }
@@ -125,15 +119,16 @@ extension Interpreter {
             "which_week", "Which of those days of the month? Say for example 'the first Monday of every month'.")
     }
 
-    private mutating func addDefaultDay(to days: inout DayPattern) {
+    private mutating func addDefaultDay(to days: inout DayPattern) throws(Refusal) {
         guard days.monthDays.isEmpty, days.weekdays == nil else { return }
-        if case .date(let day)? = frame.start?.day, day.holiday == nil {
-            days.monthDays = [.day(day.day)]
-            if frame.dayStep?.unit == .year { days.months = [day.month] }
-            return
-        }
-        notes.append("no day was said: the first is assumed")
-        days.monthDays = [.day(1)]
+        if frame.start?.day == nil { notes.append("no day was said: the first is assumed") }
+        days.monthDays = [.day(try startDate()?.day ?? 1)]
+    }
+
+    /// "weekly from April 3 on", "monthly starting tomorrow": an interval counts from its first day.
+    private func startDate() throws(Refusal) -> CivilDate? {
+        guard let start = frame.start, let day = start.day else { return nil }
+        return try asker.date(of: day, minute: nil).adding(days: start.isInclusive ? 0 : 1)
     }
 
     /// Documented: schedule-language 3: every N days is `*/N`, which starts again each month.

@@ -21,13 +21,13 @@ extension Interpreter {
             throw .clarify(
                 "once_with_end", "An end was given for something that happens once; say how often it should happen.")
         }
-        if !frame.stamps.isEmpty {
-            return try frame.stamps.map { stamp throws(Refusal) in try instant(of: stamp) }
-        }
-        if !frame.elapsed.isEmpty {
-            guard !frame.hasDay, frame.times.isEmpty else { throw .twoTimes }
+        if !frame.stamps.isEmpty || !frame.elapsed.isEmpty {
+            // "every 15 minutes in an hour": an exact time leaves no room for another part of a schedule.
+            var rest = frame
+            (rest.stamps, rest.elapsed, rest.runs) = ([], [], nil)
+            guard rest.isEmpty, rest.start == nil, rest.period == nil else { throw .twoTimes }
             let whole = Instant(milliseconds: calendar.now.milliseconds - calendar.now.milliseconds % 1000)
-            return frame.elapsed.map { whole + .seconds(Int64($0)) }
+            return try frame.stamps.map(instant) + frame.elapsed.map { whole + .seconds(Int64($0)) }
         }
         let references = try self.references()
         // "wait in for the parcel tomorrow from 1 pm": then it begins.
@@ -74,13 +74,15 @@ extension Interpreter {
 
     private func monthReferences(_ monthDays: MonthDays) throws(Refusal) -> [DayReference] {
         var result: [DayReference] = []
+        let year = frame.period.flatMap { $0.unit == .year ? asker.today.year + $0.ahead : nil }
         for day in monthDays.days {
             // "next month on the 5th"
             switch frame.period.flatMap({ $0.unit == .month ? .ahead($0.ahead) : nil }) ?? monthDays.scope {
             case .months(let months):
-                for month in months.sorted() { result.append(.inNamedMonth(day, month: month, year: nil)) }
+                for month in months.sorted() { result.append(.inNamedMonth(day, month: month, year: year)) }
+            case .year: result.append(.inNamedMonth(day, month: day.isFromEnd ? 12 : 1, year: year))
             case .ahead(let months): result.append(.inMonth(day, ahead: months))
-            case .unsaid, .theMonth, .everyMonth, .everyMonths, .quarter, .year:
+            case .unsaid, .theMonth, .everyMonth, .everyMonths, .quarter:
                 // "Friday the 13th": the next month in which both agree.
                 guard let weekday = frame.days?.days.first, case .day(let number) = day else {
                     result.append(.inMonth(day, ahead: nil))
@@ -103,7 +105,10 @@ extension Interpreter {
     private mutating func combined(_ references: [DayReference]) throws(Refusal) -> [Instant] {
         // The week ends when work does; a month ends with a day.
         let isEndOfDay = references.contains { if case .endOf(.week, _) = $0 { true } else { false } }
-        let minutes = try clockMinutes(defaultMinute: isEndOfDay ? 17 * 60 : Self.defaultMinute)
+        let reader = utterance.reader
+        let isNow = (0..<reader.count).contains { reader.after($0, "this time tomorrow|tomorrow this time") != nil }
+        let minutes = try clockMinutes(
+            defaultMinute: isNow ? calendar.minuteOfDay : isEndOfDay ? 17 * 60 : Self.defaultMinute)
         let isTonight = frame.dayParts == [.night] || frame.dayParts == [.evening]
         var result: [Instant] = []
         for minute in minutes {
@@ -113,9 +118,9 @@ extension Interpreter {
             }
             for reference in references {
                 var date = try asker.date(of: reference, minute: calendar.zone == asker.zone ? minute : nil)
-                // "Tonight at midnight", "Friday night at 1am": the end of that day.
-                let isNewYear = date.month == 12 && date.day == 31
-                if minute == 0 && (isTonight || isNewYear) || minute < 300 && frame.dayParts.contains(.night) {
+                // "Today at midnight", "Friday night at 1am": the end of that day.
+                let isEnd = isTonight || reference == .daysAhead(0) || date.month == 12 && date.day == 31
+                if minute == 0 && isEnd || minute < 300 && frame.dayParts.contains(.night) {
                     date = date.adding(days: 1)
                 }
                 result.append(try calendar.instant(date, minute: minute))

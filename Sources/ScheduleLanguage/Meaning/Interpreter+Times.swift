@@ -45,7 +45,7 @@ extension Interpreter {
 
     private mutating func dayPartMinutes(defaultMinute: Int) throws(Refusal) -> [Int] {
         guard !frame.dayParts.isEmpty else {
-            notes.append("no time was said: 09:00 is assumed")
+            notes.append("no time was said: \(CronSentence.clock(defaultMinute / 60, defaultMinute % 60)) is assumed")
             return [defaultMinute]
         }
         notes.append("no hour was said for that part of the day")
@@ -65,15 +65,17 @@ extension Interpreter {
     /// The minutes of every day on which the schedule runs.
     mutating func minutesOfDay() throws(Refusal) -> MinutesOfDay {
         var minutes = try steppedMinutes()
+        if let (count, unit) = frame.perUnit, unit == .day,
+            minutes.count != count || !frame.hasTime && frame.dayParts.isEmpty
+        {
+            throw .clarify("times_not_said", "At which \(count) times of the day?")
+        }
         for exception in frame.exceptions { try remove(exception, from: &minutes) }
         guard !minutes.isEmpty else { throw .emptySchedule }
         return minutes
     }
 
     private mutating func steppedMinutes() throws(Refusal) -> MinutesOfDay {
-        if let perUnit = frame.perUnit, perUnit.unit < .day, frame.minutes.count != perUnit.count {
-            return try perUnitMinutes(perUnit.count, perUnit.unit)
-        }
         if let step = frame.timeStep {
             if !frame.times.isEmpty { return try phased(step) }
             let minutes = try step.unit == .hour ? hourly(step.count) : stepped(step)
@@ -81,25 +83,15 @@ extension Interpreter {
         }
         if !frame.minutes.isEmpty {
             // "every odd hour at minute 30"
-            if frame.times.count == 12 {
-                return try within(
-                    MinutesOfDay(frame.times.flatMap { hour in frame.minutes.map { hour.hour * 60 + $0 } }))
-            }
-            guard frame.times.isEmpty else { throw .twoTimes }
-            return try within(hourly(1))
+            guard frame.times.count == 12 else { throw .twoTimes }
+            return try within(MinutesOfDay(frame.times.flatMap { hour in frame.minutes.map { hour.hour * 60 + $0 } }))
         }
         let clocks = try clockMinutes()
-        if let perUnit = frame.perUnit, perUnit.unit == .day,
-            clocks.count != perUnit.count || frame.times.isEmpty && frame.dayParts.isEmpty
-        {
-            throw .clarify("times_not_said", "At which \(perUnit.count) times of the day?")
-        }
         // "every day between 9 and 5": nobody said when in between.
         if frame.times.isEmpty, !frame.windows.isEmpty {
             throw .clarify("interval_not_said", "How often in that time? Say for example 'every 30 minutes'.")
         }
-        if !frame.windows.isEmpty { return try within(MinutesOfDay(clocks)) }
-        return MinutesOfDay(clocks)
+        return try within(MinutesOfDay(clocks))
     }
 
     /// "every 12 hours at 6am and 6pm", "every 8 hours at 7am": the times say where the steps begin.
@@ -116,15 +108,6 @@ extension Interpreter {
             clocks.allSatisfy({ $0 % length == first % length })
         else { throw .intervalAndTimes }
         return try within(MinutesOfDay(stride(from: first % length, to: 1440, by: length)))
-    }
-
-    private func perUnitMinutes(_ count: Int, _ unit: TimeUnit) throws(Refusal) -> MinutesOfDay {
-        guard unit == .hour, count > 0, 60 % count == 0 else {
-            throw .clarify(
-                "times_not_said",
-                "\(count) times \(unit == .hour ? "an hour" : "a minute") cannot be spread evenly; name the minutes.")
-        }
-        return try within(MinutesOfDay(stride(from: 0, to: 1440, by: 60 / count)))
     }
 
     /// Every N minutes, aligned to the clock; what divides the day but not the hour is still exact as several crons.

@@ -73,8 +73,8 @@ extension Interpreter {
         guard let to = window.to else { return MinutesOfDay(from..<1440) }
         var end = to.minuteOfDay
         guard from != end else { throw .clarify("empty_window", "A window needs two different ends.") }
-        // 16:59 means up to and with that minute, as tools write it.
-        if end % 60 == 59 || isHourly || window.includesEnd { end = (end + 1) % 1440 }
+        // An end such as 17:45 or 16:59 names the last run, not a closing time.
+        if end % 30 != 0 || isHourly || window.includesEnd { end = (end + 1) % 1440 }
         if end == 0, from == 0 { return MinutesOfDay(0..<1440) }
         return .range(from: from, to: end)
     }

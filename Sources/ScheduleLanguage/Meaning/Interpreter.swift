@@ -17,6 +17,7 @@ struct Interpreter {
     }
 
     mutating func schedule() throws(Refusal) -> Schedule {
+        try makeStep()
         try checkFrame()
         makeWindowOfEnd()
         try boundByMoment()
@@ -25,6 +26,21 @@ struct Interpreter {
         let isRecurring = try self.isRecurring()
         let meaning: Meaning = isRecurring ? .recurring(try recurrence()) : .once(try instants())
         return Schedule(meaning: meaning, zone: calendar.zone, notes: notes)
+    }
+
+    /// "4 times an hour" and "at 20 past" are intervals, and have the bounds and checks of one.
+    private mutating func makeStep() throws(Refusal) {
+        if let (count, unit) = frame.perUnit, unit < .day, frame.minutes.count != count {
+            guard unit == .hour, count > 0, 60 % count == 0 else {
+                throw .clarify("times_not_said", "Runs cannot be spread evenly \(count) times; name the minutes.")
+            }
+            let step = Amount(count: 60 / count, unit: .minute)
+            guard [step, nil].contains(frame.timeStep) else { throw .twoIntervals }
+            (frame.timeStep, frame.perUnit) = (step, nil)
+        }
+        if !frame.minutes.isEmpty, frame.times.isEmpty, frame.timeStep == nil {
+            frame.timeStep = Amount(count: 1, unit: .hour)
+        }
     }
 
     // MARK: Once or repeating
@@ -99,11 +115,11 @@ struct Interpreter {
         if !frame.dates.isEmpty { return datesRecur() }
         if let days = frame.days { return try singleDaysRecur(days) }
         if frame.monthDays != nil { return false }
-        if frame.months != nil {
-            if isOfJob, frame.hasTime { return true }
-            throw .noMonthDay
-        }
-        return try timesRecur()
+        if frame.months != nil, isOfJob, frame.hasTime { return true }
+        guard frame.months == nil else { throw .noMonthDay }
+        guard try timesRecur() else { return false }
+        notes.append("every day is assumed")
+        return true
     }
 
     /// What a job does comes again where people would be told once.
@@ -111,13 +127,15 @@ struct Interpreter {
 
     private func monthDaysRecur(_ days: MonthDays) throws(Refusal) -> Bool {
         switch days.scope {
-        case .everyMonth, .everyMonths, .quarter, .year: return true
+        case .everyMonth, .everyMonths, .quarter: return true
+        case .year: return frame.period == nil
         case .theMonth:
             if days.isMonthEnd, days.isNamed, !days.isEvery { return isOfJob }
             return !days.isMonthEnd || days.isEvery || frame.dayStep != nil
-        case .months(let months): return days.isEvery || months.count > 1 || isOfJob
+        case .months(let months):
+            return days.isEvery || months.count > 1 || utterance.verb == .job || isOfJob && frame.hasTime
         case .unsaid:
-            if days.isEvery || frame.months != nil { return true }
+            if days.isEvery || frame.months != nil || frame.start?.day != nil { return true }
             guard days.days.count > 1 else { return false }
             if utterance.verb != .reminder { return true }
             throw .clarify(
@@ -137,6 +155,7 @@ struct Interpreter {
     private func singleDaysRecur(_ days: DayNames) throws(Refusal) -> Bool {
         if !frame.windows.isEmpty, frame.times.isEmpty { return true }
         if isOfJob, frame.months != nil || frame.isOneOfSeveral { return true }
+        guard frame.months == nil else { throw .ambiguousDays }
         guard days.days.count > 1 else { return false }
         if days.isGroup, days.days == [0, 6] {
             throw .clarify("once_or_every_week", "This weekend or every weekend? Say 'this' or 'every'.")
@@ -152,9 +171,7 @@ struct Interpreter {
         switch utterance.verb {
         case .none:
             if !utterance.hasObject || frame.end != nil || frame.lasting != nil { return true }
-            guard utterance.isErrand, frame.times.count == 1 else {
-                throw .onceOrEveryDay
-            }
+            guard utterance.isErrand, frame.times.count == 1 else { throw .onceOrEveryDay }
             return false
         // "rotate the logs at midnight": what jobs do while people sleep, they do each night.
         case .job where frame.times.contains { $0.hour < 6 }: return true

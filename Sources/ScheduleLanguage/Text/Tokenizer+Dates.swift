@@ -30,7 +30,7 @@ extension Tokenizer {
     }
 
     /// `Z`, `+02:00`, `-0500`
-    private func offset(at index: Int) -> (seconds: Int, end: Int)? {
+    func offset(at index: Int) -> (seconds: Int, end: Int)? {
         if has("z", at: index), isBoundary(index + 1) { return (0, index + 1) }
         guard has("+-", at: index), var figures = digits(index + 1) else { return nil }
         if figures.count == 2, let minute = pair(after: figures.end) {
