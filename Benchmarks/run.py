@@ -11,6 +11,7 @@ import json
 import os
 import pathlib
 import re
+import shutil
 import signal
 import statistics
 import subprocess
@@ -174,10 +175,11 @@ def measure_start():
             server.send("GET", "/api/v1/healthcheck")
             times.append((time.perf_counter() - started) * 1000)
     report("start to first response", statistics.median(times), "ms", 35, at_most=True)
-    with serve() as server:
+    # A copy, as an installer makes it: the linker's own file is cached, and therefore mapped, in blocks of up to 2 MB.
+    with tempfile.TemporaryDirectory() as folder, serve(shutil.copy(PROGRAM, folder)) as server:
         server.send("GET", "/api/v1/healthcheck")
         time.sleep(0.5)
-        report("resident memory, idle", server.resident_mebibytes() * MEGABYTES, "MB", 25, at_most=True)
+        report("resident memory, idle, installed", server.resident_mebibytes() * MEGABYTES, "MB", 25, at_most=True)
 
 
 def measure_worlds():

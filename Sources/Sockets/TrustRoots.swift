@@ -6,6 +6,12 @@ import NIOSSL
     import Foundation
 #endif
 
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
+
 /// Which certificate authorities outgoing connections trust.
 ///
 /// Those of the system, with `SSL_CERT_FILE` and `SSL_CERT_DIR` as OpenSSL reads them: each stands in for its part of the
@@ -77,6 +83,6 @@ public struct TrustRoots: Sendable {
     /// The paths in the two variables that cannot be read. They are skipped, as OpenSSL and Go skip them.
     package var unreadablePaths: [(variable: String, path: String)] {
         let all = files.map { ("SSL_CERT_FILE", $0) } + folders.map { ("SSL_CERT_DIR", $0) }
-        return all.filter { !FileManager.default.isReadableFile(atPath: $0.1) }
+        return all.filter { access($0.1, R_OK) != 0 }
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import Testing
 
 @testable import scheduler0_mock
@@ -15,6 +16,14 @@ struct EnvironmentTests {
         #expect(try port(nil, "2") == 2)
         #expect(try port(nil, "") == nil)
         #expect(try port(nil, nil) == nil)
+    }
+
+    @Test func aVariableOfTheProcessIsReadWhole() {
+        defer { unsetenv("ENVIRONMENT_TEST") }
+        for value in ["", "a=b=", "é \u{301}=", "\u{301}"] {
+            setenv("ENVIRONMENT_TEST", value, 1)
+            #expect(Environment.ofProcess.variables["ENVIRONMENT_TEST"] == value)
+        }
     }
 
     @Test func aWrongVariableIsNamed() {

@@ -7,20 +7,19 @@ package import WireJSON
 /// is refused from the document alone, and its answers are held against it.
 public struct ControlDocument: Sendable {
     /// The text, byte for byte as in `control.json`.
-    public let bytes: [UInt8]
+    public var bytes: [UInt8] { Embedded.control }
     public let contract: OpenAPIDocument
     private let reader: ValueReader
 
-    private static let embedded = Result { try ControlDocument(bytes: Embedded.control) }
+    private static let embedded = Result { try ControlDocument() }
 
     /// The document compiled into this binary, read when it is first needed.
     public static var builtIn: ControlDocument {
         get throws(ControlError) { do { return try embedded.get() } catch { throw .ours(error) } }
     }
 
-    private init(bytes: [UInt8]) throws {
-        self.bytes = bytes
-        let json = try JSON.parse(bytes)
+    private init() throws {
+        let json = try JSON.parse(Embedded.control)
         contract = try OpenAPIDocument(proven: json)
         reader = ValueReader(document: json)
     }

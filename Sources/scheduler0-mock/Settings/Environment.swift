@@ -1,16 +1,24 @@
 import ArgumentParser
 import MockCore
 
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
+#if canImport(Glibc)
+    import Glibc
 #else
-    import Foundation
+    import Darwin
 #endif
 
 /// Where a setting comes from: a flag beats its environment variable, which beats the default.
 struct Environment: Sendable {
     static let prefix = "SCHEDULER0_MOCK_"
-    static var ofProcess: Environment { Environment(variables: ProcessInfo.processInfo.environment) }
+    /// Not from `ProcessInfo`: a server that starts without Foundation's code has less resident memory.
+    static var ofProcess: Environment {
+        let entries = sequence(first: environ) { $0 + 1 }.prefix { $0.pointee != nil }.compactMap(\.pointee)
+        let pairs = entries.map {
+            String(cString: $0).utf8.split(separator: UInt8(ascii: "="), maxSplits: 1, omittingEmptySubsequences: false)
+        }
+        let variables = pairs.filter { $0.count == 2 }.map { (String(Substring($0[0])), String(Substring($0[1]))) }
+        return Environment(variables: Dictionary(variables) { first, _ in first })
+    }
 
     let variables: [String: String]
 
