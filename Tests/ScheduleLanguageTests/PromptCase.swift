@@ -41,6 +41,7 @@ struct PromptCase: Sendable, CustomTestStringConvertible {
 
     static let files = [
         "intervals", "times", "weeks", "months", "once", "bounds-and-zones", "sentences", "refusals", "strangers",
+        "public",
     ]
     .map { $0 + ".tsv" }
 

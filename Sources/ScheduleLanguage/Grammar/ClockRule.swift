@@ -184,11 +184,11 @@ extension Reader {
 
     /// The hour that "quarter to" and its like count from.
     private func plainHour(_ index: Int) throws(Refusal) -> ClockFound? {
-        guard index < count else { return nil }
         if let clock = clockWord(index) { return (clock, index + 1) }
-        if case .clock(let clock) = tokens[index].kind { return (clock, index + 1) }
-        guard let hour = number(index), (1...24).contains(hour), unit(index + 1) == nil else { return nil }
-        let clock = WrittenClock(hour: hour, reading: hour > 12 ? .exact : .face)
+        let hour = number(index).flatMap { (1...24).contains($0) && unit(index + 1) == nil ? $0 : nil }
+        let bare = hour.map { WrittenClock(hour: $0, reading: $0 > 12 ? .exact : .face) }
+        let written = if case .clock(let clock)? = kind(index) { clock } else { bare }
+        guard let clock = written else { return nil }
         guard let isAfternoon = meridiem(index + 1) else { return (clock, index + 1) }
         return (ClockReading.applying(isAfternoon: isAfternoon, to: clock), index + 2)
     }

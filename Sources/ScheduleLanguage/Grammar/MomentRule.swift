@@ -152,7 +152,7 @@ extension Reader {
         let place = skipping(
             isIn ? start + 1 : start, "exactly just another the like about around roughly approximately")
         guard let found = amount(place) else { return nil }
-        let later = after(found.next, "from now|later|hence|time|from this moment")
+        let later = after(found.next, "from now|after now|later|hence|time|from this moment")
         guard isIn || later != nil || start == 1 && isMark(0, "+") else { return nil }
         if isIn, place > start + 1, word(start + 1) == "the" { return nil }
         // "after 5 minutes of silence" waits for something.

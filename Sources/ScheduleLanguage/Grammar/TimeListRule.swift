@@ -10,11 +10,11 @@ extension Reader {
             || after(index - 1, "alarm for|reminder for") != nil && unit(index + 2) == nil && !isWord(index + 2, "to")
         {
             (isIntroduced, index) = (true, index + 1)
-        } else if isWord(index, "at around about approximately circa exactly") {
+        } else if isWord(index, "at around about approximately roughly circa exactly") {
             let isAt = word(index) == "at"
             let isVagueWord = isWord(index, "about around circa")
             index += 1
-            if isAt { index = skipping(index, "around about exactly precisely approximately like the") }
+            if isAt { index = skipping(index, "around about exactly precisely approximately roughly like the") }
             isIntroduced = isAt || isVagueWord && word(start - 1) == "at"
         }
         let isAround = index > start && !isIntroduced && number(index) != nil && endsPhrase(index + 1)

@@ -174,7 +174,7 @@ extension Reader {
 
     private static let vaguePhrases = PhraseTable(
         """
-        from time to time|now and then|now and again|once in a while|every so often|at some point|some time|as needed
+        from time to time|very early|very late|now and then|now and again|once in a while|every so often|at some point|some time|as needed
         at random|as usual|same time|at this time|twilight|daybreak|nightfall|the usual time|at your convenience|in due course|or so|at times|last thing|closing time|random time|random times|random moment
         """)
 }

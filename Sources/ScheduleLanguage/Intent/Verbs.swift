@@ -17,7 +17,7 @@ enum Verbs {
     static let send = WordSet(
         """
         send email mail post publish share forward deliver generate compile submit report broadcast dispatch \
-        produce issue fax upload tweet announce circulate distribute sms slack
+        produce issue fax upload tweet announce circulate distribute sms slack brief
         """)
 
     /// Begin an order whatever follows: no noun looks like them.
