@@ -112,11 +112,15 @@ def is_on(value: object) -> bool:
     return str(value).lower() in _ON
 
 
+def _is_misspelt(switch: object) -> bool:
+    return bool(switch) and str(switch).lower() not in _ON + _OFF
+
+
 def check_switches(config: pytest.Config) -> None:
     """A misspelt value must not turn a check off."""
     for name in ["strict", "fail_on_ignored"]:
         value = option(config, name)
-        if value and str(value).lower() not in _ON + _OFF:
+        if _is_misspelt(value):
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
 
 
@@ -139,7 +143,7 @@ def is_strict(item: pytest.Item) -> bool:
 def asks_for_strict(options: Dict[str, Any], config: pytest.Config) -> bool:
     """The options of a test decide, else those of the run."""
     value = options.get("strict", option(config, "strict"))
-    if value and str(value).lower() not in _ON + _OFF:
+    if _is_misspelt(value):
         fail(f"strict={value!r}: expected True or False")
     return is_on(value)
 

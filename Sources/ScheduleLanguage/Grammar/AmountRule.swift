@@ -46,9 +46,7 @@ extension Reader {
             return nil
         }
         if isMark(index, "-"), unit(index + 1) != nil { index += 1 }
-        if isWord(index, "fortnight fortnights decade decades century centuries") {
-            let (factor, unit) =
-                word(index).first == "f" ? (2, TimeUnit.week) : (word(index).first == "d" ? 10 : 100, .year)
+        if let (factor, unit) = Lexicon.multiples[word(index)] {
             return fraction(thousandths * factor, unit).map { ($0, index + 1) }
         }
         // "every 6 h"

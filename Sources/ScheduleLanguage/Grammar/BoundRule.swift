@@ -214,8 +214,7 @@ extension Reader {
         if isMark(found.next - 2, "-"), !endsPhrase(found.next) { return nil }
         // "a call for three days from now" is on that day.
         if after(found.next, "from now|from today") != nil { return nil }
-        let minutes = Amount(count: found.amounts.map(\.minutes).reduce(0, +), unit: .minute)
-        return ([.lasting(found.amounts.count == 1 ? found.amounts[0] : minutes)], found.next)
+        return ([.lasting(found.amounts.count == 1 ? found.amounts[0] : try total(found.amounts))], found.next)
     }
 
     var repeatsWithinDay: Bool {

@@ -9,7 +9,7 @@ extension Reader {
         guard isWord(index, "this next current following coming") else { return nil }
         guard let unit = unit(index + 1), unit >= .week,
             !isWord(word(start - 1) == "the" ? start - 2 : start - 1, "of from starting until")
-                || unit == .year && (0..<start).contains(where: { ordinal($0) != nil || word($0) == "last" })
+                || unit == .year && (word(start - 2) == "day" || weekday(start - 2)?.day ?? ordinal(start - 2) != nil)
         else { return nil }
         let ahead = isWord(index, "next following coming") ? 1 : 0
         if word(index + 2) == "after" && unit != .week || word(index + 2) == "end" { return nil }

@@ -55,7 +55,8 @@ extension Reader {
         // "backup 0100 and 1300", "Mondays 1500", "1500 daily"
         if isHourOfDay(index), month(index - 1) == nil || year(index) == nil {
             let opens = index == 0 || isJoint(index - 1) || isMark(index - 1, ":") || word(index - 1) == "job"
-            if tokens[index].text.utf8.first == UInt8(ascii: "0") && word(index + 1) != "at" || isBehindWeekday
+            let precedesStamp = if case .timestamp? = kind(skipping(index + 1, "at on")) { true } else { false }
+            if tokens[index].text.utf8.first == UInt8(ascii: "0") && !precedesStamp || isBehindWeekday
                 || opens && isWord(index + 1, "daily every each on weekdays")
             {
                 return true

@@ -154,6 +154,9 @@ extension Reader {
         // "some Tuesday in May"
         if word(index) == "some", weekday(index + 1)?.isPlural == false { return (.vague, index + 2) }
         if isWord(index, Self.vagueWords) { return isWord(index - 1, "for until too") ? nil : (.vague, index + 1) }
+        if after(index, "very early|very late") != nil, partOfDay(index + 2) != nil { return (.vague, index + 3) }
+        let isTwilight = isWord(index, "twilight daybreak nightfall") && !tokens[index].isCapitalised
+        if isTwilight, !isWord(index - 1, Sentence.determiners), endsPhrase(index + 1) { return (.vague, index + 1) }
         // "in summer": other months in other countries
         if isWord(index, "in next this every each during"), isWord(index + 1, "summer winter spring autumn"),
             endsPhrase(index + 2)
@@ -174,7 +177,7 @@ extension Reader {
 
     private static let vaguePhrases = PhraseTable(
         """
-        from time to time|very early|very late|now and then|now and again|once in a while|every so often|at some point|some time|as needed
-        at random|as usual|same time|at this time|twilight|daybreak|nightfall|the usual time|at your convenience|in due course|or so|at times|last thing|closing time|random time|random times|random moment
+        from time to time|now and then|now and again|once in a while|every so often|at some point|some time|as needed
+        at random|as usual|same time|at this time|the usual time|at your convenience|in due course|or so|at times|last thing|closing time|random time|random times|random moment
         """)
 }

@@ -136,7 +136,7 @@ struct FrameBuilder {
     private func next(after index: Int, _ wanted: (Fragment.Kind) -> Bool, before other: (Fragment.Kind) -> Bool)
         -> Bool
     {
-        items[(index + 1)...].map(\.kind).first { wanted($0) || other($0) }.map(wanted) ?? false
+        items[(index + 1)...].first { wanted($0.kind) || other($0.kind) }.map { wanted($0.kind) } ?? false
     }
 
     /// Whether "and", a comma or a stop joins a fragment to the one before it.

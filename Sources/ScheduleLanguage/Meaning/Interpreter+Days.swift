@@ -91,8 +91,9 @@ extension Interpreter {
             guard step.count == 1 else { throw .inexact("every \(step.count) weeks") }
             guard days.monthDays.isEmpty else { throw .intervalAndDays }
             guard days.weekdays == nil else { break }
-            if frame.start?.day == nil { notes.append("no day was said: Monday is assumed") }
-            days.weekdays = [try startDate()?.weekday ?? 1]
+            let start = try startDate()
+            if start == nil { notes.append("no day was said: Monday is assumed") }
+            days.weekdays = [start?.weekday ?? 1]
         case .month:
             try checkWhichWeek(days)
             if step.count > 1 { days.months = try months(every: step.count, among: days.months) }
@@ -121,14 +122,19 @@ extension Interpreter {
 
     private mutating func addDefaultDay(to days: inout DayPattern) throws(Refusal) {
         guard days.monthDays.isEmpty, days.weekdays == nil else { return }
-        if frame.start?.day == nil { notes.append("no day was said: the first is assumed") }
-        days.monthDays = [.day(try startDate()?.day ?? 1)]
+        let start = try startDate()
+        if start == nil { notes.append("no day was said: the first is assumed") }
+        days.monthDays =
+            if case .endOf(.month, _)? = frame.start?.day { [.fromEnd(0)] } else { [.day(start?.day ?? 1)] }
     }
 
-    /// "weekly from April 3 on", "monthly starting tomorrow": an interval counts from its first day.
+    /// The day that an interval counts from. "Starting tomorrow" is one only where no day of the month is said.
     private func startDate() throws(Refusal) -> CivilDate? {
-        guard let start = frame.start, let day = start.day else { return nil }
-        return try asker.date(of: day, minute: nil).adding(days: start.isInclusive ? 0 : 1)
+        guard let day = frame.start?.day else { return nil }
+        switch day {
+        case .date, .inNamedMonth: return try asker.date(of: day, minute: nil)
+        default: return frame.dayStep != nil && frame.monthDays == nil ? try asker.date(of: day, minute: nil) : nil
+        }
     }
 
     /// Documented: schedule-language 3: every N days is `*/N`, which starts again each month.

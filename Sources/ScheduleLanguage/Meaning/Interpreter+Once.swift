@@ -25,6 +25,8 @@ extension Interpreter {
             // "every 15 minutes in an hour": an exact time leaves no room for another part of a schedule.
             var rest = frame
             (rest.stamps, rest.elapsed, rest.runs) = ([], [], nil)
+            let date = frame.stamps.first.flatMap { $0.date.year.flatMap($0.date.date) }
+            if let date, date.weekday == frame.days?.single { rest.days = nil }
             guard rest.isEmpty, rest.start == nil, rest.period == nil else { throw .twoTimes }
             let whole = Instant(milliseconds: calendar.now.milliseconds - calendar.now.milliseconds % 1000)
             return try frame.stamps.map(instant) + frame.elapsed.map { whole + .seconds(Int64($0)) }

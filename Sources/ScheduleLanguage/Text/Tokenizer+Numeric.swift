@@ -59,7 +59,7 @@ extension Tokenizer {
         // `14:30:00 -0500`, `14:30 +0200`; `09:00-12:00` is a range.
         let sign = has(" ", at: at) ? at + 1 : at
         if stop > minute.end + 1 || sign > at && has("+", at: sign), let found = offset(at: sign),
-            !has(":", at: found.end)
+            has("+", at: sign) || found.end - sign == "-0500".count
         {
             add(.zoneName, sign..<found.end, text: ZoneNames.fixed(offsetMinutes: found.seconds / 60) ?? "?")
         }

@@ -40,8 +40,8 @@ enum CompoundWords {
 
     private static let phrases: [String: WordSet] = [
         "half": ["past", "to"], "quarter": ["past", "to", "end", "start"], "month": ["end", "start"],
-        "three": ["quarters"],
         "year": ["end", "start"], "day": ["of"], "of": ["week", "month"], "non": ["working", "business", "work"],
+        "three": ["quarters"],
     ]
 
     private static let compounds: [String: WordSet] = [

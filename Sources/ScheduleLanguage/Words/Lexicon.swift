@@ -35,6 +35,11 @@ enum Lexicon {
         "yr": .year, "yrs": .year,
     ]
 
+    static let multiples: [String: (Int, TimeUnit)] = [
+        "fortnight": (2, .week), "fortnights": (2, .week), "decade": (10, .year), "decades": (10, .year),
+        "century": (100, .year), "centuries": (100, .year),
+    ]
+
     private static let suffixes: [String: TimeUnit] = [
         "s": .second, "m": .minute, "h": .hour, "d": .day, "w": .week, "mo": .month, "mos": .month, "y": .year,
     ]
