@@ -24,6 +24,9 @@ public struct Zone: Sendable {
     /// The name the zone was made with.
     public var identifier: String { table.identifier }
 
+    /// All names of the IANA database, in no order.
+    package static var identifiers: some Sequence<String> { ZoneData.names }
+
     /// Seconds that the zone's clocks are ahead of UTC at that instant.
     public func offsetSeconds(at instant: Instant) -> Int {
         Int(table.period(at: instant.secondsRoundedDown).offsetSeconds)

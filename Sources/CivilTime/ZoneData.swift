@@ -9,6 +9,8 @@ enum ZoneData {
         return (parts[1], parts[2])
     }
 
+    static var names: some Sequence<String> { places.keys }
+
     private static var text: UnsafeRawBufferPointer {
         UnsafeRawBufferPointer(start: zones_text(), count: zones_text_length())
     }

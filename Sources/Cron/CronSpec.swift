@@ -68,6 +68,15 @@ public struct CronSpec: Hashable, Sendable {
         return fields.seconds.nonzeroBitCount * fields.minutes.nonzeroBitCount * fields.hours.nonzeroBitCount
     }
 
+    /// The allowed minutes, hours, days of the month, months and days of the week, each ascending. Nil for `@every`, and
+    /// where a day has to match only one of the two day fields.
+    package var fieldValues: [[Int]]? {
+        guard case .fields(let fields) = rule, !fields.matchesEitherDay else { return nil }
+        return [fields.minutes, fields.hours, fields.daysOfMonth, fields.months, fields.weekdays].map { bits in
+            (0..<60).filter { bits >> $0 & 1 == 1 }
+        }
+    }
+
     /// Whether no instant can ever match, as for 30 February.
     public var isImpossible: Bool { if case .fields(let fields) = rule { fields.isImpossible } else { false } }
 }

@@ -36,7 +36,7 @@ import Testing
     }
 
     /// What cannot be said in a sentence is not said wrongly.
-    @Test(arguments: ["0 9 1 * 1", "* * * *", "0 9 L * *", "61 * * * *", "", "0 9 * * 1#1", "@daily"])
+    @Test(arguments: ["0 9 1 * 1", "0 9 1-31 * 1", "* * * *", "0 9 L * *", "61 * * * *", "", "0 9 * * 1#1", "@daily"])
     func whatNoSentenceSaysIsNotDescribed(cron: String) {
         #expect(describe(cron) == nil)
     }
@@ -44,6 +44,7 @@ import Testing
     @Test(arguments: [
         ("*/5 * * * *", "every 5 minutes"), ("0 9 * * 1-5", "at 09:00 on weekdays"),
         ("30 18 1,15 * *", "at 18:30 on the 1st and 15th of every month"),
+        ("0 9 * JUN MON-FRI", "at 09:00 on weekdays in June"),
         ("0 * * * *", "every hour"), ("0 8,20 * 6 *", "at 08:00 and 20:00 every day in June"),
         ("*/10 9-16 * * 1", "every 10 minutes between 09:00 and 16:59 on Mondays"),
     ])

@@ -1,3 +1,5 @@
+internal import Cron
+
 /// Says in English what a cron of five fields does, in words that `schedule` reads back as the same runs.
 ///
 /// Nil for what is no such cron, or one that no sentence says: both day fields restricted, or days that do not exist.
@@ -14,34 +16,13 @@ struct CronSentence {
     let weekdays: [Int]?
 
     init?(_ expression: String) {
-        let fields = expression.split(separator: " ")
-        let bounds = [0...59, 0...23, 1...31, 1...12, 0...6]
-        let values = zip(fields, bounds).compactMap(Self.values)
-        guard fields.count == 5, values.count == 5 else { return nil }
+        guard expression.split(separator: " ").count == 5, let values = try? CronSpec(parsing: expression).fieldValues
+        else { return nil }
         (minutes, hours) = (values[0], values[1])
         monthDays = values[2].count == 31 ? nil : values[2]
         months = values[3].count == 12 ? nil : values[3]
         weekdays = values[4].count == 7 ? nil : values[4]
         if monthDays != nil, weekdays != nil { return nil }
-    }
-
-    /// The values that a field stands for, ascending.
-    private static func values(_ field: Substring, _ bounds: ClosedRange<Int>) -> [Int]? {
-        var result: Set<Int> = []
-        for item in field.split(separator: ",", omittingEmptySubsequences: false) {
-            let parts = item.split(separator: "/", omittingEmptySubsequences: false)
-            guard let range = parts.first, parts.count <= 2, let step = parts.count == 2 ? Int(parts[1]) : 1, step > 0
-            else { return nil }
-            var ends = range.split(separator: "-", omittingEmptySubsequences: false).map { Int($0) }
-            if range == "*" || range == "?" { ends = [bounds.lowerBound, bounds.upperBound] }
-            // `5/10` goes from 5 to the end.
-            if ends.count == 1 { ends.append(parts.count == 2 ? bounds.upperBound : ends[0]) }
-            guard ends.count == 2, let first = ends[0], let last = ends[1], first <= last, bounds.contains(first),
-                bounds.contains(last)
-            else { return nil }
-            result.formUnion(stride(from: first, through: last, by: step))
-        }
-        return result.sorted()
     }
 
     var text: String {

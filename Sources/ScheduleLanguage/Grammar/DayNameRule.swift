@@ -63,12 +63,7 @@ extension Reader {
         guard let last = singleDay(place), let from = first.names.days.first, let to = last.names.days.first else {
             return first
         }
-        return (DayNames(days: Self.days(from: from, to: to), habit: .range, isGroup: true), last.next)
-    }
-
-    /// From one day of the week to another, over the end of the week where it comes to that.
-    static func days(from: Int, to: Int) -> Set<Int> {
-        Set((0...(to - from + 7) % 7).map { (from + $0) % 7 })
+        return (DayNames(days: (0...6).wrapping(from: from, to: to), habit: .range, isGroup: true), last.next)
     }
 
     private func singleDay(_ index: Int) -> DaysFound? {

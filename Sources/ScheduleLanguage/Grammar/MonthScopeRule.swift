@@ -97,7 +97,7 @@ extension Reader {
         // Bounded: a text of nothing but months is read again from each of them.
         while next < count, next < start + 36 {
             if let separated = rangeSeparator(next), let to = month(separated), !hasDay(separated) {
-                months.formUnion(Self.months(from: last, to: to))
+                months.formUnion((1...12).wrapping(from: last, to: to))
                 (last, next) = (to, afterMonth(separated))
                 continue
             }
@@ -108,11 +108,6 @@ extension Reader {
             (last, next) = (found, afterMonth(place))
         }
         return (months, next)
-    }
-
-    /// From one month to another, over the end of the year where it comes to that.
-    private static func months(from: Int, to: Int) -> Set<Int> {
-        Set((0...(to - from + 12) % 12).map { (from - 1 + $0) % 12 + 1 })
     }
 
     private func afterMonth(_ index: Int) -> Int {
@@ -158,7 +153,7 @@ extension Reader {
             let joint = rangeSeparator(start + 2, itemAt: start + 1), let last = month(joint), !hasDay(joint),
             year(joint + 1) == nil
         else { return nil }
-        return (MonthNames(months: Self.months(from: first, to: last), isRecurring: true), joint + 1)
+        return (MonthNames(months: (1...12).wrapping(from: first, to: last), isRecurring: true), joint + 1)
     }
 
     /// "Q1", "the second quarter".

@@ -209,6 +209,13 @@ struct Reader: Sendable {
     }
 }
 
+extension ClosedRange<Int> {
+    /// The values from one to another, going on at the start behind the end: Friday to Monday, November to March.
+    func wrapping(from: Int, to: Int) -> Set<Int> {
+        Set(filter { from <= to ? from <= $0 && $0 <= to : $0 >= from || $0 <= to })
+    }
+}
+
 extension Optional {
     /// The value, or else what another rule reads: `??` that keeps the type of the error.
     func or(_ other: @autoclosure () throws(Refusal) -> Wrapped?) throws(Refusal) -> Wrapped? {

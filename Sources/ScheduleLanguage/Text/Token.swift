@@ -99,18 +99,11 @@ struct WrittenTimestamp: Hashable, Sendable {
 }
 
 /// Units people count time in.
-enum TimeUnit: Comparable, Sendable {
+enum TimeUnit: CaseIterable, Comparable, Sendable {
     case second, minute, hour, day, week, month, quarter, year
 
     /// Seconds, or nil where the calendar decides.
-    var seconds: Int? {
-        switch self {
-        case .second: 1
-        case .minute: 60
-        case .hour: 3600
-        case .day, .week, .month, .quarter, .year: nil
-        }
-    }
+    var seconds: Int? { [.second: 1, .minute: 60, .hour: 3600][self] }
 
     /// Months, or nil for what is shorter than one.
     var months: Int? { [.month: 1, .quarter: 3, .year: 12][self] }

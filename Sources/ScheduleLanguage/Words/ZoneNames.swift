@@ -2,12 +2,11 @@ internal import CivilTime
 
 /// Which zone people mean by a city, an abbreviation or an IANA name.
 enum ZoneNames {
-    /// The IANA name of an area and a place that a text spells, whatever its case; nil when it spells none.
+    /// The IANA name of an area and a place that a text in lower case spells; nil when it spells none.
     static func identifier(spelledLike text: String) -> String? {
         var name = text
         while let last = name.last, "-+_/".contains(last) { name.removeLast() }
-        let spelled = name.split(separator: "/").map { capitalised(String($0)) }.joined(separator: "/")
-        return spelled.contains("/") && Zone(identifier: spelled) != nil ? spelled : nil
+        return name.contains("/") ? identifiers[name] : nil
     }
 
     /// A place whose name means its time: "london", "new york".
@@ -27,18 +26,7 @@ enum ZoneNames {
         525: "Australia/Eucla", 570: "Australia/Darwin", -570: "Pacific/Marquesas",
     ]
 
-    private static func capitalised(_ part: String) -> String {
-        if let fixed = spellings[part] { return fixed }
-        if part.hasPrefix("gmt") { return part.uppercased() }
-        return zip("_" + part, part).map { "_-+".contains($0) ? $1.uppercased() : String($1) }.joined()
-    }
-
-    /// Parts that are not written with capitals at the start of each word only.
-    private static let spellings = [
-        "us": "US", "utc": "UTC", "uct": "UCT", "port_of_spain": "Port_of_Spain", "dar_es_salaam": "Dar_es_Salaam",
-        "port-au-prince": "Port-au-Prince", "isle_of_man": "Isle_of_Man", "act": "ACT", "nsw": "NSW", "lhi": "LHI",
-        "dumontdurville": "DumontDUrville", "mcmurdo": "McMurdo",
-    ]
+    private static let identifiers = Dictionary(Zone.identifiers.map { ($0.lowercased(), $0) }) { $1 }
 
     /// Words that name a zone by themselves: "utc", "pst", "eastern".
     static let abbreviations = EnglishNames.zones.merging([
