@@ -1,9 +1,14 @@
-/// English words of time, in lower case. What a sentence means by them is for its reader to say.
+/// English words of time; those that are looked up are in lower case. What a sentence means by them is for its reader to say.
 package enum EnglishNames {
-    /// 0 for Sunday to 6 for Saturday.
-    package static let weekdays: [String: Int] = [
-        "sunday": 0, "monday": 1, "tuesday": 2, "wednesday": 3, "thursday": 4, "friday": 5, "saturday": 6,
+    /// As they are written, from Sunday and from January.
+    package static let weekdayNames = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"]
+    package static let monthNames = [
+        "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
+        "December",
     ]
+
+    /// 0 for Sunday to 6 for Saturday.
+    package static let weekdays = Dictionary(uniqueKeysWithValues: zip(weekdayNames.map { $0.lowercased() }, 0...))
 
     /// Some of them are words, too: "sat", "sun", "wed".
     package static let weekdayAbbreviations: [String: Int] = [

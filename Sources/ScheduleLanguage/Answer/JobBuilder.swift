@@ -43,20 +43,13 @@ struct JobBuilder {
     private func single(_ instant: Instant) -> JobConfiguration {
         var job = job(notes: schedule.notes)
         let text = rfc3339(instant)
-        job.nextRunAt = text
         let civil = schedule.zone.civil(at: instant)
-        guard civil.second == 0 else {
-            job.startDate = text
-            return job
-        }
+        let cron = civil.second == 0 ? "\(civil.minute) \(civil.hour) \(civil.date.day) \(civil.date.month) *" : nil
         // A year later the same cron would run again; its end says that it does not.
-        let cron = "\(civil.minute) \(civil.hour) \(civil.date.day) \(civil.date.month) *"
-        job.cronExpression = cron
-        job.endDate = text
+        (job.nextRunAt, job.cronExpression, job.endDate) = (text, cron, cron == nil ? nil : text)
         // Where the same date comes before, as in "March 1 next year", the start leaves that out.
-        if (try? CronSpec(parsing: cron))?.next(after: request.now, in: schedule.zone) != instant {
-            job.startDate = text
-        }
+        let next = cron.flatMap { try? CronSpec(parsing: $0) }?.next(after: request.now, in: schedule.zone)
+        job.startDate = next == instant ? nil : text
         return job
     }
 
@@ -177,7 +170,7 @@ struct JobBuilder {
 
     /// N periods from the first run on, that end excluded; a stretch of hours or minutes counts from now.
     private func end(of amount: Amount, from first: Instant) throws(Refusal) -> Instant {
-        if let seconds = amount.unit.seconds { return request.now + .seconds(Int64(amount.count) * Int64(seconds)) }
+        if amount.unit < .day { return request.now + .seconds(Int64(amount.seconds)) }
         let civil = schedule.zone.civil(at: first)
         let date = try MomentCalendar(now: request.now, zone: schedule.zone).adding(amount, to: civil.date)
         guard let local = CivilDateTime(date: date, hour: civil.hour, minute: civil.minute) else { return first }

@@ -1,3 +1,5 @@
+internal import CivilTime
+
 /// Words of a prompt, and what the grammar takes them for.
 public struct Reading: Hashable, Sendable {
     /// The range of the prompt's UTF-8 bytes.
@@ -61,7 +63,8 @@ extension Fragment.Kind {
         case .months(let names): "months \(names.months.sorted().map(String.init).joined(separator: ", "))"
         case .dates: "dates of the year"
         case .moments: "a certain day"
-        case .elapsed(let seconds): "\(seconds) seconds from now"
+        case .elapsed(let seconds, let day):
+            "\(seconds) seconds from \(day == nil ? "now" : "this time on a certain day")"
         case .stamp: "a date and time"
         case .times(let clocks):
             "times of day \(clocks.map { "\($0.hour):\($0.minute < 10 ? "0" : "")\($0.minute)" }.joined(separator: ", "))"
@@ -70,7 +73,7 @@ extension Fragment.Kind {
         case .window: "stretch of the day"
         case .start: "start"
         case .end: "end"
-        case .period(let unit, let ahead): "\(ahead == 0 ? "this" : "next") \(unit.word)"
+        case .period(let unit, let ahead): "\(ahead == 0 ? "this" : ahead == 1 ? "next" : "a later") \(unit.word)"
         case .lasting(let amount): "lasting \(amount.words)"
         case .runs(let count): "\(count) runs"
         case .perUnit(let count, let unit): "\(count) times a \(unit.word)"
@@ -82,6 +85,6 @@ extension Fragment.Kind {
     }
 
     private static func list(_ days: Set<Int>) -> String {
-        days.sorted().map { CronSentence.weekdayNames[$0] }.joined(separator: ", ")
+        days.sorted().map { EnglishNames.weekdayNames[$0] }.joined(separator: ", ")
     }
 }

@@ -52,6 +52,7 @@ extension Refusal {
         "change_of_schedule", "Schedules are not changed here; say when it should happen from now on.")
     static let emptyInterval = Refusal.clarify("impossible_interval", "An amount of time must be more than zero.")
     static let impossibleRange = Refusal.clarify("impossible_date", "The range of days goes backwards or beyond 31.")
+    static let tooFar = Refusal.clarify("too_far", "That is more than twenty years away.")
     static let past = Refusal.clarify("time_in_the_past", "That time has already passed; say a time in the future.")
     static let vague = Refusal.clarify("vague_time", "That is too vague to schedule; say how often or when exactly.")
     static let eventRelative = Refusal.clarify(

@@ -1,3 +1,4 @@
+internal import CivilTime
 internal import Cron
 
 /// Says in English what a cron of five fields does, in words that `schedule` reads back as the same runs.
@@ -26,7 +27,7 @@ struct CronSentence {
     }
 
     var text: String {
-        let parts = [times, days, months.map { "in " + Self.list($0.map { Self.monthNames[$0 - 1] }) } ?? ""]
+        let parts = [times, days, months.map { "in " + Self.list($0.map { EnglishNames.monthNames[$0 - 1] }) } ?? ""]
         return parts.filter { !$0.isEmpty }.joined(separator: " ")
     }
 
@@ -62,7 +63,7 @@ struct CronSentence {
     private var days: String {
         if let weekdays {
             return weekdays == [1, 2, 3, 4, 5]
-                ? "on weekdays" : "on " + Self.list(weekdays.map { Self.weekdayNames[$0] + "s" })
+                ? "on weekdays" : "on " + Self.list(weekdays.map { EnglishNames.weekdayNames[$0] + "s" })
         }
         if let monthDays { return "on the \(Self.list(monthDays.map(Self.ordinal))) of every month" }
         return hours.count == 24 || Self.step(minutes, count: 60) != nil ? "" : "every day"
@@ -81,7 +82,7 @@ struct CronSentence {
         "\(hour < 10 ? "0" : "")\(hour):\(minute < 10 ? "0" : "")\(minute)"
     }
 
-    private static func ordinal(_ value: Int) -> String {
+    static func ordinal(_ value: Int) -> String {
         "\(value)" + ([1: "st", 21: "st", 31: "st", 2: "nd", 22: "nd", 3: "rd", 23: "rd"][value] ?? "th")
     }
 
@@ -89,10 +90,4 @@ struct CronSentence {
         guard let last = items.last, items.count > 1 else { return items.first ?? "" }
         return items.dropLast().joined(separator: ", ") + " and " + last
     }
-
-    static let weekdayNames = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"]
-    static let monthNames = [
-        "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
-        "December",
-    ]
 }

@@ -6,7 +6,7 @@ extension Reader {
     func amount(_ start: Int) -> AmountFound? {
         guard var found = amountPart(start) else { return nil }
         // Parts follow from the larger to the smaller: "1 hour and 15 minutes", "1 hour 15 minutes".
-        while found.amounts.count < 4, let last = found.amounts.last {
+        while let last = found.amounts.last {
             let place = skipping(isMark(found.next, ",") ? found.next + 1 : found.next, "and")
             let isAmount = if case .amount? = kind(place) { true } else { false }
             guard isAmount || number(place) != nil || word(place) == "a", let part = amountPart(place),
@@ -23,6 +23,11 @@ extension Reader {
         return found
     }
 
+    /// One of a unit, after "every" or "next": "week", "fortnight".
+    func singleUnit(_ index: Int) -> Amount? {
+        unit(index).map { Amount(count: 1, unit: $0) } ?? Lexicon.multiples[word(index)].map(Amount.init)
+    }
+
     private func amountPart(_ start: Int) -> AmountFound? {
         if case .amount(let amounts)? = kind(start) { return (amounts, start + 1) }
         // Any other amount has a second word.
@@ -36,7 +41,9 @@ extension Reader {
             if let end = after(index, "and a half") { (thousandths, index) = (thousandths + 500, end) }
         } else if case .decimal(let value)? = kind(index) {
             (thousandths, index) = (value, index + 1)
-        } else if let end = after(index, "a couple of|a couple|couple of|couple"), end > index + 1 || unit(end) != nil {
+        } else if let end = after(index, "a couple of|a couple|couple of|couple|a pair of"),
+            end > index + 1 || unit(end) != nil
+        {
             (thousandths, index) = (2000, end)
         } else if isWord(index, "a an") {
             (thousandths, index) = (1000, index + 1)
@@ -49,8 +56,11 @@ extension Reader {
         if let (factor, unit) = Lexicon.multiples[word(index)] {
             return fraction(thousandths * factor, unit).map { ($0, index + 1) }
         }
-        // "every 6 h"
-        guard let unit = unit(index) ?? (word(index) == "h" ? .hour : nil) else { return nil }
+        // "in 1 h 30 m"; elsewhere "5 m" may be a length.
+        let isTime =
+            isWord(start - 1, "in every each h hour hours") && (endsPhrase(index + 1) || number(index + 1) != nil)
+        let short = word(index) == "h" || isTime && number(start) != nil ? Lexicon.unitSuffix(word(index)) : nil
+        guard let unit = unit(index) ?? short else { return nil }
         index += 1
         if let end = after(index, "and a half|and half"), self.unit(end) == nil {
             (thousandths, index) = (thousandths + 500, end)
@@ -64,8 +74,8 @@ extension Reader {
     private func partOfUnit(_ start: Int) -> AmountFound? {
         let article = skipping(start, "a")
         var (thousandths, next) = (250, article + 1)
-        if case .slashed(1, let divisor, nil)? = kind(start), divisor == 2 || divisor == 4 {
-            (thousandths, next) = (1000 / divisor, start + 1)
+        if case .slashed(let share, let divisor, nil)? = kind(start), share < divisor, divisor == 2 || divisor == 4 {
+            (thousandths, next) = (1000 * share / divisor, start + 1)
         } else if word(article) == "half" {
             thousandths = 500
         } else if let quarters = number(article), word(next) == "quarters" {
@@ -80,14 +90,12 @@ extension Reader {
         return fraction(thousandths, unit).map { ($0, next + 1) }
     }
 
-    /// Whole units, or the same in the next smaller one; nil when it does not come out even.
+    /// Whole units, or the same in a smaller one; nil when it does not come out even.
     private func fraction(_ thousandths: Int, _ unit: TimeUnit) -> [Amount]? {
         if thousandths % 1000 == 0 { return [Amount(count: thousandths / 1000, unit: unit)] }
         let parts: [TimeUnit: (Int, TimeUnit)] = [
-            .minute: (60, .second), .hour: (60, .minute), .day: (24, .hour), .year: (12, .month),
+            .minute: (60, .second), .hour: (60, .minute), .day: (24, .hour), .week: (7, .day), .year: (12, .month),
         ]
-        guard let (factor, smaller) = parts[unit] else { return nil }
-        let total = thousandths * factor
-        return total % 1000 == 0 ? [Amount(count: total / 1000, unit: smaller)] : nil
+        return parts[unit].flatMap { factor, smaller in fraction(thousandths * factor, smaller) }
     }
 }

@@ -69,9 +69,9 @@ struct Background {
         switch (kind.singleDay, event) {
         // "The hearing is on Wednesday 18 March, remind me on Tuesday": the one before
         case (.coming(let day)?, let event?) where kind.isDaysOfWeek:
-            return .moments([.weekdayBeside(day, .date(event), isBefore: true)])
+            return .moments([.counted(-1, [day], from: .date(event))])
         // "Perseids on 12 August, wake me on the 13th": in that month as well
-        case (.inMonth(.day(let day), nil)?, let event?) where kind.isNamedDay:
+        case (.inMonth(.day(let day))?, let event?) where kind.isNamedDay:
             return .dates([CalendarDay(month: event.month, day: day, year: event.year)], isYearly: false)
         // "the call at 3pm, remind me at 2:45": in the afternoon as well
         default:

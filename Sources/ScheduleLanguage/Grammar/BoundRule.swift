@@ -20,16 +20,15 @@ extension Reader {
         var clock: WrittenClock?
         let isExpected = index > start || isEnd || isWord(index + 1, "tomorrow tonight")
         // "until 9 April": the number is a day, not an hour.
-        let isDate = number(index) != nil && month(skipping(index + 1, "of")) != nil
+        let isDate = number(index) != nil && month(skipping(index + 1, "of")) != nil || isBoundYear(index)
         if !isDate, let found = try self.clock(index, allowsBareHour: isExpected) {
             clock = found.clock
             index = skipping(found.next, "on")
         }
         var part: DayPart?
-        if word(index) == "tonight" || word(index) == "this" && partOfDay(index + 1) != nil {
+        if let found = partOfToday(index) {
             // "starting at 8 tonight", "starting tonight at 8", and below "from 7 tomorrow morning"
-            (point.day, part) = (.daysAhead(0), partOfDay(index + 1) ?? .night)
-            index += word(index) == "this" ? 2 : 1
+            (point.day, part, index) = (.today, found.part, found.next)
             if clock == nil {
                 guard let found = try self.clock(skipping(index, "at"), allowsBareHour: true) else { return nil }
                 (clock, index) = (found.clock, found.next)
@@ -55,29 +54,23 @@ extension Reader {
         return (point, index)
     }
 
-    func isClockToken(_ index: Int) -> Bool { if case .clock? = kind(index) { true } else { false } }
+    /// "until 2027" names a year; "every hour until 2030" names a time.
+    private func isBoundYear(_ index: Int) -> Bool {
+        isYear(index) && number(index).map { $0 % 5 != 0 || $0 >= 2030 && !repeatsWithinDay } == true
+    }
+
+    func isClockToken(_ index: Int) -> Bool { tokens.indices.contains(index) && tokens[index].isClock }
 
     /// A day as people name it in a bound: also a bare weekday, month or year.
     func boundDay(_ start: Int) throws(Refusal) -> MomentFound? {
-        if word(start) == "now" { return (.daysAhead(0), start + 1) }
-        if let found = try moment(start, allowsBareWeekday: true) { return found }
-        if let found = try dateMoment(start) { return found }
+        if let found = try knownDay(start, isBound: true) { return found }
         let index = skipping(start, "the")
-        let isNamed = isWord(index - 1, "the on")
-        if let found = try monthDays(start).or(try isNamed ? bareMonthDay(index) : nil), found.days.days.count == 1 {
-            if let certain = certainDays(found, isOnce: true) { return (certain.days[0], certain.next) }
-            return [.unsaid, .theMonth].contains(found.days.scope)
-                ? (.inMonth(found.days.days[0], ahead: nil), found.next) : nil
-        }
         if word(index) == "next", let unit = unit(index + 1), unit >= .week {
             return (.startOf(unit, ahead: 1), index + 2)
         }
         if let month = month(index) {
             let year = self.year(index + 1)
             return (.inNamedMonth(.day(1), month: month, year: year?.value), year?.next ?? index + 1)
-        }
-        if let next = after(index, "end of"), let year = self.year(next) {
-            return (.inNamedMonth(.fromEnd(0), month: 12, year: year.value), year.next)
         }
         return year(index).map { (.inNamedMonth(.day(1), month: 1, year: $0.value), $0.next) }
     }
@@ -91,6 +84,8 @@ extension Reader {
             next = skipping(skipping(index + 1, "from on at in as with"), "of")
             let isAmount = word(index + 1) == "in" && amount(index + 2) != nil
             if isWord(index + 1, "at on") || isAmount { next = index + 1 }
+            // "at the beginning of April" alone is a day.
+            if word(index + 1) == "of", !(0..<count).contains(where: saysRecurring) { return nil }
             // "the match starts tomorrow" is no start of a schedule.
             if isWord(index, "starts begins"), isVerbOfThing(index) { return nil }
         } else if word(index) == "after", dayBehind(index + 1) {
@@ -104,10 +99,18 @@ extension Reader {
         } else {
             return nil
         }
-        if let found = startMinute(next) { return ([.minutes(found.minutes)], found.next) }
+        // "starting at minute 5", "starting at 5 past"
+        if let found = minutesOfHour(next, isListed: true), found.minutes.count == 1 {
+            return ([.minutes(found.minutes)], found.next)
+        }
         guard var found = try boundPoint(next, isEnd: false) else { return nil }
         found.point.isInclusive = word(index) != "after"
         return ([.start(found.point)], after(found.next, "onwards|onward|on out") ?? found.next)
+    }
+
+    private func saysRecurring(_ index: Int) -> Bool {
+        isWord(index, "every each nightly twice times") || frequency(index) != nil
+            || dayNames(index)?.names.habit ?? .single != .single
     }
 
     /// "*the trial* ends on the 23rd"
@@ -119,16 +122,6 @@ extension Reader {
     private func dayBehind(_ index: Int) -> Bool {
         let place = skipping(index, "the")
         return word(place) == "tomorrow" || holiday(place) == nil && (try? dateItem(place)) != nil
-    }
-
-    /// "starting at minute 5"
-    private func startMinute(_ start: Int) -> (minutes: [Int], next: Int)? {
-        let index = skipping(start, "at")
-        if let found = minutesOfHour(index) { return found.minutes.count == 1 ? found : nil }
-        guard let value = number(index), value < 60, word(index + 1) == "past", endsPhrase(index + 2) else {
-            return nil
-        }
-        return ([value], index + 2)
     }
 
     // MARK: End
@@ -154,12 +147,12 @@ extension Reader {
         let place = skipping(skipping(skipping(index + 1, "on after"), "and"), "including")
         // "until March" leaves open whether March is in.
         let named = skipping(place, "the")
-        if word(index) != "through", month(named) != nil, ordinal(named + 1) == nil,
-            number(named + 1) == nil || year(named + 1) != nil
-        {
+        let isMonth =
+            month(named) != nil && ordinal(named + 1) == nil && (number(named + 1) == nil || year(named + 1) != nil)
+        if isMonth && word(index) != "through" || isBoundYear(named) && word(index) == "until" {
             throw .clarify(
                 "ambiguous_end",
-                "Does it run in that month or end before it? Say 'through' with the month, or give the last day.")
+                "Does it run in that month or year, or end before it? Say 'through', or give the last day.")
         }
         var point = try boundPoint(place, isEnd: true)
         // "until the exam on the 27th", "until we move out on 30 April"
@@ -173,13 +166,13 @@ extension Reader {
         if case .inNamedMonth(.day(1), let month, let year)? = found.point.day,
             self.month(found.next - 1) != nil || year != nil, word(index) == "through"
         {
-            found.point.day = .inNamedMonth(.fromEnd(0), month: month, year: year)
+            found.point.day = .inNamedMonth(.fromEnd(0), month: isYear(place) ? 12 : month, year: year)
         }
         return ([.end(found.point)], found.next)
     }
 
     /// "at 9am to Feb 1"
-    private func isBehindClock(_ index: Int) -> Bool {
+    func isBehindClock(_ index: Int) -> Bool {
         isClockToken(index - 1) || meridiem(index - 1) != nil || clockWord(index - 1) != nil
     }
 
@@ -201,8 +194,7 @@ extension Reader {
                 ?? month(next).map { .inNamedMonth(.fromEnd(0), month: $0, year: nil) }
             if let last { return ([.end(BoundPoint(day: last))], next + 1) }
         }
-        if isNext, word(place) == "fortnight" { return ([.lasting(Amount(count: 2, unit: .week))], place + 1) }
-        if isNext, let unit = unit(place) { return ([.lasting(Amount(count: 1, unit: unit))], place + 1) }
+        if isNext, let amount = singleUnit(place) { return ([.lasting(amount)], place + 1) }
         // "for the next five nights"
         if let nights = number(place), isWord(place + 1, "nights mornings evenings afternoons") {
             return ([.lasting(Amount(count: nights, unit: .day))], place + 2)
@@ -215,13 +207,6 @@ extension Reader {
         // "a call for three days from now" is on that day.
         if after(found.next, "from now|from today") != nil { return nil }
         return ([.lasting(found.amounts.count == 1 ? found.amounts[0] : try total(found.amounts))], found.next)
-    }
-
-    var repeatsWithinDay: Bool {
-        (0..<count).contains {
-            isWord($0, "every each") && (unit($0 + 1) ?? unit($0 + 2)).map { $0 < .day } ?? false
-                || word($0) == "hourly"
-        }
     }
 
     /// "for up to 7 times", "for a total of 3 weeks"

@@ -143,19 +143,22 @@ extension Reader {
             guard isPast || (isExpected && isRound && (direction != "of" || isSpelled)) else { return nil }
         }
         // "10 minutes before the 2pm standup"
-        guard
-            let base = try plainHour(
-                isClockToken(part.next + 2) ? skipping(part.next + 1, "the my our") : part.next + 1)
-        else { return nil }
-        return (shifted(base.clock, by: isPast ? part.minutes : -part.minutes), base.next)
+        let hour = isClockToken(part.next + 2) ? skipping(part.next + 1, "the my our") : part.next + 1
+        guard let base = plainHour(hour) else { return nil }
+        let (minutes, from) = (isPast ? part.minutes : -part.minutes, base.clock.minuteOfDay)
+        // "2 hours after 11pm on Friday" is on Saturday.
+        let changesDay = base.clock.reading == .exact && from > 0 && !(0..<1440).contains(from + minutes)
+        if changesDay, mentions("today tomorrow") || (0..<count).contains(where: namesCalendarDay) {
+            throw .eventRelative
+        }
+        return (shifted(base.clock, by: minutes), base.next)
     }
 
     private func opensTime(_ index: Int) -> Bool { index == 0 || isJoint(index - 1) || isWord(index - 1, "job me") }
 
     /// Whether am, pm or a part of the day follows, so that what stands before is a time.
     private func isTimeOfDay(_ index: Int) -> Bool {
-        meridiem(index) != nil || dayPartSuffix(index) != nil || isWord(index, "tonight o'clock")
-            || word(index) == "this" && partOfDay(index + 1) != nil
+        meridiem(index) != nil || dayPartSuffix(index) ?? partOfToday(index) != nil || word(index) == "o'clock"
     }
 
     /// "half six", as it is said in Britain.
@@ -171,19 +174,17 @@ extension Reader {
     private func partOfHour(_ index: Int) -> (minutes: Int, isSaid: Bool, next: Int)? {
         if let next = after(index, "half an hour|half an|half hour|half") { return (30, true, next) }
         if let next = after(index, "quarter") { return (15, true, next) }
-        // "two hours after noon", "half an hour before 9am"
-        if let found = amount(index), found.amounts.count == 1, found.amounts[0].unit == .hour,
-            (1...11).contains(found.amounts[0].count)
+        // "two hours after noon", "90 minutes before 9am"
+        if let found = amount(index), case let seconds = found.amounts.reduce(0, { $0 + $1.seconds }),
+            seconds % 60 == 0, (1..<720).contains(seconds / 60)
         {
-            return (found.amounts[0].count * 60, true, found.next)
+            return (seconds / 60, true, found.next)
         }
-        guard let minutes = number(index), (1...59).contains(minutes) else { return nil }
-        let next = skipping(index + 1, "minutes minute mins min")
-        return (minutes, next > index + 1, next)
+        return number(index).flatMap { (1...59).contains($0) ? ($0, false, index + 1) : nil }
     }
 
     /// The hour that "quarter to" and its like count from.
-    private func plainHour(_ index: Int) throws(Refusal) -> ClockFound? {
+    private func plainHour(_ index: Int) -> ClockFound? {
         if let clock = clockWord(index) { return (clock, index + 1) }
         let hour = number(index).flatMap { (1...24).contains($0) && unit(index + 1) == nil ? $0 : nil }
         let bare = hour.map { WrittenClock(hour: $0, reading: $0 > 12 ? .exact : .face) }

@@ -136,11 +136,9 @@ extension Reader {
     private static let fillers = PhraseTable(
         """
         all day long|around the clock|day and night|night and day|until further notice|indefinitely|forever
-        all year round|all year long|year round|without fail|without exception|weather permitting|no matter what|from now on
-        going forward
-        no exceptions|no exception|no excuses|local time
-        on those days|on these days|on that day|each of those days|on each of those days|that day|during that time|in that time
-        on the same day|the same day|same day
+        all year round/long|year round|without fail/exception|weather permitting|no matter what|from now on
+        going forward|no exceptions/exception/excuses|local time|on those/these days|on that day|each of those days
+        on each of those days|that day|during/in that time|on the same day|the same day|same day
         """)
 
     // MARK: Days by name with what introduces them
@@ -177,24 +175,27 @@ extension Reader {
     // MARK: Parts of the day
 
     /// "in the morning", "mornings", "tonight", "this evening", "tomorrow morning" (behind a day), "at night".
-    func dayPart(_ start: Int) throws(Refusal) -> KindsFound? {
-        if word(start) == "tonight" { return ([.moments([.daysAhead(0)]), .dayPart(.night)], start + 1) }
-        if word(start) == "this", let part = partOfDay(start + 1) {
-            return ([.moments([.daysAhead(0)]), .dayPart(part)], start + 2)
-        }
+    func dayPart(_ start: Int, followsDay: Bool) throws(Refusal) -> KindsFound? {
+        if let (part, next) = partOfToday(start) { return ([.moments([.today]), .dayPart(part)], next) }
+        if word(start) == "this", clockWord(start + 1) != nil { return ([.moments([.today])], start + 1) }
         // "The trip is on 22 May, remind me at 8 that morning"
         if word(start) == "that", start > 1, let part = partOfDay(start + 1) {
             return ([.dayPart(part)], start + 2)
         }
         if let found = dayPartSuffix(start) { return ([.dayPart(found.part)], found.next) }
         // "on the morning of April 2nd"
-        if let next = after(start, "on the|the"), let part = partOfDay(next), word(next + 1) == "of" {
+        let named = after(start, "on the|the") ?? start
+        if let part = partOfDay(named), word(named + 1) == "of" {
+            let next = try dates(named + 1)?.next ?? ordinal(skipping(named + 2, "the"))
+            let isDay = try next.or(try knownDay(named + 2)?.next) != nil
+            if isDay, word(named) != "eve" { return ([.dayPart(part)], named + 2) }
             // "on the morning of the trip", "on the eve of the launch"
-            let isDate = try dates(next + 1) != nil
-            guard word(next) != "eve", isDate || ordinal(skipping(next + 2, "the")) != nil else { throw .eventRelative }
-            return ([.dayPart(part)], next + 2)
+            if named > start { throw .eventRelative }
         }
-        if let next = Self.endOfDay.end(in: self, at: start) {
+        // Documented: schedule-language 2: deadlines are at 17:00.
+        let edge = after(start, "at the|by the|at|by") ?? start
+        let end = after(edge, "end of the day|end of day|close of business|end of business|eod|cob")
+        if let next = end ?? after(edge, "end of each day|end of every day").map({ $0 - 2 }) {
             return ([.times([WrittenClock(hour: 17, hasMeridiem: true)])], next)
         }
         // "at 7 in the early evening", "late afternoon at 5", "Morning at 8": the part only says am or pm.
@@ -211,12 +212,7 @@ extension Reader {
             return ([.step(.day), .dayPart(part)], start + 1)
         }
         // "tomorrow morning", "Monday night": a part of the day right behind a day.
-        let isBehindDay =
-            isWord(start - 1, "tomorrow today daily everyday") || weekday(start - 1) != nil
-            || isHour(start + 1, of: part)
-            || isMark(start - 1, ",") && start > 1
-        let isBehindDate = month(start - 1) != nil || number(start - 1) != nil && month(start - 2) != nil
-        let isNamed = isBehindDay || isBehindDate || ordinal(start - 1) != nil
+        let isNamed = followsDay || isHour(start + 1, of: part) || isMark(start - 1, ",") && start > 1
         // "empty the dehumidifier morning and night", "tomorrow morning and evening"
         guard word(start + 1) == "and", let other = partOfDay(start + 2), endsPhrase(start + 3) else {
             return isNamed ? ([.dayPart(part)], start + 1) : nil
@@ -224,11 +220,9 @@ extension Reader {
         return ((isNamed ? [] : [.step(.day)]) + [.dayPart(part), .dayPart(other)], start + 3)
     }
 
-    /// Documented: schedule-language 2: deadlines are at 17:00.
-    private static let endOfDay = PhraseTable(
-        """
-        at the end of the day|by the end of the day|end of the day|at end of day|by end of day|end of day
-        at close of business|by close of business|close of business|at end of business|by end of business
-        end of business|by eod|at eod|eod|at cob|by cob|cob
-        """)
+    /// "tonight", "this evening"
+    func partOfToday(_ index: Int) -> (part: DayPart, next: Int)? {
+        guard let next = after(index, "tonight|this") else { return nil }
+        return word(index) == "tonight" ? (.night, next) : partOfDay(next).map { ($0, next + 1) }
+    }
 }

@@ -44,7 +44,7 @@ extension Reader {
     func dateItem(_ index: Int) throws(Refusal) -> DateItem? {
         switch kind(index) {
         case .date(let year, let month, let day)?: return ([try checked(month: month, day: day, year: year)], index + 1)
-        case .slashed(let first, let second, let year)?:
+        case .slashed(let first, let second, let year)? where amount(index) == nil:
             return try slashedDate(first, second, year).map { ([$0], index + 1) }
         case .word?:
             let index = skipping(index, "next this")
@@ -85,7 +85,7 @@ extension Reader {
         }
         guard index < lastMonth, let found = list(index, daysOfMonth) else { return nil }
         let numbers = found.values.flatMap(\.self)
-        let behindOf = after(found.next, "of|day of")
+        let behindOf = after(found.next, "of|day of|day")
         let next = behindOf ?? found.next
         guard let month = month(next) else { return nil }
         // "at 5 May 3rd": the number before the month is a time there.

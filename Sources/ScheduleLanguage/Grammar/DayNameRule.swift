@@ -68,13 +68,10 @@ extension Reader {
 
     private func singleDay(_ index: Int) -> DaysFound? {
         guard let (day, isPlural) = weekday(index) else { return nil }
-        let text = word(index)
         // "sun", "sat" and "mon" are words too; "wed" and "fri" are not.
-        if ["sun", "sat"].contains(text), !isDayInContext(index) { return nil }
-        let isAbbreviated =
-            isMark(index + 1, ".") && text.utf8.count <= 5 && index + 2 < count && !isMark(index + 2, ".")
-            && !isWord(index + 2, Verbs.reminder)
-        return (DayNames(days: [day], habit: isPlural ? .always : .single), isAbbreviated ? index + 2 : index + 1)
+        if isWord(index, "sun sat"), !isDayInContext(index) { return nil }
+        let next = isWord(index + 2, Verbs.reminder) ? index + 1 : afterName(index)
+        return (DayNames(days: [day], habit: isPlural ? .always : .single), next)
     }
 
     /// "the cat sat on the mat" names no day: behind a noun such a word needs a time behind it.

@@ -11,8 +11,8 @@ struct Fragment: Hashable, Sendable {
         case dates([CalendarDay], isYearly: Bool)
         /// "tomorrow", "next Friday", "in two weeks"
         case moments([DayReference])
-        /// "in 35 minutes"
-        case elapsed(seconds: Int)
+        /// "in 35 minutes"; with a day, counted from the current time on that day: "this time tomorrow".
+        case elapsed(seconds: Int, from: DayReference? = nil)
         /// A whole date and time, such as an RFC 3339 one.
         indirect case stamp(WrittenTimestamp)
         case times([WrittenClock])
@@ -99,6 +99,8 @@ extension Fragment.Kind {
     var isWindow: Bool { if case .window = self { true } else { false } }
     /// "at night", "from 9 to 12"
     var isPartOfDay: Bool { isDayPart || isWindow }
+    var isMinutes: Bool { if case .minutes = self { true } else { false } }
+
     var isZone: Bool { if case .zone = self { true } else { false } }
 
     var isDaysOfWeek: Bool { if case .days = self { true } else { false } }
@@ -155,10 +157,8 @@ enum MonthDay: Hashable, Sendable {
     case day(Int)
     /// 0 is the last day, 1 the one before.
     case fromEnd(Int)
-    /// 1 is the first such weekday, -1 the last.
-    case nthWeekday(Int, weekday: Int)
-    /// 1 is the first Monday to Friday, -1 the last.
-    case businessDay(Int)
+    /// One of those days of the week: 1 is the first in the month, -1 the last.
+    case nth(Int, weekdays: Set<Int>)
     /// The Monday to Friday nearest to that day of the month.
     case nearestWeekday(Int)
 }
@@ -175,11 +175,12 @@ struct MonthDays: Hashable, Sendable {
         /// "of every 3rd month"
         case everyMonths(Int)
         case quarter
-        case year
+        /// "of the year", "of Q2": counted from the start of the first month or the end of the last.
+        case span(ClosedRange<Int>)
         /// "of March and June", perhaps "every year"
         case months(Set<Int>)
-        /// "of next month": months ahead.
-        case ahead(Int)
+        /// "of next month", "of this year"
+        case ahead(TimeUnit, Int)
     }
 
     var days: [MonthDay]
@@ -217,20 +218,24 @@ indirect enum DayReference: Hashable, Sendable {
     case date(CalendarDay)
     /// A date of a year so many years ahead.
     case inYear(CalendarDay, ahead: Int)
-    /// A day of the month so many months ahead; nil: the next month that still has it to come.
-    case inMonth(MonthDay, ahead: Int?)
+    /// A day of the next month that still has it to come.
+    case inMonth(MonthDay)
+    /// A day of the month, quarter or year that is so many ahead.
+    case inPeriod(MonthDay, TimeUnit, ahead: Int)
     /// A day of a named month: "the first Monday of March".
     case inNamedMonth(MonthDay, month: Int, year: Int?)
     case startOf(TimeUnit, ahead: Int)
     case endOf(TimeUnit, ahead: Int)
-    /// "in two weeks"
-    case ahead(Amount)
-    /// "a week from Monday"
+    /// "in two weeks", "a week from Monday"
     case shifted(DayReference, Amount)
-    /// "the next business day"
-    case businessDaysAhead(Int)
-    /// "the Monday before Thanksgiving", "the first Friday after March 15"
-    case weekdayBeside(Int, DayReference, isBefore: Bool)
+    /// The nth of those days of the week after a day, or below 0 before it: "the Monday before Thanksgiving".
+    case counted(Int, Set<Int>, from: DayReference)
+
+    static let today = DayReference.daysAhead(0)
+
+    func shifted(by amounts: [Amount], sign: Int = 1) -> DayReference {
+        amounts.reduce(self) { .shifted($0, Amount(count: sign * $1.count, unit: $1.unit)) }
+    }
 }
 
 /// Where a schedule begins or ends.
@@ -251,6 +256,10 @@ struct Window: Hashable, Sendable {
     var includesEnd = false
     /// Business hours bring their days along.
     var isBusinessHours = false
+
+    static func hour(_ hour: Int) -> Window {
+        Window(from: WrittenClock(hour: hour), to: WrittenClock(hour: hour, minute: 59))
+    }
 }
 
 /// What "except" takes away.

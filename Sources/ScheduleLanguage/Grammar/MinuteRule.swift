@@ -1,105 +1,79 @@
 /// Minutes that come in every hour: "at 25 past", "on the half hour", "at :15 and :45", "at minute 30".
 extension Reader {
-    /// Minutes past every hour: "at 25 past every hour", "on the hour", "at minute 30", "at :15 and :45".
-    func minutesOfHour(_ start: Int) -> (minutes: [Int], next: Int)? {
+    typealias MinutesFound = (minutes: [Int], next: Int)
+
+    /// `isListed`: other minutes and "and" stand before it, so that it needs no "at".
+    func minutesOfHour(_ start: Int, isListed: Bool = false) -> MinutesFound? {
+        let isIntroduced = isListed || isWord(start, "at on")
         var index = skipping(skipping(start, "at on"), "exactly")
-        if index > start, let fixed = fixedMinutes(index) { return fixed }
+        if isListed, let next = after(index, "half hour|the half past") { return ([30], next) }
+        if isIntroduced, let named = namedMinutes(index) { return named }
         // "every 5 minutes with an offset of 2 minutes"
         if let next = after(start, "with an offset of|with offset|offset by"), let offset = number(next),
             (unit(next + 1) ?? .minute) == .minute
         {
             return ([offset], skipping(next + 1, "minutes minute mins min"))
         }
-        if let found = list(index, minuteMark) {
-            let end = isWord(found.next, "past after") ? pastTheHour(found.next + 1) : nil
-            return (found.values, end ?? found.next)
-        }
+        if let found = list(index, minuteMark) { return (found.values, skippingHour(found.next, "past after")) }
         index = skipping(index, "the")
-        if isWord(index, "minute minutes"), number(index + 1) != nil {
+        if unit(index) == .minute, number(index + 1) != nil, isIntroduced || word(index).hasPrefix("minute") {
             let found = numbers(index + 1)
-            let end = pastTheHour(skipping(found.next, "past after")) ?? pastTheHour(found.next)
-            return (found.values, end ?? found.next)
+            return (found.values, pastTheHour(found.next) ?? skippingHour(found.next, "past after"))
         }
         let isMarked = isWord(isMark(index + 1, "-") ? index + 3 : index + 2, "mark marks")
         if ordinal(index) != nil || number(index) != nil && isMarked { return ordinalMinutes(index) }
-        let half = after(index, "half").map { (values: [30], next: $0) }
-        let quarter = after(index, "quarter|a quarter").map { (values: [15], next: $0) }
-        let found = half ?? quarter ?? numbers(index)
+        let part = after(index, "half|quarter|a quarter").map { (values: [word(index) == "half" ? 30 : 15], next: $0) }
+        let found = part ?? numbers(index)
         guard !found.values.isEmpty else { return nil }
         let next = skipping(found.next, "minutes minute mins min")
-        let isBefore = isWord(next, "to before until")
+        let (hasUnit, isBefore) = (next > found.next, isWord(next, "to before until"))
         let minutes = isBefore ? found.values.map { (60 - $0) % 60 } : found.values
         if isBefore || isWord(next, "past after"), let end = pastTheHour(next + 1) { return (minutes, end) }
         // "at 0 and 30 minutes every hour"
-        if next > found.next, isWord(start, "at on"), isWord(next, "every each of"), let end = pastTheHour(next) {
-            return (minutes, end)
-        }
+        if hasUnit, isIntroduced, isWord(next, "every each of"), let end = pastTheHour(next) { return (minutes, end) }
         // "every hour at 10 and 40 minutes", "hourly at 10 and 40"
         if isWord(isMark(start - 1, ",") ? start - 2 : start - 1, "hour hours hourly"), isWord(start, "at on"),
-            !isBefore,
-            word(next) != "past", next > found.next || minutes.contains(where: { $0 > 24 && $0 < 60 })
+            !isBefore, word(next) != "past", hasUnit || minutes.contains(where: { $0 > 24 && $0 < 60 })
         {
             return (minutes, next)
         }
-        let isSpelledOut = next > found.next && (isMark(start - 1, ",") || word(start - 1) == "hourly")
-        guard isWord(next, "past to"), isWord(start, "at") || isSpelledOut, endsHourless(next + 1) else { return nil }
-        return hourlessList(minutes, next + 1)
-    }
-
-    /// "at quarter past and quarter to", "at ten past and at ten to"
-    private func hourlessList(_ minutes: [Int], _ start: Int) -> (minutes: [Int], next: Int) {
-        let others = listSeparator(start).flatMap { separated in
-            list(separated) { index -> (Int, Int)? in
-                let place = skipping(skipping(index, "at"), "a")
-                let value = word(place) == "half" ? 30 : word(place) == "quarter" ? 15 : number(place)
-                let end = skipping(place + 1, "minutes minute")
-                guard let value, isWord(end, "past to"), endsHourless(end + 1) else { return nil }
-                return (word(end) == "past" ? value : (60 - value) % 60, end + 1)
-            }
-        }
-        return (minutes + (others?.values ?? []), others?.next ?? start)
+        // "at quarter past and quarter to"
+        let isExpected =
+            isListed || word(start) == "at" || hasUnit && (isMark(start - 1, ",") || word(start - 1) == "hourly")
+        return isExpected && isWord(next, "past to") && endsHourless(next + 1) ? (minutes, next + 1) : nil
     }
 
     /// "hourly at quarter to": nothing follows that could be the hour.
     private func endsHourless(_ index: Int) -> Bool {
-        guard index < count else { return mentions("hour hours hourly") }
-        if isMark(index, ",.") { return true }
+        guard index < count else { return repeatsWithinDay || mentions("hour hours") || isWord(index - 4, "past to") }
         // "at half past run the job"; "at 9 to lock up" says what for.
-        if word(index - 1) == "past", isWord(index, Verbs.all) { return true }
-        return isWord(index, "every each on from between during in and hourly")
+        return isMark(index, ",.") || word(index - 1) == "past" && isWord(index, Verbs.all)
+            || isWord(index, "every each on from between during in and hourly")
     }
 
-    func kind(_ index: Int) -> Token.Kind? { index >= 0 && index < count ? tokens[index].kind : nil }
+    /// The place behind one of those words and "the hour", or the same place.
+    private func skippingHour(_ index: Int, _ words: StaticString) -> Int {
+        isWord(index, words) ? pastTheHour(index + 1) ?? index : index
+    }
 
-    /// "the hour", "every hour", "each hour", "hourly".
+    /// The place behind "the hour" or "hourly". "Every hour" and "every 2 hours" are left for the rule of intervals.
     private func pastTheHour(_ index: Int) -> Int? {
-        if word(index) == "hourly" { return index + 1 }
         let article = skipping(index, "of past")
-        if isWord(article, "every each"),
-            ordinal(article + 1) ?? number(article + 1) != nil || word(article + 1) == "other",
-            isWord(article + 2, "hour hours")
+        if let next = after(index, "hourly")
+            ?? after(
+                article,
+                "the hour|the hours|an hour|the full hour|the whole hour|every full hour|every whole hour|each full hour|each whole hour"
+            )
         {
-            return article
+            return next
         }
-        if let next = after(article + 1, "full hour|whole hour"), isWord(article, "the every each") { return next }
-        guard isWord(article, "the every each an"), isWord(article + 1, "hour hours") else {
-            return word(index) == "hour" && index > 0 && word(index - 1) == "past" ? index + 1 : nil
-        }
-        // "every hour" is left for the rule of intervals.
-        return word(article) == "the" || word(article) == "an" ? article + 2 : article
+        if after(index - 1, "past hour") != nil, number(index + 1) == nil { return index + 1 }
+        let isCounted = ordinal(article + 1) ?? number(article + 1) != nil || word(article + 1) == "other"
+        return isWord(article, "every each") && isWord(article + (isCounted ? 2 : 1), "hour hours") ? article : nil
     }
 
-    /// "on the hour and half hour", "on the hour and at half past"
-    private func fixedMinutes(_ index: Int) -> (minutes: [Int], next: Int)? {
-        guard let found = fixedMinute(index) else { return nil }
-        let place = listSeparator(found.next).map { skipping($0, "on at") }
-        let other = place.flatMap { place in
-            fixedMinute(place) ?? after(place, "half hour|the half past|half past").map { ([30], $0) }
-        }
-        return other.map { (found.minutes + $0.minutes, $0.next) } ?? found
-    }
-
-    private func fixedMinute(_ index: Int) -> (minutes: [Int], next: Int)? {
+    /// "the hour", "the half hour", "the top of the hour"
+    private func namedMinutes(_ index: Int) -> MinutesFound? {
         if let next = after(index, "the hour|the half hour") { return ([word(index + 1) == "half" ? 30 : 0], next) }
         if let next = after(index, "the quarters|the quarter hour"), isWord(index - 2, "hour hourly minutes mins") {
             return ([0, 15, 30, 45], next)
@@ -123,27 +97,13 @@ extension Reader {
     }
 
     /// "the 15th minute of every hour", "on the 0 and 30th minute"
-    private func ordinalMinutes(_ start: Int) -> (minutes: [Int], next: Int)? {
+    private func ordinalMinutes(_ start: Int) -> MinutesFound? {
         let found = list(start) { place in
             let index = skipping(place, "the")
             return (ordinal(index) ?? number(index)).map { ($0, index + 1) }
         }
-        guard let found else { return nil }
-        let unit = isMark(found.next, "-") ? found.next + 1 : found.next
-        guard isWord(unit, "minute minutes") else { return nil }
-        let end = skipping(unit + 1, "mark marks")
-        return (found.values, isWord(end, "of past") ? pastTheHour(end + 1) ?? end : end)
-    }
-
-    /// A list of plain numbers and ranges of them: "0, 15 and 30", "1 to 5".
-    func numbers(_ start: Int) -> (values: [Int], next: Int) {
-        let found = list(start) { index -> (ClosedRange<Int>, Int)? in
-            guard let first = number(index) else { return nil }
-            guard let end = rangeSeparator(index + 1), let last = number(end), last > first, last < 60 else {
-                return (first...first, index + 1)
-            }
-            return (first...last, end + 1)
-        }
-        return (found?.values.flatMap(\.self) ?? [], found?.next ?? start)
+        guard let found, case let place = isMark(found.next, "-") ? found.next + 1 : found.next, unit(place) == .minute
+        else { return nil }
+        return (found.values, skippingHour(skipping(place + 1, "mark marks"), "of past"))
     }
 }

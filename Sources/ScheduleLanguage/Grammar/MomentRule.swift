@@ -28,49 +28,56 @@ extension Reader {
     /// A day told once. `allowsBareWeekday`: "Friday" alone, as in a bound.
     func moment(_ start: Int, allowsBareWeekday: Bool = false) throws(Refusal) -> MomentFound? {
         let index = skipping(start, "on by")
-        if let found = try namedDay(index) { return found }
+        if let found = namedDay(index) { return found }
         // Of the rest only a day of the week can be a single word.
         if isWord(index), isMark(index + 1, ","), weekday(index) == nil { return nil }
-        if let found = countedWeekday(index) { return found }
-        if let found = try weekdayBeside(index) { return found }
-        if let found = try weekdayMoment(index, allowsBare: allowsBareWeekday) { return found }
-        if let found = try periodMoment(index) { return found }
-        return try countedMoment(index)
+        if let found = try countedDays(index) { return found }
+        if let found = weekdayMoment(index, allowsBare: allowsBareWeekday) { return found }
+        return try edge(skipping(skipping(index, "at by"), "the")).or(try countedAmount(index))
     }
 
-    /// today, tomorrow, the day after tomorrow
-    private func namedDay(_ start: Int) throws(Refusal) -> MomentFound? {
+    /// One day in any form: "tomorrow", "Friday", "March 5", "the 15th". Only in a bound is "the 15th of the month" one.
+    func knownDay(_ start: Int, isBound: Bool = false) throws(Refusal) -> MomentFound? {
+        if word(start) == "now" { return (.today, start + 1) }
+        if let found = try moment(start, allowsBareWeekday: true).or(try dateMoment(start)) { return found }
+        let index = skipping(start, "the")
+        guard let found = try monthDays(start).or(try isWord(index - 1, "the on") ? bareMonthDay(index) : nil),
+            found.days.days.count == 1, !found.days.isEvery
+        else { return nil }
+        if let certain = certainDays(found, isOnce: true) { return (certain.days[0], certain.next) }
+        let isOnce = found.days.scope == .unsaid || isBound && found.days.scope == .theMonth
+        return isOnce ? (.inMonth(found.days.days[0]), found.next) : nil
+    }
+
+    /// "today", "the next day", "this weekend", "the next business day"
+    private func namedDay(_ start: Int) -> MomentFound? {
         let index = skipping(start, "later first")
-        let article = skipping(index, "the")
-        if let next = after(article, "day after tomorrow|overmorrow") { return (.daysAhead(2), next) }
-        // "the day before Christmas", "the day after March 1"
-        if let next = after(article, "day before|day after"), let base = try dateMoment(next) {
-            return (.shifted(base.day, Amount(count: word(next - 1) == "before" ? -1 : 1, unit: .day)), base.next)
+        let article = skipping(skipping(index, "at"), "the")
+        if let next = after(article, "day after tomorrow|day after next|overmorrow"), unit(next) == nil,
+            weekday(next) == nil
+        {
+            return (.daysAhead(2), next)
         }
         if let next = after(article, "next day") { return word(next) == "of" ? nil : (.daysAhead(1), next) }
+        if let next = after(article, "this weekend|coming weekend|this coming weekend|next weekend|weekend after next")
+        {
+            return (.inWeek(weekday: 6, ahead: ["next": 1, "weekend": 2][word(article)] ?? 0), next)
+        }
+        if let next = after(article, "next business day|next working day|next workday|next weekday") {
+            return (.counted(1, Self.weekdayNumbers, from: .today), next)
+        }
         if word(index) == "tomorrow" { return (.daysAhead(1), index + 1) }
         // "later today" needs a time to mean something.
         let isVague = word(start) == "later" && word(index + 1) != "at" && !isClockToken(index + 1)
-        return word(index) == "today" && !isVague ? (.daysAhead(0), index + 1) : nil
-    }
-
-    // MARK: Weeks, months, years
-
-    /// "end of the week", "end of next month", "this weekend".
-    private func periodMoment(_ start: Int) throws(Refusal) -> MomentFound? {
-        let index = skipping(skipping(start, "at by"), "the")
-        if let found = try edge(index) { return found }
-        if let next = after(index, "this weekend|coming weekend|next weekend") {
-            return (.inWeek(weekday: 6, ahead: word(index) == "next" ? 1 : 0), next)
-        }
-        return after(index, "next business day|next working day|next workday|next weekday")
-            .map { (.businessDaysAhead(1), $0) }
+        return word(index) == "today" && !isVague ? (.today, index + 1) : nil
     }
 
     /// "end of the week", "start of next month", "end of the year"; ends and starts of "every" period are no moments.
     private func edge(_ index: Int) throws(Refusal) -> MomentFound? {
-        guard isWord(index, "end start beginning"), word(index + 1) == "of" else { return nil }
-        var place = skipping(index + 2, "the")
+        let short: TimeUnit? = ["eow": .week, "eom": .month, "eoq": .quarter, "eoy": .year][word(index)]
+        if let short, word(index - 1) != "the", endsPhrase(index + 1) { return (.endOf(short, ahead: 0), index + 1) }
+        guard let edge = after(index, "end of|start of|beginning of") else { return nil }
+        var place = skipping(edge, "the")
         let ahead = isWord(place, "next following") ? 1 : 0
         place = skipping(place, "next this following current")
         // "the end of the quarter, every quarter" repeats.
@@ -78,48 +85,68 @@ extension Reader {
         return (word(index) == "end" ? .endOf(unit, ahead: ahead) : .startOf(unit, ahead: 1), place + 1)
     }
 
-    func comesEvery(_ unit: TimeUnit) -> Bool {
-        (0..<count).contains { isWord($0, "every each") && self.unit($0 + 1) == unit }
+    // MARK: Days counted from another day
+
+    /// The place behind "from now" and its like.
+    private func fromNow(_ index: Int) -> Int? {
+        after(
+            index,
+            "from now|from right now|after now|from today|from this moment|from this minute|from this second|later|hence|time|in the future"
+        )
     }
 
-    // MARK: Amounts
-
-    /// "in two weeks", "3 days from now", "a week from Monday", "in 2 business days".
-    private func countedMoment(_ index: Int) throws(Refusal) -> MomentFound? {
-        let isIn = isWord(index, "in after") || index == 1 && isMark(0, "+")
-        let place = skipping(skipping(index, "in after"), "exactly about")
-        if let value = number(place), isWord(place + 1, "business working work"),
-            isWord(place + 2, "day days")
-        {
-            if isIn { return (.businessDaysAhead(value), place + 3) }
-            return after(place + 3, "from now").map { (.businessDaysAhead(value), $0) }
-        }
-        guard let found = amount(place), found.amounts.allSatisfy({ $0.unit >= .day && $0.count < 10_000 }) else {
+    /// What a distance is counted from, and in which direction: "from now", "before Easter".
+    private func origin(_ index: Int) throws(Refusal) -> (day: DayReference, sign: Int, next: Int)? {
+        if let next = fromNow(index) { return (.today, 1, next) }
+        guard let place = after(index, "before|prior to|after|following|from"), let base = try knownDay(place) else {
             return nil
         }
-        let (amount, more) = (found.amounts[0], found.amounts.dropFirst())
-        let ahead = more.reduce(.ahead(amount), DayReference.shifted)
-        if let next = after(found.next, "from now|from today|later|hence|time|from this moment") {
-            return (ahead, next)
+        return (base.day, isWord(index, "before prior") ? -1 : 1, base.next)
+    }
+
+    /// "3 Fridays from now", "in 2 business days", "the Monday before Thanksgiving", "the second day after Easter"
+    private func countedDays(_ start: Int) throws(Refusal) -> MomentFound? {
+        let index = skipping(start, "in after the")
+        let count = number(index)
+        let rank = count ?? ordinal(index) ?? (word(index) == "last" ? 1 : nil)
+        let place = rank == nil ? index : index + 1
+        let day = word(place) == "day" && count == nil ? (DayNames(days: Self.allDays, habit: .single), place + 1) : nil
+        guard let (names, end) = day ?? dayNames(place), names.habit != .range, (1...1000).contains(rank ?? 1),
+            names.isGroup ? names.days == Self.weekdayNumbers : day != nil || names.days.count == 1
+        else { return nil }
+        // "4 Fridays from 3 April" and "Fridays after Easter" are several runs.
+        let isRun = word(end) == "from" && fromNow(end) == nil && (!names.isGroup || word(start - 1) == "for")
+        if count == nil ? names.habit == .single && isWord(end, "before prior after following") : !isRun,
+            var origin = try origin(end)
+        {
+            // "the last Friday before the end of the month" may be its last day.
+            if case .endOf = origin.day, word(index) == "last" { origin.day = .shifted(origin.day, .day) }
+            return (.counted((rank ?? 1) * origin.sign, names.days, from: origin.day), origin.next)
         }
-        guard more.isEmpty else { return isIn ? (ahead, found.next) : nil }
-        if amount.unit == .week, isWord(found.next, "today tomorrow") {
-            return (.shifted(.daysAhead(word(found.next) == "today" ? 0 : 1), amount), found.next + 1)
-        }
-        let named = skipping(found.next + 1, "a the")
-        if isIn, word(found.next) == "on", let day = weekday(named), amount.unit == .week {
-            return (.inWeek(weekday: day.day, ahead: amount.count), named + 1)
-        }
-        let isBefore = word(found.next) == "before"
-        if isBefore || isWord(found.next, "from after") || word(found.next) == "on" && amount.unit == .week {
-            // A day that the calendar knows, as opposed to an event.
-            if let base = try moment(found.next + 1, allowsBareWeekday: true).or(try dateMoment(found.next + 1)) {
-                let distance = Amount(count: isBefore ? -amount.count : amount.count, unit: amount.unit)
-                return (.shifted(base.day, distance), base.next)
+        guard let count,
+            names.isGroup ? isWord(start, "in after") : word(start) == "in" && word(place).hasSuffix("days")
+        else { return nil }
+        return (.counted(count, names.days, from: .today), end)
+    }
+
+    /// "in two weeks", "3 days from now", "a week from Monday"
+    private func countedAmount(_ index: Int) throws(Refusal) -> MomentFound? {
+        let isIn = isWord(index, "in after")
+        guard let (amounts, end) = amount(skipping(skipping(index, "in after"), "exactly about")),
+            amounts.allSatisfy({ $0.unit >= .day && $0.count < 10_000 })
+        else { return nil }
+        if let origin = try origin(end) { return (origin.day.shifted(by: amounts, sign: origin.sign), origin.next) }
+        if amounts.map(\.unit) == [.week] {
+            let named = skipping(end + 1, "a the")
+            if isIn, word(end) == "on", let day = weekday(named) {
+                return (.inWeek(weekday: day.day, ahead: amounts[0].count), named + 1)
             }
-            guard isBefore else { return nil }
+            // "a week tomorrow", "a week on Friday"
+            if isWord(end, isIn ? "today tomorrow" : "today tomorrow on"), let base = try knownDay(end) {
+                return (base.day.shifted(by: amounts), base.next)
+            }
         }
-        return isIn && amount.count > 0 ? (ahead, found.next) : nil
+        return isIn && !isWord(end, "from after") && amounts[0].count > 0 ? (.today.shifted(by: amounts), end) : nil
     }
 
     /// A single date, as a moment.
@@ -139,7 +166,7 @@ extension Reader {
     // MARK: Hours and minutes from now
 
     /// "in 35 minutes", "an hour from now", "in 1 hour and 15 minutes".
-    func elapsed(_ start: Int) throws(Refusal) -> (seconds: Int, next: Int)? {
+    func elapsed(_ start: Int) throws(Refusal) -> KindsFound? {
         let isIn =
             isWord(start, "in after")
             || word(start) == "for" && isWord(start - 1, "alarm timer") && word(start - 2) != "the"
@@ -147,67 +174,63 @@ extension Reader {
         if word(start) == "in", case .clock(let clock)? = kind(start + 1), clock.reading != .face, !clock.hasMeridiem,
             tokens[start + 1].text.utf8.contains(UInt8(ascii: "h"))
         {
-            return (clock.minuteOfDay * 60, start + 2)
+            return ([.elapsed(seconds: clock.minuteOfDay * 60)], start + 2)
         }
         let place = skipping(
             isIn ? start + 1 : start, "exactly just another the like about around roughly approximately")
         guard let found = amount(place) else { return nil }
-        let later = after(found.next, "from now|after now|later|hence|time|from this moment")
-        guard isIn || later != nil || start == 1 && isMark(0, "+") else { return nil }
+        let later = word(found.next + 1) == "today" && word(found.next) == "from" ? nil : fromNow(found.next)
+        guard isIn || later != nil else { return nil }
         if isIn, place > start + 1, word(start + 1) == "the" { return nil }
         // "after 5 minutes of silence" waits for something.
         if word(start) == "after", isWord(found.next, "of without") { throw .eventRelative }
-        var seconds = 0
-        for amount in found.amounts {
-            guard amount.unit < .day || found.amounts.count > 1 else { return nil }
-            guard amount.unit <= .week else { throw .unread(self, place..<found.next) }
-            guard amount.count < 1_000_000 else { throw .clarify("too_far", "That is too far in the future.") }
-            seconds += amount.unit == .second ? amount.count : amount.minutes * 60
-        }
+        guard found.amounts.contains(where: { $0.unit < .day }) else { return nil }
+        guard found.amounts.allSatisfy({ $0.count < 1_000_000 }) else { throw .tooFar }
+        let months = found.amounts.filter { $0.unit > .week }
+        let seconds = found.amounts.filter { $0.unit <= .week }.reduce(0) { $0 + $1.seconds }
         guard seconds > 0 else { throw .emptyInterval }
-        return (seconds, later ?? found.next)
+        return (
+            [.elapsed(seconds: seconds, from: months.isEmpty ? nil : .today.shifted(by: months))], later ?? found.next
+        )
+    }
+
+    /// "this time tomorrow", "this time next week", "tomorrow at this time"; not "this time tomorrow at 9".
+    func sameTime(_ start: Int) throws(Refusal) -> KindsFound? {
+        let place = after(start, "at this time|this time") ?? start
+        let isNext = word(place) == "next" && unit(place + 1) ?? .day >= .week
+        let day =
+            isNext
+            ? singleUnit(place + 1).map { DayReference.today.shifted(by: [$0]) }
+            : word(place) == "tomorrow" ? .daysAhead(1) : nil
+        let end = place + (isNext ? 2 : 1)
+        guard let day, let next = place > start ? end : after(end, "at this time|this time"), try times(next) == nil
+        else { return nil }
+        return ([.elapsed(seconds: 0, from: day)], next)
     }
 
     // MARK: Days of the week, told once
 
-    /// "the Monday before Thanksgiving", "the first Friday after March 15"
-    func weekdayBeside(_ start: Int) throws(Refusal) -> MomentFound? {
-        let article = skipping(start, "the")
-        let index = ordinal(article) == 1 || word(article) == "last" ? article + 1 : article
-        guard let day = weekday(index), !day.isPlural, isWord(index + 1, "before after"),
-            word(index + 2) != "next", let base = try dateMoment(index + 2)
-        else { return nil }
-        let isBefore = word(index + 1) == "before"
-        return (.weekdayBeside(day.day, base.day, isBefore: isBefore), base.next)
-    }
-
-    /// "two Fridays from now", "Friday week"
-    func countedWeekday(_ index: Int) -> MomentFound? {
-        if let day = weekday(index), !day.isPlural, word(index + 1) == "week", endsPhrase(index + 2) {
-            return (.shifted(.coming(weekday: day.day), Amount(count: 1, unit: .week)), index + 2)
-        }
-        guard let value = number(index), (1...52).contains(value), let day = weekday(index + 1),
-            let next = after(index + 2, "from now|from today|hence")
-        else { return nil }
-        return (.weekdayBeside(day.day, .daysAhead(7 * (value - 1)), isBefore: false), next)
-    }
-
     /// "next Friday", "this Friday", "Monday next week", "the Monday after next".
-    func weekdayMoment(_ start: Int, allowsBare: Bool) throws(Refusal) -> MomentFound? {
+    private func weekdayMoment(_ start: Int, allowsBare: Bool) -> MomentFound? {
         var index = skipping(start, "the")
         if let next = after(index, "week after next") {
             let place = skipping(skipping(isMark(next, ",") ? next + 1 : next, "on"), "the")
             return weekday(place).flatMap { $0.isPlural ? nil : (.inWeek(weekday: $0.day, ahead: 2), place + 1) }
         }
-        let modifier = word(index)
-        let isModified = ["next", "this", "coming", "upcoming", "following"].contains(modifier)
-        if isModified { index = skipping(index + 1, "coming upcoming") }
-        guard let day = weekday(index), !day.isPlural, !(modifier == "this" && word(index) == "second")
-        else { return nil }
-        let next = isMark(index + 1, ".") && word(index).utf8.count < 6 && index + 2 < count ? index + 2 : index + 1
+        let ahead =
+            after(index, "next next") != nil
+            ? 2 : isWord(index + 1, "coming upcoming") ? nil : ["this": 0, "next": 1][word(index)]
+        let isModified = isWord(index, "next this coming upcoming following")
+        if isModified { index = skipping(index + 1, "coming upcoming next") }
+        guard let day = weekday(index), !day.isPlural else { return nil }
+        let next = afterName(index)
         if let end = after(next, "after next") { return (.inWeek(weekday: day.day, ahead: 2), end) }
         if let ahead = weeksAhead(next) { return (.inWeek(weekday: day.day, ahead: ahead.weeks), ahead.next) }
-        if let ahead = ["this": 0, "next": 1][modifier] { return (.inWeek(weekday: day.day, ahead: ahead), next) }
+        // "Friday week"
+        if !isModified, word(next) == "week", endsPhrase(next + 1) {
+            return (.shifted(.coming(weekday: day.day), Amount(count: 1, unit: .week)), next + 1)
+        }
+        if let ahead { return (.inWeek(weekday: day.day, ahead: ahead), next) }
         return isModified || allowsBare ? (.coming(weekday: day.day), next) : nil
     }
 

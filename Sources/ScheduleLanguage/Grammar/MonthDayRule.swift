@@ -33,7 +33,7 @@ extension Reader {
         if scope == nil, case .nearestWeekday? = days.first { scope = (.theMonth, item.next) }
         let isSaid = scope != nil || isEvery || isMonthly
         // "last Monday" alone is over.
-        if !isSaid, days.count == 1, case .nthWeekday(-1, _) = days[0] { return nil }
+        if !isSaid, days.count == 1, days[0].rank == -1, days[0].weekday != nil { return nil }
         let isList = start == 0 && days.count > 1
         // "every 6 hours, first at 7am"
         let isSpelled = ordinal(index) != nil && isSpelled(index)
@@ -53,7 +53,7 @@ extension Reader {
             return nil
         }
         // "every second Tuesday" may mean every other week; "every first" and "every 1st and 3rd" cannot.
-        if scope == nil, item.isHeaded, isEvery, days.count == 1, days[0].rank ?? 0 > 1 {
+        if scope == nil, item.isHeaded, isEvery, days.count == 1, (2...5).contains(days[0].rank ?? 0) {
             throw .clarify(
                 "every_other_week",
                 "'Every second' could be every other week or the second of each month; say 'of each month' for the latter."
@@ -77,15 +77,7 @@ extension Reader {
     private func monthDayItem(_ index: Int) throws(Refusal) -> (days: [MonthDay], isHeaded: Bool, next: Int)? {
         if let found = try numberedDays(index) { return (found.days, true, found.next) }
         if let found = try dayRange(index) { return (found.days, false, found.next) }
-        if let found = try firstDays(index) { return (found.days, true, found.next) }
-        if ordinal(index) == 1, let value = number(index + 1), (2...4).contains(value), let names = dayNames(index + 2),
-            !names.names.isGroup
-        {
-            return (
-                (1...value).flatMap { rank in names.names.days.sorted().map { .nthWeekday(rank, weekday: $0) } }, true,
-                names.next
-            )
-        }
+        if let found = firstDays(index) { return (found.days, true, found.next) }
         if let found = try nearestWeekday(index) { return ([.nearestWeekday(found.day)], true, found.next) }
         if let found = beforeEnd(index) { return (found.days, true, found.next) }
         guard let ranks = try ranks(index) else { return nil }
@@ -116,16 +108,14 @@ extension Reader {
         return (try found.values.map { value throws(Refusal) in try monthDay(value) }, found.next)
     }
 
-    /// "first 5 days", "last three days"
-    private func firstDays(_ index: Int) throws(Refusal) -> (days: [MonthDay], next: Int)? {
+    /// "first 5 days", "last three days", "first two Mondays"
+    private func firstDays(_ index: Int) -> (days: [MonthDay], next: Int)? {
         let isFirst = ordinal(index) == 1
-        guard isFirst || word(index) == "last", let value = number(index + 1), word(index + 2) == "days",
-            monthScope(index + 3) != nil
+        guard isFirst || word(index) == "last", let value = number(index + 1), value > 0,
+            let found = try? headed((1...min(value, 32)).map { isFirst ? $0 : -$0 }, index + 2),
+            isFirst && weekday(index + 2) != nil || monthScope(found.next) != nil
         else { return nil }
-        guard (1...31).contains(value), isFirst || value <= 28 else {
-            throw .clarify("impossible_date", "No month has \(value) days at that end.")
-        }
-        return (isFirst ? (1...value).map(MonthDay.day) : (0..<value).map(MonthDay.fromEnd), index + 3)
+        return found
     }
 
     /// "3 days before the end of the month", "two days before month end"
@@ -203,18 +193,20 @@ extension Reader {
 
     /// The noun that ranks belong to.
     private func headed(_ ranks: [Int], _ index: Int) throws(Refusal) -> (days: [MonthDay], next: Int)? {
-        if let weekdays = dayNames(index), !weekdays.names.isGroup {
-            guard ranks.allSatisfy({ $0 <= 5 }) else {
+        if let weekdays = dayNames(after(index, "instance of|occurrence of") ?? index), !weekdays.names.isGroup {
+            guard ranks.allSatisfy({ $0 <= 5 && $0 != 0 }) else {
                 throw .clarify("impossible_date", "No month has that many of one weekday.")
             }
             let days = weekdays.names.days.sorted()
-            return (ranks.flatMap { rank in days.map { .nthWeekday(rank, weekday: $0) } }, weekdays.next)
+            return (ranks.flatMap { rank in days.map { .nth(rank, weekdays: [$0]) } }, weekdays.next)
         }
-        if let group = dayGroup(index), group.names.days == Self.weekdayNumbers {
-            return (ranks.map { .businessDay($0) }, group.next)
+        if let group = dayGroup(index), group.names.days == Self.weekdayNumbers, !ranks.contains(0) {
+            return (ranks.map { .nth($0, weekdays: Self.weekdayNumbers) }, group.next)
         }
         let head = skipping(index, "calendar")
-        guard word(head) == "day" || word(head) == "days" && ranks.count > 1 else { return nil }
+        guard word(head) == "day" || word(head) == "days" && (ranks.count > 1 || number(index - 1) == 1) else {
+            return nil
+        }
         return (try ranks.map { rank throws(Refusal) in try monthDay(rank) }, head + 1)
     }
 

@@ -8,13 +8,13 @@ extension Reader {
         if hasPreposition { index += 1 }
         if isWord(index, "every each per all any") { return everyScope(index + 1) }
         let named = skipping(index, "the")
-        if unit(named + 1) == .month, isWord(named, "next following this current") {
-            return (.ahead(isWord(named, "next following") ? 1 : 0), named + 2)
+        if isWord(named, "next following this current"), let unit = unit(named + 1),
+            unit == .month || unit > .month && isWord(start, "of next") && !mentions("every each monthly")
+        {
+            return (.ahead(unit, isWord(named, "next following") ? 1 : 0), named + 2)
         }
-        // "the last day of next year": the year is read as a period.
-        if after(start, "of this year|of next year|next year") != nil, !mentions("every each monthly") {
-            return (.year, index)
-        }
+        if word(start) == "of", isYear(index) { return (.span(1...12), start) }
+        if word(start) == "of", let quarter = quarterMonths(named) { return (.span(quarter.months), quarter.next) }
         if isWord(index, "this next"), let month = month(index + 1) { return (.months([month]), index + 2) }
         guard hasPreposition else { return nil }
         // "for a year" says how long.
@@ -26,20 +26,24 @@ extension Reader {
     }
 
     private func scope(_ index: Int, month: MonthDays.Scope) -> MonthDays.Scope? {
-        unit(index).flatMap { [.month: month, .quarter: .quarter, .year: .year][$0] }
+        unit(index).flatMap { [.month: month, .quarter: .quarter, .year: .span(1...12)][$0] }
     }
 
     /// Days of one certain month: "the last day of next month", "the 2nd Friday of May 2027"; with `isOnce` also "… of May".
     func certainDays(_ found: MonthDaysFound, isOnce: Bool) -> (days: [DayReference], next: Int)? {
         let (days, year) = (found.days.days, year(found.next))
-        if case .ahead(let months) = found.days.scope { return (days.map { .inMonth($0, ahead: months) }, found.next) }
-        guard case .months(let months) = found.days.scope,
-            isOnce || year != nil || isWord(found.next - 2, "this next")
-        else { return nil }
-        return (
-            months.sorted().flatMap { month in days.map { .inNamedMonth($0, month: month, year: year?.value) } },
-            year?.next ?? found.next
-        )
+        let references: [DayReference]
+        switch found.days.scope {
+        case .ahead(let unit, let ahead): return (days.map { .inPeriod($0, unit, ahead: ahead) }, found.next)
+        case .months(let months) where isOnce || year != nil || isWord(found.next - 2, "this next"):
+            references = months.sorted().flatMap { month in
+                days.map { .inNamedMonth($0, month: month, year: year?.value) }
+            }
+        case .span(let months) where !found.days.isEvery && (year != nil || months.count < 12):
+            references = days.map { .inNamedMonth($0, month: $0.month(in: months), year: year?.value) }
+        default: return nil
+        }
+        return (references, year?.next ?? found.next)
     }
 
     /// "calendar month", "fiscal quarter"; when a fiscal year begins is not known.
@@ -82,8 +86,10 @@ extension Reader {
         guard let (scope, end) = monthScope(next) ?? (isAlone ? (.unsaid, index + 1) : nil) else { return nil }
         if isWord(index, "end close") { return (MonthDays(days: [.fromEnd(0)], scope: scope, isMonthEnd: true), end) }
         let isMiddle = word(index) == "middle"
-        if isMiddle, scope == .quarter || scope == .year { throw .vague }
-        return (MonthDays(days: [.day(isMiddle ? 15 : 1)], scope: scope), end)
+        switch scope {
+        case .quarter where isMiddle, .span where isMiddle, .ahead(.quarter..., _) where isMiddle: throw .vague
+        default: return (MonthDays(days: [.day(isMiddle ? 15 : 1)], scope: scope), end)
+        }
     }
 
     // MARK: Months by name
@@ -93,26 +99,21 @@ extension Reader {
         guard let first = month(start) else { return nil }
         var months: Set<Int> = [first]
         var last = first
-        var next = afterMonth(start)
+        var next = afterName(start)
         // Bounded: a text of nothing but months is read again from each of them.
         while next < count, next < start + 36 {
             if let separated = rangeSeparator(next), let to = month(separated), !hasDay(separated) {
                 months.formUnion((1...12).wrapping(from: last, to: to))
-                (last, next) = (to, afterMonth(separated))
+                (last, next) = (to, afterName(separated))
                 continue
             }
             guard let separated = listSeparator(next) ?? (month(next) == nil ? nil : next) else { break }
             let place = skipping(separated, "in of")
             guard let found = month(place), !hasDay(place) else { break }
             months.insert(found)
-            (last, next) = (found, afterMonth(place))
+            (last, next) = (found, afterName(place))
         }
         return (months, next)
-    }
-
-    private func afterMonth(_ index: Int) -> Int {
-        let isAbbreviated = isMark(index + 1, ".") && word(index).utf8.count <= 4 && index + 2 < count
-        return isAbbreviated ? index + 2 : index + 1
     }
 
     /// Whether a day of the month follows: "July 4th".
@@ -136,7 +137,7 @@ extension Reader {
         }
         if isWord(index, "of") { index += 1 }
         if isIntroduced || isEvery, let quarter = quarterMonths(index) {
-            return (MonthNames(months: quarter.months, isRecurring: isEvery), quarter.next)
+            return (MonthNames(months: Set(quarter.months), isRecurring: isEvery), quarter.next)
         }
         guard let found = monthList(index) else { return nil }
         // Names of months are names of people, and "may" and "march" are verbs: alone they need more than that.
@@ -157,10 +158,10 @@ extension Reader {
     }
 
     /// "Q1", "the second quarter".
-    private func quarterMonths(_ index: Int) -> (months: Set<Int>, next: Int)? {
+    private func quarterMonths(_ index: Int) -> (months: ClosedRange<Int>, next: Int)? {
         let named = ["q1": 1, "q2": 2, "q3": 3, "q4": 4][word(index)]
         guard let quarter = named ?? (unit(index + 1) == .quarter ? ordinal(index) : nil), (1...4).contains(quarter)
         else { return nil }
-        return (Set((quarter * 3 - 2)...(quarter * 3)), named == nil ? index + 2 : index + 1)
+        return (quarter * 3 - 2...quarter * 3, named == nil ? index + 2 : index + 1)
     }
 }

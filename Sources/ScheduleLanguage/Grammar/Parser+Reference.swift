@@ -48,7 +48,7 @@ extension Parser {
             let event = fragments[place].kind.singleDay
         else { return false }
         dropEvent(place, withTimes: true)
-        add([.moments([.weekdayBeside(day.day, event, isBefore: true)])], start..<next)
+        add([.moments([.counted(-1, [day.day], from: event)])], start..<next)
         return true
     }
 
@@ -56,7 +56,8 @@ extension Parser {
     private mutating func countBackFromEvent(_ start: Int) throws(Refusal) -> Bool {
         guard let found = reader.dayBefore(start) ?? reader.amount(start), found.amounts.count == 1,
             reader.isWord(found.next, "before after"),
-            case let isDate = try reader.dateMoment(found.next + 1) != nil && reader.partOfDay(start + 1) != nil,
+            case let isDate = try reader.knownDay(found.next + 1) != nil && reader.word(found.next + 1) != "now"
+                && (found.amounts[0].unit < .day || reader.partOfDay(start + 1) != nil),
             let place = isDate ? found.next + 1 : reader.behindEvent(found.next + 1),
             let day = try readDays(reader.word(place - 1) == "on" ? place - 1 : place), day.kinds.count == 1
         else { return false }
@@ -250,7 +251,7 @@ extension Fragment.Kind {
         case .moments(let days) where days.count == 1: days[0]
         case .start(let point) where point.clock == nil: point.day
         case .monthDays(let days) where days.days.count == 1 && days.scope == .unsaid && !days.isEvery:
-            .inMonth(days.days[0], ahead: nil)
+            .inMonth(days.days[0])
         case .days(let names): names.single.map { .coming(weekday: $0) }
         default: nil
         }
@@ -260,23 +261,20 @@ extension Fragment.Kind {
 
     /// The same so much earlier, where that is one day or time.
     fileprivate func earlier(by amount: Amount, everyYear: Bool = false) -> Fragment.Kind? {
-        let back = Amount(count: -amount.count, unit: amount.unit)
         switch self {
         case .times(let clocks):
-            guard clocks.count == 1, let clock = try? ClockReading.alone(clocks[0]), let seconds = amount.unit.seconds,
-                (0..<1440).contains(clock.minuteOfDay - amount.count * seconds / 60)
-            else { return nil }
-            let minute = clock.minuteOfDay - amount.count * seconds / 60
-            return .times([WrittenClock(hour: minute / 60, minute: minute % 60)])
-        // "our anniversary is on 8 August, remind me two weeks before every year"
-        case .dates(let days, false) where days.count == 1 && everyYear && amount.unit <= .week:
-            let length = amount.count * (amount.unit == .week ? 7 : 1)
-            guard let date = CivilDate(year: 2023, month: days[0].month, day: days[0].day)?.adding(days: -length) else {
+            guard clocks.count == 1, let clock = try? ClockReading.alone(clocks[0]), amount.unit < .day else {
                 return nil
             }
-            return .dates([CalendarDay(month: date.month, day: date.day)], isYearly: true)
+            let minute = clock.minuteOfDay - amount.seconds / 60
+            return (0..<1440).contains(minute) ? .times([WrittenClock(hour: minute / 60, minute: minute % 60)]) : nil
+        // "our anniversary is on 8 August, remind me two weeks before every year"
+        case .dates(let days, false) where days.count == 1 && everyYear && (.day ... .week).contains(amount.unit):
+            let date = CivilDate(year: 2023, month: days[0].month, day: days[0].day)?.adding(
+                days: -amount.seconds / 86_400)
+            return date.map { .dates([CalendarDay(month: $0.month, day: $0.day)], isYearly: true) }
         case .dates where amount.unit >= .day, .moments where amount.unit >= .day:
-            return singleDay.map { .moments([.shifted($0, back)]) }
+            return singleDay.map { .moments([$0.shifted(by: [amount], sign: -1)]) }
         case .monthDays(var days):
             guard case .day(let number)? = days.days.first, days.days.count == 1, amount.unit == .day,
                 number - amount.count <= 28

@@ -196,7 +196,12 @@ struct Parser {
         if let found = try reader.except(i) { return ([.except(found.exception)], found.next) }
         // Most rules read several words, so a word before a comma need not be shown to them.
         let goesOn = !reader.isWord(i) || !reader.isMark(i + 1, ",")
-        if goesOn, let found = reader.minutesOfHour(i) { return ([.minutes(found.minutes)], found.next) }
+        let isListed =
+            fragments.last.map { $0.kind.isMinutes && reader.listSeparator($0.range.upperBound) == i } ?? false
+        if goesOn, let found = reader.minutesOfHour(i, isListed: isListed) {
+            return ([.minutes(found.minutes)], found.next)
+        }
+        if let found = reader.cronField(i, isListed: isListed) { return found }
         if goesOn, let found = reader.parityRule(i) {
             // "every 2 hours, on the odd hours"
             let isStepped = fragments.contains { $0.kind.isStep && $0.kind.isTime }
@@ -206,8 +211,8 @@ struct Parser {
         if let found = try reader.window(i) { return ([.window(found.window)], found.next) }
         if goesOn, let found = try rangeOfDays(i) { return found }
         if goesOn, let found = try reader.bound(i) { return found }
-        if let found = try readDays(i) { return found }
-        if goesOn, let found = try reader.elapsed(i) { return ([.elapsed(seconds: found.seconds)], found.next) }
+        if let found = try reader.sameTime(i).or(try readDays(i)) { return found }
+        if goesOn, let found = try reader.elapsed(i) { return found }
         if goesOn, let found = try reader.openWindow(i) { return ([.window(found.window)], found.next) }
         if let found = try reader.times(i) { return ([.times(found.clocks)], found.next) }
         return try zone(i) ?? reader.unclear(i).map { ([.refusal($0.refusal)], $0.next) }
@@ -261,7 +266,8 @@ struct Parser {
         if let found = try reader.monthDays(i) { return monthDays(found) }
         if let found = reader.namedDays(i) { return found }
         if let found = reader.monthNames(i) { return ([.months(found.names)], found.next) }
-        if let found = try reader.dayPart(i) {
+        let followsDay = fragments.last.map { $0.range.upperBound == i && $0.kind.isDay } ?? false
+        if let found = try reader.dayPart(i, followsDay: followsDay) {
             // "on Monday mornings at 7 and evenings at 6"
             let isOfDays = found.kinds.count > 1 && fragments.contains(where: \.kind.isDaysOfWeek)
             return (isOfDays ? found.kinds.filter { !$0.isStep } : found.kinds, found.next)

@@ -84,18 +84,15 @@ struct Reader: Sendable {
     /// The place after one of the words, or the same place when none stands there.
     func skipping(_ index: Int, _ words: StaticString) -> Int { isWord(index, words) ? index + 1 : index }
 
-    func number(_ index: Int) -> Int? {
-        guard index >= 0, index < tokens.count, case .number(let value) = tokens[index].kind else { return nil }
-        return value
-    }
+    func number(_ index: Int) -> Int? { if case .number(let value)? = kind(index) { value } else { nil } }
+
+    func kind(_ index: Int) -> Token.Kind? { tokens.indices.contains(index) ? tokens[index].kind : nil }
 
     /// "seven" as opposed to `7`.
     func isSpelled(_ index: Int) -> Bool { tokens[index].text.utf8.first?.isDigit == false }
 
     func ordinal(_ index: Int) -> Int? {
-        guard index >= 0, index < tokens.count else { return nil }
-        if case .ordinal(let value) = tokens[index].kind { return value }
-        return word(index) == "second" ? 2 : nil
+        if case .ordinal(let value)? = kind(index) { value } else { word(index) == "second" ? 2 : nil }
     }
 
     func unit(_ index: Int) -> TimeUnit? { units.indices.contains(index) ? units[index] : nil }
@@ -116,6 +113,12 @@ struct Reader: Sendable {
         // "put the seedlings out in the sun"
         !weekdays.indices.contains(index) || after(index - 1, "the sun") != nil ? nil : weekdays[index]
     }
+    /// The place behind the name of a day or month, with the full stop of an abbreviation: "Thurs. at 9".
+    func afterName(_ index: Int) -> Int {
+        let isShort = word(index).utf8.count <= (month(index) == nil ? 5 : 4)
+        return isShort && isMark(index + 1, ".") && index + 2 < count && !isMark(index + 2, ".") ? index + 2 : index + 1
+    }
+
     /// By its form alone: "tickets", "people", "anything".
     func isPlural(_ index: Int) -> Bool {
         isWord(index, "anything everything anyone everyone anybody everybody people children men women")
@@ -151,6 +154,18 @@ struct Reader: Sendable {
             values.append(value)
         }
         return (values, next)
+    }
+
+    /// A list of plain numbers and ranges of them: "0, 15 and 30", "1 to 5".
+    func numbers(_ start: Int) -> (values: [Int], next: Int) {
+        let found = list(start) { index -> (ClosedRange<Int>, Int)? in
+            guard let first = number(index), word(index + 1) != "times" else { return nil }
+            guard let end = rangeSeparator(index + 1), let last = number(end), last > first, last < 60 else {
+                return (first...first, index + 1)
+            }
+            return (first...last, end + 1)
+        }
+        return (found?.values.flatMap(\.self) ?? [], found?.next ?? start)
     }
 
     /// Skips what joins the ends of a range: "to", "through", "-".

@@ -43,10 +43,7 @@ extension Reader {
         if isWord(index, "payday birthday"), isMark(index + 1, ",("), let day = ordinal(place) {
             return ([.monthDays(MonthDays(days: [try monthDay(day)], scope: .everyMonth))], place + 1)
         }
-        if word(index) == "fortnight" { return ([.step(Amount(count: 2, unit: .week))], index + 1) }
-        guard let found = amount(index) ?? unit(index).map({ ([Amount(count: 1, unit: $0)], index + 1) }) else {
-            return nil
-        }
+        guard let found = amount(index) ?? singleUnit(index).map({ ([$0], index + 1) }) else { return nil }
         // "every day of the week"
         if found.amounts == [.day], let next = after(found.next, "of the week|of week|of the month|of the year") {
             return ([.step(found.amounts[0])], next)
@@ -56,8 +53,17 @@ extension Reader {
         let restated = isMark(found.next, "(") ? amount(found.next + 1) : nil
         return (
             [.step(step)],
-            restated.flatMap { $0.amounts.map(\.minutes) == [step.minutes] ? $0.next : nil } ?? found.next
+            restated.flatMap { $0.amounts.map(\.seconds) == [step.seconds] ? $0.next : nil } ?? found.next
         )
+    }
+
+    func comesEvery(_ unit: TimeUnit) -> Bool {
+        (0..<count).contains { isWord($0, "every each") && self.unit($0 + 1) == unit }
+    }
+
+    var repeatsWithinDay: Bool {
+        mentions("hourly")
+            || (0..<count).contains { isWord($0, "every each") && unit($0 + 1) ?? unit($0 + 2) ?? .day < .day }
     }
 
     /// "every second Friday", "every month end": other rules read these.
@@ -82,7 +88,7 @@ extension Reader {
         guard amounts.allSatisfy({ $0.unit < .day && $0.count < 100_000 }) else {
             throw .inexact(amounts.map { "\($0.count) \($0.unit.word)" }.joined(separator: " and "))
         }
-        let seconds = amounts.reduce(0) { $0 + $1.count * ($1.unit.seconds ?? 0) }
+        let seconds = amounts.reduce(0) { $0 + $1.seconds }
         return seconds % 60 == 0 ? Amount(count: seconds / 60, unit: .minute) : Amount(count: seconds, unit: .second)
     }
 

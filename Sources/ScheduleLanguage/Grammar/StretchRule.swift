@@ -9,7 +9,7 @@ extension Reader {
         guard isWord(index, "this next current following coming") else { return nil }
         guard let unit = unit(index + 1), unit >= .week,
             !isWord(word(start - 1) == "the" ? start - 2 : start - 1, "of from starting until")
-                || unit == .year && (word(start - 2) == "day" || weekday(start - 2)?.day ?? ordinal(start - 2) != nil)
+                || isBehindClock(start - 1)
         else { return nil }
         let ahead = isWord(index, "next following coming") ? 1 : 0
         if word(index + 2) == "after" && unit != .week || word(index + 2) == "end" { return nil }
@@ -33,7 +33,7 @@ extension Reader {
         guard let place = rangeSeparator(first.next, itemAt: start + 1), var last = try boundDay(skipping(place, "on"))
         else { return nil }
         // "from 1 December until the 23rd"
-        if case .date(let from) = first.day, case .inMonth(.day(let day), nil) = last.day {
+        if case .date(let from) = first.day, case .inMonth(.day(let day)) = last.day {
             let isLater = day > from.day
             last.day = .date(
                 CalendarDay(

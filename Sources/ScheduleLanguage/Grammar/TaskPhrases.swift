@@ -232,9 +232,9 @@ struct TaskPhrases {
     /// Over before a second run: "swim *for 20 minutes* every Friday", "every Friday send the menu *for next week*".
     private func isTooShort(_ kind: Fragment.Kind) -> Bool {
         guard let length = kind.span, !kind.repeats,
-            let interval = schedule.filter(\.kind.repeats).compactMap(\.kind.span?.minutes).min()
+            let interval = schedule.filter(\.kind.repeats).compactMap(\.kind.span?.seconds).min()
         else { return false }
-        return length.minutes <= interval
+        return length.seconds <= interval
     }
 
     /// "archive mail stale *for 14 days*", "list people with birthdays *in April*", "… and keep it *for 14 days*"; not

@@ -73,8 +73,7 @@ extension Reader {
         {
             return true
         }
-        return isBehindWeekday
-            || isWord(index - 1, "today tomorrow tonight daily weekdays weekends everyday")
+        return isBehindWeekday || isWord(index - 1, "today tomorrow tonight daily everyday")
     }
 
     /// "tomorrow morning 7", "daily evening 6", as it is said in India; "morning 2, evening 1" are pills.
@@ -112,7 +111,8 @@ extension Reader {
         let opens = index == 0 || isMark(index - 1, ",") || isWord(index - 1, "job me everyday daily")
         guard opens, let hour = number(index), (1...12).contains(hour) else { return false }
         // "8 tonight", "ten thirty tomorrow"
-        if isWord(number(index + 1) == nil ? index + 1 : index + 2, "today tomorrow tonight") { return true }
+        let day = number(index + 1) == nil ? index + 1 : index + 2
+        if isWord(day, "today tomorrow") || partOfToday(day) != nil { return true }
         return dayPartSuffix(index + 1) != nil || isWord(index + 1, "every each") && partOfDay(index + 2) != nil
     }
 

@@ -155,8 +155,12 @@ extension Reader {
         if word(index) == "some", weekday(index + 1)?.isPlural == false { return (.vague, index + 2) }
         if isWord(index, Self.vagueWords) { return isWord(index - 1, "for until too") ? nil : (.vague, index + 1) }
         if after(index, "very early|very late") != nil, partOfDay(index + 2) != nil { return (.vague, index + 3) }
-        let isTwilight = isWord(index, "twilight daybreak nightfall") && !tokens[index].isCapitalised
-        if isTwilight, !isWord(index - 1, Sentence.determiners), endsPhrase(index + 1) { return (.vague, index + 1) }
+        let isTwilight =
+            isWord(index, "twilight daybreak nightfall")
+            || word(index) == "light" && ordinal(index - 1) == 1 && word(index - 2) == "at"
+        if isTwilight, !tokens[index].isCapitalised, !isWord(index - 1, Sentence.determiners), endsPhrase(index + 1) {
+            return (.vague, index + 1)
+        }
         // "in summer": other months in other countries
         if isWord(index, "in next this every each during"), isWord(index + 1, "summer winter spring autumn"),
             endsPhrase(index + 2)
@@ -177,7 +181,8 @@ extension Reader {
 
     private static let vaguePhrases = PhraseTable(
         """
-        from time to time|now and then|now and again|once in a while|every so often|at some point|some time|as needed
-        at random|as usual|same time|at this time|the usual time|at your convenience|in due course|or so|at times|last thing|closing time|random time|random times|random moment
+        from time to time|now and then/again|once in a while|every so often|at some point|some/same/closing time
+        as needed/usual|at random/times|at this time|the usual time|at your convenience|in due course|or so|last thing
+        random time/times/moment
         """)
 }

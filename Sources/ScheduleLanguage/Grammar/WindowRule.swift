@@ -37,7 +37,7 @@ extension Reader {
         guard isWord(start, "in during"), word(start + 1) == "the", word(start + 3) == "hour",
             case .clock(let clock)? = kind(start + 2), clock.minute == 0, clock.reading == .exact, clock.hour < 24
         else { return nil }
-        return (Window(from: clock, to: WrittenClock(hour: (clock.hour + 1) % 24)), start + 4)
+        return (.hour(clock.hour), start + 4)
     }
 
     private func businessHours(_ start: Int) -> WindowFound? {

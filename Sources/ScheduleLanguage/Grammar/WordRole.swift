@@ -45,7 +45,9 @@ enum WordRole {
         // "year 11"
         if word == "year", reader.number(index + 1) != nil { return .thing }
         // "the X-ray archive", "swim x 20 mins"
-        if word == "x", reader.isMark(index + 1, "-") || reader.lengthOfTime(index + 1) != nil { return .thing }
+        if word == "x", index == 0 || reader.isMark(index + 1, "-") || reader.lengthOfTime(index + 1) != nil {
+            return .thing
+        }
         if index == 0, reader.isWord(0, Sentence.courtesies) { return .joint }
         // "scale the pool down *to* 3", "turn the heating up to 21", "preheat the oven to 200"
         let level = word == "up" && reader.word(index + 1) == "to" ? index + 2 : index + 1

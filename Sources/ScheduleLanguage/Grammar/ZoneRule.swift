@@ -32,24 +32,15 @@ extension Reader {
     private func offsetZone(_ index: Int) throws(Refusal) -> ZoneFound? {
         guard isWord(index, "utc gmt z zulu") else { return nil }
         if word(index) == "z" { return tokens[index].isSpaced ? nil : ("UTC", index + 1) }
-        guard isMark(index + 1, "+") || isMark(index + 1, "-"), let offset = offsetMinutes(index + 2) else {
-            return ("UTC", afterZoneNoun(index + 1))
+        let hours = number(index + 2).flatMap {
+            tokens[index + 2].text.utf8.count == 4 ? $0 / 100 * 60 + $0 % 100 : $0 <= 14 ? $0 * 60 : nil
         }
-        // "UTC-friendly" and "GMT - 5 items" are no offsets; those stand close together.
-        let minutes = isMark(index + 1, "-") ? -offset.minutes : offset.minutes
-        guard let identifier = ZoneNames.fixed(offsetMinutes: minutes) else {
+        let offset = if case .clock(let clock)? = kind(index + 2), clock.hour <= 14 { clock.minuteOfDay } else { hours }
+        guard isMark(index + 1, "+-"), let offset else { return ("UTC", afterZoneNoun(index + 1)) }
+        guard let identifier = ZoneNames.fixed(offsetMinutes: isMark(index + 1, "-") ? -offset : offset) else {
             throw .clarify("unknown_zone", "No zone is always that far from UTC; name a city or an IANA zone.")
         }
-        return (identifier, offset.next)
-    }
-
-    private func offsetMinutes(_ index: Int) -> (minutes: Int, next: Int)? {
-        if case .clock(let clock)? = kind(index), clock.hour <= 14, clock.minute < 60 {
-            return (clock.minuteOfDay, index + 1)
-        }
-        guard let value = number(index) else { return nil }
-        if tokens[index].text.utf8.count == 4 { return (value / 100 * 60 + value % 100, index + 1) }
-        return value <= 14 ? (value * 60, index + 1) : nil
+        return (identifier, index + 3)
     }
 
     private func abbreviation(_ index: Int, followsTime: Bool) -> ZoneFound? {

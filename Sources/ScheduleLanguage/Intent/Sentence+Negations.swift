@@ -97,8 +97,9 @@ extension Sentence {
 
     private static let harmless = PhraseTable(
         """
-        don't forget|do not forget|dont forget|never forget|don't let me|do not let me|dont let me|don't let us|don't let anyone|don't miss|do not miss|never miss|never mind|must not forget|mustn't forget|not forget|don't fail
-        don't hesitate|no worries|no problem|not only|don't worry|do not worry|why don't|why not|can't wait|cannot wait|can't forget|won't you|can't you|couldn't you|don't be late
-        not to mention|no doubt|no matter|not sure|if not|whether or not|don't you|nevermind|no later than|not later than|no earlier than|don't be
+        don't/dont/never/mustn't/can't/not forget|do/must not forget|don't/dont let me/us/anyone|do not let me
+        don't/never miss|do not miss/worry|don't fail/hesitate/worry/be|don't be late|never mind|nevermind
+        no worries/problem/doubt/matter|not only/sure|why don't/not|can't/cannot wait|won't/can't/couldn't/don't you
+        not to mention|if not|whether or not|no/not later/earlier than
         """)
 }

@@ -51,8 +51,10 @@ extension Sentence {
 
     static let courtesyPhrases = PhraseTable(
         """
-        hi there|hey there|hello there|good morning|good afternoon|good evening|never mind|nevermind|by the way|excuse me|no problem|no worries|thank you|thanks a lot|don't worry|hey google|ok google
-        if possible|if you can|if you could|if you would|if you don't mind|if it's not too much trouble|if it is not too much trouble|if that's ok|when you get a chance|for me|as a reminder|not to worry|no wait|wait|scratch that|don't worry about it|forget it|forget that
+        hi/hey/hello there|good morning/afternoon/evening|never mind|nevermind|by the way|excuse me
+        no problem/worries/wait|thank you|thanks a lot|hey/ok google|if possible|if you can/could/would
+        if you don't mind|if it's not too much trouble|if it is not too much trouble|if that's ok|when you get a chance
+        for me|as a reminder|not to worry|wait|scratch that|don't worry|don't worry about it|forget it/that
         """)
 
     private static let timeOpeners = WordSet(

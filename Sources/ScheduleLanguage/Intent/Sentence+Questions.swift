@@ -95,14 +95,12 @@ extension Sentence {
 
     private static let curiosities = PhraseTable(
         """
-        do you know|do you happen to know|do you remember|help me understand|i'd like to know|i would like to know|i want to know|i need to know|i wonder
-        walk me through|can i know|could i know|let me know|let us know|let me see|any idea|give me an overview|give me information|give me info|give me details
-        give me an explanation|give me an example|i'd like to understand|i want to understand|i'm curious|i'd love to know|i was wondering what
-        i was wondering when|i was wondering how|i was wondering why|fill me in|enlighten me|help us understand
+        do you know/remember|do you happen to know|help me/us understand|i'd like/love to know/understand
+        i would like to know|i want/need to know/understand|i wonder|i was wondering what/when/how/why|walk me through
+        can/could i know|let me/us know|let me see|any idea|i'm curious|give me an overview/explanation/example
+        give me information/info/details|fill me in|enlighten me
         """)
 
     private static let proposals = PhraseTable(
-        """
-        why don't we|why don't you|why don't i|why not|why can't we|how about we|how about you|how about i|what about we|what if we|what about if we|how about if we
-        """)
+        "why don't/can't we|why don't you/i|why not|how about we/you/i|what about/if we|what/how about if we")
 }

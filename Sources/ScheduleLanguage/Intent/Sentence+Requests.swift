@@ -33,19 +33,18 @@ extension Sentence {
     /// Said before the verb of a request.
     static let asking = PhraseTable(
         """
-        can you|could you|would you|will you|can't you|won't you|couldn't you|can we|could we|would you mind|do you mind|mind|i need you to|i want you to
-        i'd like you to|i would like you to|i'd love you to|we need you to|we want you to|let's|lets|let us|is it possible to|would it be possible to
-        it would be great if you could|if you could|can i get|can i have|could i get|could i have|may i have|can we get|can we have|could we get|don't forget
-        do not forget|don't forget to|do not forget to|don't let me|do not let me|be sure to|make sure to|make sure you|remember to|go ahead and|try to
-        you should|you must|you need to
-        can u|could u|shall we|may we|can someone|could someone|can somebody|would you be able to|are you able to|would you be so kind as to
-        i need you guys to|i want you guys to|i need someone to|we need someone to|we'd like you to|need you to|want you to|is it possible for you to
-        any chance you could|any chance you can|is there a way to|i was wondering if you could|i was wondering if you can|i wonder if you could
-        i was hoping you could|i'd appreciate it if you could|it would be nice if you could|it would be helpful if you could|it'd be great if you could
-        if you would|i'd be grateful if you could|do me a favor and|may i get|can i please get|can i set|can i schedule|can i book|dont forget
-        never forget|dont let me|don't let us|feel free to|help me remember|help me schedule|help me set|help me plan
-        help me to remember|don't fail to|you have to|can you help me|don't miss|do not miss|let me remember|see to it that|don't hesitate to
-        i want that you|i need that you|i'd like that you|is possible to|it is possible to|would be possible to
+        can/could/would/will/can't/won't/couldn't you|can/could u/we/someone/somebody|shall/may we|would/do you mind
+        mind|i/we need/want you/someone to|i/we need/want you guys to|i'd/we'd like/love you to|i would like you to
+        need/want you to|let's/lets|let us|is it possible to|would it be possible to|is it possible for you to
+        is possible to|it is possible to|would be possible to|is there a way to
+        it would be great/nice/helpful if you could|it'd be great if you could|if you could/would
+        can/could/may i/we get|can/could/may i have|can we have|can i please get|can i set/schedule/book|don't/dont/never forget|do not forget/miss
+        don't forget/fail/hesitate to|do not forget to|don't/dont let me/us|do not let me|don't miss|be/make sure to
+        make sure you|remember/try to|go ahead and|you should/must|you need/have to|feel free to|see to it that
+        would you be able to|are you able to|would you be so kind as to|any chance you could/can
+        i was wondering if you could/can|i wonder if you could|i was hoping you could|i'd appreciate it if you could
+        i'd be grateful if you could|do me a favor and|help me remember/schedule/set/plan|help me to remember
+        can you help me|let me remember|i want/need that you|i'd like that you
         """)
 
     // MARK: Wishes
@@ -80,15 +79,18 @@ extension Sentence {
 
     private static let wishes = PhraseTable(
         """
-        i need|i want|i'd like|i would like|i'd love|we need|we want|we'd like|we would like|need|want|i wanna|i would love|would love|would like|i require|i'd appreciate|i would appreciate
-        i am looking for|i'm looking for|looking for|id like|i'd want|i also need|i also want|i just need|i really need|i'll need|we'll need|i could use|i'm requesting|requesting
-        i'm trying|i am trying|trying|i'd really like|i wish|i'm looking|i am looking|looking|i request
+        i/we need/want/require/request/wish/wanna|i'd/we'd like/love/appreciate/want|i/we would like/love/appreciate
+        would like/love|id like|need/want/requesting/trying/looking|looking for|i'm looking for|i am looking for
+        i'm requesting/trying/looking|i am trying/looking|i also/just/really need/want|i'll/we'll need|i could use
+        i'd really like
         """)
 
     private static let wishedDeeds = PhraseTable(
         """
-        to be reminded|to be notified|to be alerted|to be pinged|to be woken|to be emailed|to be told|to get|to receive|to have you|to schedule|to set|to set up|to book|to create|to add|to plan
-        to send|to run|to arrange|to reschedule|to move|to reserve|to organize|to organise|to automate|to request|to make an appointment|to make a reservation|to have a reminder|to post|to have the
+        to be reminded/notified/alerted/pinged/woken/emailed/told
+        to get/receive/schedule/set/book/create/add/plan/send/run/post
+        to arrange/reschedule/move/reserve/organize/organise/automate/request|to set up|to have you/the
+        to have a reminder|to make an appointment|to make a reservation
         """)
 
     // MARK: Orders

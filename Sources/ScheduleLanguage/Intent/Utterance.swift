@@ -71,7 +71,8 @@ struct Utterance {
     /// Whether they say enough to be something that is done once: "bloods for bed 4 at 1400"; "tom at 4pm", "swimming sat
     /// 10-11" may name days.
     var isErrand: Bool {
-        significant.count > 1 && !significant.contains { Lexicon.weekday(reader.word($0)) != nil }
+        (significant.count > 1 || significant.contains { reader.isWord($0, Self.events) })
+            && !significant.contains { Lexicon.weekday(reader.word($0)) != nil }
     }
 
     /// The words that are left and carry something by themselves.
@@ -79,6 +80,7 @@ struct Utterance {
         (0..<reader.count).filter { !taken[$0] && !reader.isMark($0) && !reader.isWord($0, Self.glue) }
     }
 
+    private static let events: StaticString = "meeting appointment standup interview alarm breakfast lunch"
     private static let glue = WordSet(
         """
         and then or the a an at on in of by please also n plus to for it again just only thanks from with ok so is s \

@@ -5,26 +5,20 @@ enum DateList {
     /// The dates of a pattern from a day on, at most so many; bounded in years.
     static func dates(_ days: DayPattern, from first: CivilDate, through last: CivilDate?, limit: Int) -> [CivilDate] {
         var result: [CivilDate] = []
-        var (year, month) = (first.year, first.month)
-        let maximumMonths = days.dates.isEmpty ? 12 * 60 : 12 * 120
-        for _ in 0..<maximumMonths where result.count < limit {
-            result += inMonth(days, year: year, month: month).filter { $0 >= first && $0 <= last ?? $0 }
-            (year, month) = month == 12 ? (year + 1, 1) : (year, month + 1)
-            if let last, (year, month) > (last.year, last.month) { break }
+        for months in 0..<12 * (days.dates.isEmpty ? 60 : 120) where result.count < limit {
+            let month = first.adding(days: 1 - first.day).adding(months: months)
+            if let last, month > last { break }
+            result += inMonth(days, year: month.year, month: month.month).filter { $0 >= first && $0 <= last ?? $0 }
         }
         return Array(result.prefix(limit))
     }
 
     private static func inMonth(_ days: DayPattern, year: Int, month: Int) -> [CivilDate] {
         if let months = days.months, !months.contains(month) { return [] }
-        var found: [CivilDate]
-        if days.dates.isEmpty {
-            found = days.monthDays.compactMap { CivilCalendar.date(of: $0, month: month, year: year) }
-        } else {
-            found = days.dates.compactMap { $0.date(year: year) }.filter { $0.month == month }
-        }
-        if let weekdays = days.weekdays { found = found.filter { weekdays.contains($0.weekday) } }
-        return found.count < 2 ? found : Array(Set(found)).sorted()
+        let found =
+            days.monthDays.compactMap { CivilCalendar.date(of: $0, month: month, year: year) }
+            + days.dates.compactMap { $0.date(year: year) }
+        return Set(found).filter { $0.month == month && days.weekdays?.contains($0.weekday) != false }.sorted()
     }
 
     /// A cron's day of the month and months, with the dates between which it is exact.

@@ -12,7 +12,7 @@ struct Frame: Sendable {
     var dates: [CalendarDay] = []
     var isYearly = false
     var moments: [DayReference] = []
-    var elapsed: [Int] = []
+    var elapsed: [(seconds: Int, day: DayReference?)] = []
     var stamps: [WrittenTimestamp] = []
 
     var times: [WrittenClock] = []
@@ -58,9 +58,7 @@ struct Frame: Sendable {
             return false
         }
         let known = other.days?.days ?? (other.dayStep == .day ? Reader.allDays : [])
-        let own: Set<Int>? = monthDays.map { days in
-            Set(days.days.map { if case .nthWeekday(_, let weekday) = $0 { weekday } else { 0 } })
-        }
+        let own = monthDays.map { Set($0.days.map { $0.weekday ?? 0 }) }
         if let days = days?.days ?? own {
             return own == nil ? known.isStrictSuperset(of: days) : known.isSuperset(of: days)
         }

@@ -18,8 +18,10 @@ extension FrameBuilder {
             guard frame.dates.isEmpty || !reader.beginsOrder(gap(before: index)) else { throw .twoDays }
             frame.dates += days
             frame.isYearly = frame.isYearly || isYearly
-        case .moments(let days): frame.moments += days
-        case .elapsed(let seconds): frame.elapsed.append(seconds)
+        case .moments(let days):
+            guard frame.moments.isEmpty || frame.moments == days || isBehindJoint(index) else { throw .twoDays }
+            frame.moments += days
+        case .elapsed(let seconds, let day): frame.elapsed.append((seconds, day))
         case .stamp(let stamp): frame.stamps.append(stamp)
         case .times(let clocks): try addTimes(clocks, index)
         case .dayPart(let part): if !frame.dayParts.contains(part) { frame.dayParts.append(part) }

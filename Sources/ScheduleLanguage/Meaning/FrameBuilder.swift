@@ -164,7 +164,7 @@ struct FrameBuilder {
     }
 
     /// Only behind a joint another schedule begins; without one, two days contradict each other.
-    private func isBehindJoint(_ index: Int) -> Bool { isJoined(index) || isGapJoined(index) }
+    func isBehindJoint(_ index: Int) -> Bool { isJoined(index) || isGapJoined(index) }
 
     /// Whether the current schedule has room for another word on its days.
     private func accepts(_ kind: Fragment.Kind) -> Bool {
@@ -204,6 +204,11 @@ struct FrameBuilder {
             }
             // "that there is no standup next Monday, on Friday at 4pm"
             if !before.moments.isEmpty, !before.hasTime { throw .twoDays }
+            // "every month, 3 days before the 1st"
+            if !frame.moments.isEmpty, before.dayStep?.unit ?? .day > .day, before.days == nil, before.monthDays == nil
+            {
+                throw .onceOrRepeating
+            }
         }
         return FrameSharing.shared(all)
     }

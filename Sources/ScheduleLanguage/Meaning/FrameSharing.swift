@@ -50,6 +50,7 @@ enum FrameSharing {
         let first = frames.first
         let isHabit =
             first?.days.map { $0.habit != .single } ?? false || first?.dayStep?.count == 1
+            || first?.monthDays.map { $0.scope != .unsaid && !$0.isMonthEnd } ?? false
             // "full on Sunday at 1, incremental Mon-Sat at 1"
             || frames.contains { $0.isBehindComma && $0.days.map { $0.habit != .single && $0.days.count > 2 } ?? false }
         let isTimetable = frames.allSatisfy { $0.days?.habit == .single && $0.moments.isEmpty && $0.dates.isEmpty }
@@ -86,8 +87,8 @@ enum FrameSharing {
             let before = frames[index - 1]
             let monthDay = before.monthDays.flatMap { $0.scope == .unsaid && !$0.isEvery ? $0.days.last : nil }
             let named = before.isYearly ? nil : before.dates.last.map(DayReference.date)
-            guard let date = named ?? monthDay.map({ .inMonth($0, ahead: nil) }) else { continue }
-            frames[index].moments = [.weekdayBeside(day, date, isBefore: false)]
+            guard let date = named ?? monthDay.map({ .inMonth($0) }) else { continue }
+            frames[index].moments = [.counted(1, [day], from: date)]
             frames[index].days = nil
         }
     }

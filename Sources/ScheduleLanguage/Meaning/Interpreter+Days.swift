@@ -69,7 +69,9 @@ extension Interpreter {
                 throw .inexact("both the start and the end of a quarter")
             }
             days.months = isAtEnd ? [3, 6, 9, 12] : [1, 4, 7, 10]
-        case .year: days.months = isAtEnd ? [12] : [1]
+        case .span(let months):
+            days.months = Set(monthDays.days.map { $0.month(in: months) })
+            guard days.months?.count == 1 else { throw .inexact("both the start and the end of that period") }
         }
     }
 
@@ -142,8 +144,10 @@ extension Interpreter {
         guard count > 1 else { return }
         guard count <= 15, count % 7 != 0 else { throw .inexact("every \(count) days") }
         guard days.weekdays == nil, days.monthDays.isEmpty else { throw .intervalAndDays }
-        notes.append("approximate: every \(count) days, counted anew from the 1st of each month")
-        days.monthDays = stride(from: 1, through: 31, by: count).map(MonthDay.day)
+        let first = ((try startDate()?.day ?? 1) - 1) % count + 1
+        notes.append(
+            "approximate: every \(count) days, counted anew from the \(CronSentence.ordinal(first)) of each month")
+        days.monthDays = stride(from: first, through: 31, by: count).map(MonthDay.day)
     }
 
     private func checkPerUnit(_ count: Int, _ unit: TimeUnit, _ days: DayPattern) throws(Refusal) {
@@ -183,14 +187,19 @@ extension Interpreter {
 extension MonthDay {
     var number: Int? { if case .day(let number) = self { number } else { nil } }
 
+    var weekday: Int? { if case .nth(_, let weekdays) = self, weekdays.count == 1 { weekdays.first } else { nil } }
+
     /// The place among such days of the month: 1 is the first, -1 the last.
     var rank: Int? {
         switch self {
         case .fromEnd(let distance): -distance - 1
-        case .nthWeekday(let rank, _), .businessDay(let rank): rank
+        case .nth(let rank, _): rank
         case .day, .nearestWeekday: nil
         }
     }
 
     var isFromEnd: Bool { rank ?? 0 < 0 }
+
+    /// The month in which this day of a quarter or year lies.
+    func month(in months: ClosedRange<Int>) -> Int { isFromEnd ? months.upperBound : months.lowerBound }
 }

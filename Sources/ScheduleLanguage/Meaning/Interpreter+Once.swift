@@ -7,9 +7,7 @@ extension Interpreter {
         let found = try allInstants()
         guard !found.isEmpty else { throw .noTime }
         for instant in found where instant <= calendar.now { throw .past }
-        for instant in found where instant > calendar.now + .days(366 * 20) {
-            throw .clarify("too_far", "That is more than twenty years away.")
-        }
+        for instant in found where instant > calendar.now + .days(366 * 20) { throw .tooFar }
         return Array(Set(found)).sorted()
     }
 
@@ -29,7 +27,12 @@ extension Interpreter {
             if let date, date.weekday == frame.days?.single { rest.days = nil }
             guard rest.isEmpty, rest.start == nil, rest.period == nil else { throw .twoTimes }
             let whole = Instant(milliseconds: calendar.now.milliseconds - calendar.now.milliseconds % 1000)
-            return try frame.stamps.map(instant) + frame.elapsed.map { whole + .seconds(Int64($0)) }
+            return try frame.stamps.map(instant)
+                + frame.elapsed.map { seconds, day throws(Refusal) in
+                    guard let day else { return whole + .seconds(Int64(seconds)) }
+                    return try asker.instant(asker.date(of: day, minute: nil), minute: asker.minuteOfDay)
+                        + .seconds(Int64(seconds))
+                }
         }
         let references = try self.references()
         // "wait in for the parcel tomorrow from 1 pm": then it begins.
@@ -43,31 +46,22 @@ extension Interpreter {
     /// The days it is about; today or tomorrow for a bare time.
     private func references() throws(Refusal) -> [DayReference] {
         if !frame.moments.isEmpty {
-            if let days = frame.days, days.habit == .single {
-                if frame.moments.count == 1, case .ahead(let amount) = frame.moments[0], amount.unit == .week {
-                    return days.days.sorted().map { .inWeek(weekday: $0, ahead: amount.count) }
-                }
-                // "on Saturday and Sunday this weekend"
-                guard days.days.count == 1 else { throw .ambiguousDays }
-                return try checkedWeekday(frame.moments, days)
-            }
-            return frame.moments
+            // "on Saturday and Sunday this weekend"
+            guard frame.days?.habit != .single || frame.days?.single != nil else { throw .ambiguousDays }
+            return try checkedWeekday(frame.moments)
         }
         // "next year on March 1"
         let years = frame.period.flatMap { $0.unit == .year ? $0.ahead : nil }
         let dates = frame.dates.map { day in years.map { DayReference.inYear(day, ahead: $0) } ?? .date(day) }
-        if !dates.isEmpty { return try checkedWeekday(dates, frame.days) }
+        if !dates.isEmpty { return try checkedWeekday(dates) }
         if let monthDays = frame.monthDays { return try monthReferences(monthDays) }
-        if let days = frame.days {
-            if let day = frame.start?.day { return [day] }
-            return days.days.sorted().map { .coming(weekday: $0) }
-        }
-        return []
+        guard let days = frame.days else { return [] }
+        return frame.start?.day.map { [$0] } ?? days.days.sorted().map { .coming(weekday: $0) }
     }
 
     /// "Friday, March 6" must be a Friday.
-    private func checkedWeekday(_ references: [DayReference], _ days: DayNames?) throws(Refusal) -> [DayReference] {
-        guard let days, let weekday = days.days.first, days.days.count == 1 else { return references }
+    private func checkedWeekday(_ references: [DayReference]) throws(Refusal) -> [DayReference] {
+        guard let weekday = frame.days?.days.first, frame.days?.days.count == 1 else { return references }
         for reference in references where try asker.date(of: reference, minute: nil).weekday != weekday {
             throw .otherWeekday
         }
@@ -78,16 +72,17 @@ extension Interpreter {
         var result: [DayReference] = []
         let year = frame.period.flatMap { $0.unit == .year ? asker.today.year + $0.ahead : nil }
         for day in monthDays.days {
-            // "next month on the 5th"
-            switch frame.period.flatMap({ $0.unit == .month ? .ahead($0.ahead) : nil }) ?? monthDays.scope {
-            case .months(let months):
+            switch (monthDays.scope, frame.period) {
+            case (.months(let months), _):
                 for month in months.sorted() { result.append(.inNamedMonth(day, month: month, year: year)) }
-            case .year: result.append(.inNamedMonth(day, month: day.isFromEnd ? 12 : 1, year: year))
-            case .ahead(let months): result.append(.inMonth(day, ahead: months))
-            case .unsaid, .theMonth, .everyMonth, .everyMonths, .quarter:
+            // "next month on the 5th"
+            case (.ahead(let unit, let ahead), _),
+                (_, (let unit, let ahead)?) where unit == .month || unit > .month && ahead > 0:
+                result.append(.inPeriod(day, unit, ahead: ahead))
+            default:
                 // "Friday the 13th": the next month in which both agree.
                 guard let weekday = frame.days?.days.first, case .day(let number) = day else {
-                    result.append(.inMonth(day, ahead: nil))
+                    result.append(.inMonth(day))
                     continue
                 }
                 var pattern = DayPattern()
@@ -107,10 +102,7 @@ extension Interpreter {
     private mutating func combined(_ references: [DayReference]) throws(Refusal) -> [Instant] {
         // The week ends when work does; a month ends with a day.
         let isEndOfDay = references.contains { if case .endOf(.week, _) = $0 { true } else { false } }
-        let reader = utterance.reader
-        let isNow = (0..<reader.count).contains { reader.after($0, "this time tomorrow|tomorrow this time") != nil }
-        let minutes = try clockMinutes(
-            defaultMinute: isNow ? calendar.minuteOfDay : isEndOfDay ? 17 * 60 : Self.defaultMinute)
+        let minutes = try clockMinutes(defaultMinute: isEndOfDay ? 17 * 60 : Self.defaultMinute)
         let isTonight = frame.dayParts == [.night] || frame.dayParts == [.evening]
         var result: [Instant] = []
         for minute in minutes {
@@ -121,7 +113,7 @@ extension Interpreter {
             for reference in references {
                 var date = try asker.date(of: reference, minute: calendar.zone == asker.zone ? minute : nil)
                 // "Today at midnight", "Friday night at 1am": the end of that day.
-                let isEnd = isTonight || reference == .daysAhead(0) || date.month == 12 && date.day == 31
+                let isEnd = isTonight || reference == .today || date.month == 12 && date.day == 31
                 if minute == 0 && isEnd || minute < 300 && frame.dayParts.contains(.night) {
                     date = date.adding(days: 1)
                 }

@@ -31,7 +31,7 @@ extension Interpreter {
         guard clock.reading != .exact, (1...6).contains(clock.hour) else { return try ClockReading.alone(clock) }
         let morning = ClockReading.applying(isAfternoon: false, to: clock)
         let afternoon = ClockReading.applying(isAfternoon: true, to: clock)
-        let isToday = frame.moments == [.daysAhead(0)]
+        let isToday = frame.moments == [.today]
         if isToday, morning.minuteOfDay <= asker.minuteOfDay, afternoon.minuteOfDay > asker.minuteOfDay {
             return afternoon
         }
@@ -55,7 +55,7 @@ extension Interpreter {
             if part == .night, frame.moments.isEmpty, isAnyNight, isOfJob {
                 return 0
             }
-            if part == .night, frame.moments == [.daysAhead(0)] { return 20 * 60 }
+            if part == .night, frame.moments == [.today] { return 20 * 60 }
             return part.rawValue * 60
         }
     }
@@ -76,11 +76,7 @@ extension Interpreter {
     }
 
     private mutating func steppedMinutes() throws(Refusal) -> MinutesOfDay {
-        if let step = frame.timeStep {
-            if !frame.times.isEmpty { return try phased(step) }
-            let minutes = try step.unit == .hour ? hourly(step.count) : stepped(step)
-            return try within(minutes)
-        }
+        if let step = frame.timeStep { return try frame.times.isEmpty ? within(stepped(step)) : phased(step) }
         if !frame.minutes.isEmpty {
             // "every odd hour at minute 30"
             guard frame.times.count == 12 else { throw .twoTimes }
@@ -103,8 +99,8 @@ extension Interpreter {
             frame.times = []
             return try steppedMinutes()
         }
-        let length = step.count * (step.unit == .hour ? 60 : 1)
-        guard step.unit != .second, length > 0, 1440 % length == 0, length >= 120, let first = clocks.first,
+        let length = step.seconds / 60
+        guard length >= 120, 1440 % length == 0, let first = clocks.first,
             clocks.allSatisfy({ $0 % length == first % length })
         else { throw .intervalAndTimes }
         return try within(MinutesOfDay(stride(from: first % length, to: 1440, by: length)))
@@ -112,13 +108,19 @@ extension Interpreter {
 
     /// Every N minutes, aligned to the clock; what divides the day but not the hour is still exact as several crons.
     private func stepped(_ step: Amount) throws(Refusal) -> MinutesOfDay {
-        let minutes = step.unit == .second ? step.count / 60 : step.count
-        guard minutes > 0, minutes <= 1440 else { throw .inexact("every \(minutes) minutes") }
+        let minutes = step.seconds / 60
         if minutes % 60 == 0 { return try hourly(minutes / 60) }
         guard 1440 % minutes == 0 else { throw .inexact("every \(minutes) minutes") }
         // "every 20 minutes from 9:10": the first run is at the time said.
         let isWindowed = minutes < 60 && frame.windows.first?.from != nil
         let first = (isWindowed ? nil : frame.minutes.first) ?? windowStart?.minuteOfDay ?? 0
+        // "every 3 minutes, minutes 0 through 20"
+        if let last = frame.minutes.last, frame.minutes.count > minutes,
+            last - frame.minutes[0] == frame.minutes.count - 1
+        {
+            return MinutesOfDay(
+                (0..<24).flatMap { stride(from: $0 * 60 + frame.minutes[0], through: $0 * 60 + last, by: minutes) })
+        }
         guard frame.minutes.allSatisfy({ ($0 - frame.minutes[0]) % minutes == 0 }) else { throw .twoTimes }
         return MinutesOfDay(stride(from: first % minutes, to: 1440, by: minutes))
     }
@@ -130,17 +132,14 @@ extension Interpreter {
         }
         let start = windowStart ?? WrittenClock(hour: 0)
         let minutes = frame.minutes.isEmpty ? [start.minute] : frame.minutes
-        var result = MinutesOfDay()
         let first = hours == 1 ? 0 : start.hour
         // Without an end the steps go round the clock where they fit into a day, and else on to midnight.
         let isDated = frame.start?.day != nil && frame.windows.isEmpty
         let length = hours == 1 || isDated ? 24 : windowLength ?? (24 % hours == 0 ? 24 : 24 - first)
         // "every 5 hours from 20:00": midnight comes before the second run.
         guard 24 % hours == 0 || windowLength != nil || hours < length else { throw .inexact("every \(hours) hours") }
-        for distance in stride(from: 0, to: length, by: hours) {
-            for minute in minutes { result.insert((first + distance) % 24 * 60 + minute) }
-        }
-        return result
+        return MinutesOfDay(
+            stride(from: first, to: first + length, by: hours).flatMap { hour in minutes.map { hour % 24 * 60 + $0 } })
     }
 
     private var windowStart: WrittenClock? { frame.windows.first?.from ?? frame.start?.clock }

@@ -63,16 +63,12 @@ extension Interpreter {
         return result
     }
 
-    private var isHourly: Bool {
-        guard let step = frame.timeStep else { return true }
-        return step.unit == .hour || (step.unit == .minute && step.count % 60 == 0)
-    }
-
     private func range(_ window: Window) throws(Refusal) -> MinutesOfDay {
         let from = window.from?.minuteOfDay ?? 0
         guard let to = window.to else { return MinutesOfDay(from..<1440) }
         var end = to.minuteOfDay
         guard from != end else { throw .clarify("empty_window", "A window needs two different ends.") }
+        let isHourly = (frame.timeStep?.seconds ?? 0) % 3600 == 0
         // An end such as 17:45 or 16:59 names the last run, not a closing time.
         if end % 30 != 0 || isHourly || window.includesEnd { end = (end + 1) % 1440 }
         if end == 0, from == 0 { return MinutesOfDay(0..<1440) }

@@ -18,6 +18,7 @@ struct Interpreter {
 
     mutating func schedule() throws(Refusal) -> Schedule {
         try makeStep()
+        makePeriod()
         try checkFrame()
         makeWindowOfEnd()
         try boundByMoment()
@@ -41,6 +42,17 @@ struct Interpreter {
         if !frame.minutes.isEmpty, frame.times.isEmpty, frame.timeStep == nil {
             frame.timeStep = Amount(count: 1, unit: .hour)
         }
+    }
+
+    /// "in two weeks, Friday", "the 5th in 2 months", "Easter in two years": the amount names the period of that day.
+    private mutating func makePeriod() {
+        guard frame.moments.count == 1, case .shifted(.today, let amount) = frame.moments[0], frame.period == nil,
+            amount.unit == .week && frame.days?.habit == .single
+                || amount.unit == .year && !frame.dates.isEmpty && !frame.isYearly
+                || amount.unit == .month && frame.monthDays?.scope == .unsaid && frame.monthDays?.isEvery == false,
+            frame.dayStep == nil, frame.timeStep == nil
+        else { return }
+        (frame.period, frame.moments) = ((amount.unit, amount.count), [])
     }
 
     // MARK: Once or repeating
@@ -113,6 +125,7 @@ struct Interpreter {
             throw .clarify("interval_not_said", "So many times, but how often? Say for example 'every day'.")
         }
         if !frame.dates.isEmpty { return datesRecur() }
+        if !frame.windows.isEmpty, frame.times.isEmpty, frame.days != nil || !frame.hasDay { return true }
         if let days = frame.days { return try singleDaysRecur(days) }
         if frame.monthDays != nil { return false }
         if frame.months != nil, isOfJob, frame.hasTime { return true }
@@ -127,8 +140,7 @@ struct Interpreter {
 
     private func monthDaysRecur(_ days: MonthDays) throws(Refusal) -> Bool {
         switch days.scope {
-        case .everyMonth, .everyMonths, .quarter: return true
-        case .year: return frame.period == nil
+        case .everyMonth, .everyMonths, .quarter, .span: return true
         case .theMonth:
             if days.isMonthEnd, days.isNamed, !days.isEvery { return isOfJob }
             return !days.isMonthEnd || days.isEvery || frame.dayStep != nil
@@ -153,7 +165,6 @@ struct Interpreter {
     }
 
     private func singleDaysRecur(_ days: DayNames) throws(Refusal) -> Bool {
-        if !frame.windows.isEmpty, frame.times.isEmpty { return true }
         if isOfJob, frame.months != nil || frame.isOneOfSeveral { return true }
         guard frame.months == nil else { throw .ambiguousDays }
         guard days.days.count > 1 else { return false }
@@ -166,16 +177,17 @@ struct Interpreter {
 
     /// A bare clock is the next such time for what is asked for, and daily where nothing is: "at 9".
     private func timesRecur() throws(Refusal) -> Bool {
-        if !frame.windows.isEmpty, frame.times.isEmpty { return true }
         guard !frame.times.isEmpty || !frame.dayParts.isEmpty else { throw .noTime }
+        // "at 3pm for 90 minutes" is the length of one run.
+        let isBounded = frame.end != nil || frame.lasting.map { $0.unit >= .day } == true
         switch utterance.verb {
         case .none:
-            if !utterance.hasObject || frame.end != nil || frame.lasting != nil { return true }
+            if !utterance.hasObject || isBounded { return true }
             guard utterance.isErrand, frame.times.count == 1 else { throw .onceOrEveryDay }
             return false
         // "rotate the logs at midnight": what jobs do while people sleep, they do each night.
         case .job where frame.times.contains { $0.hour < 6 }: return true
-        case .job, .reminder, .other: return frame.start != nil || frame.end != nil || frame.lasting != nil
+        case .job, .reminder, .other: return frame.start != nil || isBounded
         }
     }
 }

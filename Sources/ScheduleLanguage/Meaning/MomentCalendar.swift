@@ -50,10 +50,10 @@ struct MomentCalendar {
         case .inYear(var day, let ahead):
             day.year = today.year + ahead
             return try date(of: .date(day), minute: minute)
-        case .inMonth(let day, let ahead?):
-            let first = start(of: .month, ahead: ahead)
-            return try date(of: .inNamedMonth(day, month: first.month, year: first.year), minute: minute)
-        case .inMonth(let day, nil):
+        case .inPeriod(let day, let unit, let ahead):
+            let month = start(of: unit, ahead: day.isFromEnd ? ahead + 1 : ahead).adding(days: day.isFromEnd ? -1 : 0)
+            return try date(of: .inNamedMonth(day, month: month.month, year: month.year), minute: minute)
+        case .inMonth(let day):
             let dates = (0...12).lazy.map { start(of: .month, ahead: $0) }
                 .compactMap { CivilCalendar.date(of: day, month: $0.month, year: $0.year) }
             guard let date = dates.first(where: { !isOver($0, minute) }) else {
@@ -69,22 +69,28 @@ struct MomentCalendar {
         // The week ends on Friday, as at work.
         case .endOf(.week, let ahead): return start(of: .week, ahead: ahead).adding(days: 4)
         case .endOf(let unit, let ahead): return start(of: unit, ahead: ahead + 1).adding(days: -1)
-        case .ahead(let amount): return try adding(amount, to: today)
         case .shifted(let base, let amount):
-            let date = try adding(amount, to: try date(of: base, minute: nil))
-            // The day before a date that comes every year: when that has passed, next year's.
-            if date < today, case .date(let day) = base, day.year == nil {
-                return try adding(amount, to: try self.date(of: .inYear(day, ahead: 1), minute: nil))
+            return try moved(base) { date throws(Refusal) in try adding(amount, to: date) }
+        case .counted(let count, let weekdays, let base):
+            return try moved(base) { date in
+                let days = (1...).lazy.map { date.adding(days: $0 * count.signum()) }
+                return Array(days.filter { weekdays.contains($0.weekday) }.prefix(abs(count))).last ?? date
             }
-            return date
-        case .businessDaysAhead(let days):
-            let dates = (1...).lazy.map { today.adding(days: $0) }.filter { (1...5).contains($0.weekday) }
-            return Array(dates.prefix(min(days, 1000))).last ?? today
-        case .weekdayBeside(let weekday, let base, let isBefore):
-            let day = try date(of: base, minute: nil)
-            let distance = (weekday - day.weekday + 7) % 7
-            return day.adding(days: isBefore ? distance - 7 : distance == 0 ? 7 : distance)
         }
+    }
+
+    /// A day counted from another. A date without a year is taken in the first year that gives a day to come: on 26
+    /// December, "the Monday after Christmas" is less than a week away.
+    private func moved(_ base: DayReference, by move: (CivilDate) throws(Refusal) -> CivilDate) throws(Refusal)
+        -> CivilDate
+    {
+        let next = try date(of: base, minute: nil)
+        guard case .date(let day) = base, day.year == nil else { return try move(next) }
+        for date in (next.year - 1...next.year + 1).compactMap(day.date) {
+            let result = try move(date)
+            if result >= today, result != next { return result }
+        }
+        return try move(next)
     }
 
     private func isOver(_ date: CivilDate, _ minute: Int?) -> Bool {
@@ -107,8 +113,8 @@ struct MomentCalendar {
     }
 
     func adding(_ amount: Amount, to date: CivilDate) throws(Refusal) -> CivilDate {
-        guard amount.count < 10_000 else { throw .clarify("too_far", "That is too far in the future.") }
+        guard amount.count < 10_000 else { throw .tooFar }
         if let months = amount.unit.months { return date.adding(months: months * amount.count) }
-        return amount.unit < .day ? date : date.adding(days: amount.unit == .week ? 7 * amount.count : amount.count)
+        return date.adding(days: amount.seconds / 86_400)
     }
 }

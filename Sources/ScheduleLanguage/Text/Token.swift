@@ -47,6 +47,9 @@ struct Token: Hashable, Sendable {
     /// What was written, where a spelling slip was repaired.
     var repairedFrom: String?
 
+    var isClock: Bool { if case .clock = kind { true } else { false } }
+    var isNumber: Bool { if case .number = kind { true } else { false } }
+
     /// Whether it joins the words around it.
     var isHyphen: Bool { kind == .mark && text == "-" && !isSpaced }
 }
@@ -61,10 +64,10 @@ struct Amount: Hashable, Sendable {
     /// "1 day", "90 minutes"
     var words: String { "\(count) \(unit.word)\(count == 1 ? "" : "s")" }
 
-    /// Roughly, to compare amounts: a month has 30 days.
-    var minutes: Int {
+    /// Exact up to weeks; a month counts as 30 days.
+    var seconds: Int {
         let days: [TimeUnit: Int] = [.week: 7, .month: 30, .quarter: 90, .year: 365]
-        return count * (unit.seconds ?? 86_400 * days[unit, default: 1]) / 60
+        return count * [.second: 1, .minute: 60, .hour: 3600][unit, default: 86_400 * days[unit, default: 1]]
     }
 }
 
@@ -99,11 +102,8 @@ struct WrittenTimestamp: Hashable, Sendable {
 }
 
 /// Units people count time in.
-enum TimeUnit: CaseIterable, Comparable, Sendable {
+enum TimeUnit: Comparable, Sendable {
     case second, minute, hour, day, week, month, quarter, year
-
-    /// Seconds, or nil where the calendar decides.
-    var seconds: Int? { [.second: 1, .minute: 60, .hour: 3600][self] }
 
     /// Months, or nil for what is shorter than one.
     var months: Int? { [.month: 1, .quarter: 3, .year: 12][self] }

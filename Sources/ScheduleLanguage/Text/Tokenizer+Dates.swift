@@ -1,27 +1,92 @@
-/// Dates in figures: `2026-02-20`, `3/15/2026`, `15.03.2026`, `4-Mar-2026`, `20260220`, and those with a time.
+internal import CivilTime
+
+/// Dates in figures: `2026-02-20`, `3/15/2026`, `15.03.2026`, `4-Mar-2026`, `Oct-31-2026`, `20260220`, and those with a time.
 extension Tokenizer {
-    mutating func readTimestampOrDate(_ year: Digits) -> Bool {
-        guard year.count == 4, has("-/", at: year.end), let month = digits(year.end + 1), month.count <= 2,
-            byte(month.end) == byte(year.end), let day = digits(month.end + 1), day.count <= 2
-        else { return false }
-        let date = CalendarDay(month: month.value, day: day.value, year: year.value)
-        if has("t", at: day.end), readTimestamp(day.end + 1, on: date) { return true }
-        guard isBoundary(day.end) else { return false }
-        add(.date(year: year.value, month: month.value, day: day.value), at..<day.end)
+    mutating func readDate() -> Bool {
+        // One letter for each part: a month's name, one or two digits, a year, or a whole date.
+        var (order, parts): (String, [Digits]) = ("", [])
+        var index = at
+        while parts.count < 3, let part = digits(index) ?? monthName(index) {
+            order += [0: "m", 1: "d", 2: "d", 4: "y", 8: "w"][part.count] ?? "?"
+            parts.append(part)
+            index = has("-/.", at: part.end) && byte(part.end) == byte(parts[0].end) ? part.end + 1 : part.end
+        }
+        guard let first = parts.first, let last = parts.last else { return false }
+        let isExpected = parts.count > 1 && isDateExpected(upTo: last.end)
+        let (isDotted, isSlashed) = (has(".", at: first.end), has("/", at: first.end))
+        let middle = parts[parts.count / 2].value
+        if order == "ddd", last.count == 2, isSlashed || isExpected { order = "ddy" }
+        let kind: Token.Kind
+        switch order {
+        case "w":
+            let (year, month, day) = (first.value / 10_000, first.value / 100 % 100, first.value % 100)
+            guard (1900...2199).contains(year), (1...12).contains(month), (1...31).contains(day) else { return false }
+            kind = .date(year: year, month: month, day: day)
+        case "ydd" where !isDotted || isExpected, "ymd":
+            let date = CalendarDay(month: middle, day: last.value, year: first.value)
+            if has("t", at: last.end), readTimestamp(last.end + 1, on: date) { return true }
+            kind = .date(year: first.value, month: middle, day: last.value)
+        case "mdy": kind = .date(year: last.year, month: first.value, day: middle)
+        case "dmd" where last.count == 2, "ddy" where isDotted, "dmy":
+            kind = .date(year: last.year, month: middle, day: first.value)
+        case "dd" where isSlashed, "ddy": kind = .slashed(first.value, middle, year: parts.count == 3 ? last.year : nil)
+        case "dd" where isDotted: return readDottedDay(first, last)
+        // Of `4-Mar` and `April14` only the first part is taken; the rule for dates reads on.
+        case "dm", "dmd", "md", "mdd", "mdm":
+            guard isBoundary(last.end), !has("_", at: last.end), first.count > 0 || isExpected || first.end > at + 4
+            else { return false }
+            add(first.count > 0 ? .ordinal(first.value) : .word, at..<first.end)
+            if has("-/.", at: at) { at += 1 }
+            return true
+        default: return false
+        }
+        guard isBoundary(last.end), !isSlashed || order == "ydd" || !has("/", at: last.end) else { return false }
+        add(kind, at..<last.end)
         return true
+    }
+
+    private func monthName(_ index: Int) -> Digits? {
+        let stop = end(from: index, while: \.isWordLetter)
+        return Lexicon.month(text(index..<stop)).map { Digits(value: $0, end: stop, count: 0) }
+    }
+
+    /// "from 16.03. until 27.03.", as it is written in German.
+    private mutating func readDottedDay(_ day: Digits, _ month: Digits) -> Bool {
+        let stop = month.end
+        guard has(".", at: stop), has(" ", at: stop + 1), (1...12).contains(month.value), (1...31).contains(day.value),
+            byte(stop + 2).isDigit || month.count == 1 && stop + 2 < letters.count && !letters[stop + 2].isUpper
+                || ["on", "from", "until", "till", "to", "by", "the"].contains(tokens.last?.text ?? "")
+        else { return false }
+        add(.ordinal(day.value), at..<day.end)
+        add(.word, day.end + 1..<stop, text: EnglishNames.monthNames[month.value - 1].lowercased())
+        at = stop + 1
+        return true
+    }
+
+    /// Whether a date is likely up to that place: elsewhere `2026.3.1` is a version and `MAR-12` a ticket.
+    private func isDateExpected(upTo stop: Int) -> Bool {
+        guard !has(".", at: stop) || isBoundary(stop + 1) else { return false }
+        guard let before = tokens.last?.text else {
+            return stop + 1 >= letters.count || byte(stop + 1).isDigit || text(stop..<stop + 4) == " at "
+        }
+        return ["on", "until", "starting"].contains(before) || Lexicon.weekday(before) != nil
     }
 
     /// `06:30`, `06:30:15.123Z`, `06:30+02:00`
     private mutating func readTimestamp(_ start: Int, on date: CalendarDay) -> Bool {
         guard let hour = digits(start), hour.count == 2, let minute = pair(after: hour.end) else { return false }
-        let second = pair(after: minute.end)
-        var stop = (second ?? minute).end
-        if second != nil, has(".", at: stop), let fraction = digits(stop + 1) { stop = fraction.end }
+        let (second, stop) = seconds(after: minute.end)
         let offset = offset(at: stop)
         guard isBoundary(offset?.end ?? stop) else { return false }
-        let clock = WrittenClock(hour: hour.value, minute: minute.value, second: second?.value ?? 0)
+        let clock = WrittenClock(hour: hour.value, minute: minute.value, second: second)
         add(.timestamp(.init(date: date, clock: clock, offsetSeconds: offset?.seconds)), at..<(offset?.end ?? stop))
         return true
+    }
+
+    /// `:15`, `:15.123`, or nothing.
+    func seconds(after index: Int) -> (value: Int, end: Int) {
+        guard let second = pair(after: index) else { return (0, index) }
+        return (second.value, has(".", at: second.end) ? digits(second.end + 1)?.end ?? second.end : second.end)
     }
 
     /// A colon and two digits.
@@ -39,68 +104,5 @@ extension Tokenizer {
         guard figures.count == 4 else { return nil }
         let seconds = figures.value / 100 * 3600 + figures.value % 100 * 60
         return (has("-", at: index) ? -seconds : seconds, figures.end)
-    }
-
-    /// `3/4`, `3/4/2026`, `15.03.2026`, `15-03-2026`; `24/7` and `1/2` are left to the rules.
-    mutating func readSeparatedDate(_ first: Digits) -> Bool {
-        guard first.count <= 2, has("/.-", at: first.end), let second = digits(first.end + 1), second.count <= 2 else {
-            return false
-        }
-        let separator = byte(first.end)
-        let isDotted = has(".", at: first.end)
-        var year: Int?
-        var stop = second.end
-        if byte(stop) == separator, let third = digits(stop + 1),
-            third.count == 4 || third.count == 2 && has("/", at: first.end)
-        {
-            year = third.year
-            stop = third.end
-        }
-        // "from 16.03. until 27.03.", as it is written in German
-        if isDotted, year == nil, has(".", at: stop), has(" ", at: stop + 1),
-            (1...12).contains(second.value), (1...31).contains(first.value),
-            byte(stop + 2).isDigit || second.count == 1 && stop + 2 < letters.count && !letters[stop + 2].isUpper
-                || ["on", "from", "until", "till", "to", "by", "the"].contains(tokens.last?.text ?? "")
-        {
-            add(.ordinal(first.value), at..<first.end)
-            add(.word, first.end + 1..<stop, text: CronSentence.monthNames[second.value - 1].lowercased())
-            at = stop + 1
-            return true
-        }
-        guard isBoundary(stop), isDotted || byte(stop) != separator, year != nil || has("/", at: first.end) else {
-            return false
-        }
-        if isDotted, let year {
-            add(.date(year: year, month: second.value, day: first.value), at..<stop)
-        } else {
-            add(.slashed(first.value, second.value, year: year), at..<stop)
-        }
-        return true
-    }
-
-    /// `4-Mar-2026`, `04/Mar/2026`; of `4-Mar` only the day is taken, the months rule reads on.
-    mutating func readNamedMonthDate(_ day: Digits) -> Bool {
-        guard day.count <= 2, has("-/", at: day.end) else { return false }
-        let monthEnd = end(from: day.end + 1, while: \.isWordLetter)
-        guard monthEnd >= day.end + 4, let month = Lexicon.month(text(day.end + 1..<monthEnd)) else { return false }
-        if byte(monthEnd) == byte(day.end), let year = digits(monthEnd + 1), year.count == 4 || year.count == 2,
-            isBoundary(year.end)
-        {
-            add(.date(year: year.year, month: month, day: day.value), at..<year.end)
-            return true
-        }
-        add(.ordinal(day.value), at..<day.end)
-        at = day.end + 1
-        return true
-    }
-
-    /// `20260220`
-    mutating func readCompactDate(_ whole: Digits) -> Bool {
-        let (year, month, day) = (whole.value / 10_000, whole.value / 100 % 100, whole.value % 100)
-        guard whole.count == 8, isBoundary(whole.end), (1900...2199).contains(year), (1...12).contains(month),
-            (1...31).contains(day)
-        else { return false }
-        add(.date(year: year, month: month, day: day), at..<whole.end)
-        return true
     }
 }

@@ -4,9 +4,7 @@ extension Tokenizer {
     mutating func readNumeric() {
         if has(":", at: at) { return pair(after: at).map { add(.minuteMark($0.value), at..<$0.end) } ?? () }
         if let first = digits(at),
-            readCompactDate(first) || readTimestampOrDate(first) || readNamedMonthDate(first)
-                || readSeparatedDate(first) || readClock(first) || readBareClock(first) || readOrdinal(first)
-                || readAmounts()
+            readDate() || readClock(first) || readBareClock(first) || readOrdinal(first) || readAmounts()
         {
             return
         }
@@ -40,7 +38,7 @@ extension Tokenizer {
         var stop = minute.end
         switch Unicode.Scalar(byte(hour.end)) {
         case ":":
-            if let second = pair(after: stop) { (clock.second, stop) = (second.value, second.end) }
+            (clock.second, stop) = seconds(after: stop)
             if has("0", at: at) || hour.value > 12 { clock.reading = .exact }
         case "." where minute.value < 60:
             if has("h", at: stop), isBoundary(stop + 1) {
@@ -50,20 +48,24 @@ extension Tokenizer {
                 // Without am or pm the rules decide what `5.30` is.
                 return false
             }
+        // "at 17-59" cannot be a range of hours.
+        case "-" where (25...59).contains(minute.value) && tokens.last?.text == "at" && isBoundary(stop): break
         // `1h30` is left to the rules as an amount.
         case "h" where minute.value < 60 && isBoundary(stop):
             if hour.count == 2 { clock.reading = .exact }
         default: return false
         }
         addClock(clock, to: stop)
-        // `14:30:00 -0500`, `14:30 +0200`; `09:00-12:00` is a range.
-        let sign = has(" ", at: at) ? at + 1 : at
-        if stop > minute.end + 1 || sign > at && has("+", at: sign), let found = offset(at: sign),
-            has("+", at: sign) || found.end - sign == "-0500".count
-        {
-            add(.zoneName, sign..<found.end, text: ZoneNames.fixed(offsetMinutes: found.seconds / 60) ?? "?")
-        }
+        // `14:30:00 -0500`; `09:00-1200` is a range.
+        if stop > minute.end + 1 { readOffset() }
         return true
+    }
+
+    /// An offset from UTC behind a time: `+02:00`, `-0500`.
+    mutating func readOffset() {
+        let sign = has(" ", at: at) ? at + 1 : at
+        guard let found = offset(at: sign), has("+", at: sign) || found.end - sign == "-0500".count else { return }
+        add(.zoneName, sign..<found.end, text: ZoneNames.fixed(offsetMinutes: found.seconds / 60) ?? "?")
     }
 
     /// `9am`, `9p`, `9a.m.`, `930pm`; `0900Z`: a time in UTC, as pilots write it.

@@ -79,7 +79,7 @@ struct Tokenizer {
     private mutating func readWord() {
         let start = at
         let run = end(from: start) { !" ,;\"".utf8.contains($0) }
-        if readLink(start..<run) || readEmail(start..<run) || readZoneName(start) { return }
+        if readLink(start..<run) || readEmail(start..<run) || readZoneName(start) || readDate() { return }
         // `a.m.` and `p.m.`, also standing alone after a number and a space
         if has(". ", at: start + 1), let found = meridiem(at: start), found.end > start + 1 {
             return add(.word, start..<found.end, text: found.isAfternoon ? "pm" : "am")
@@ -160,6 +160,11 @@ struct Tokenizer {
         case "@" where isMacro: at += 1
         case "@" where isName: add(.opaque, at..<end(from: at + 1) { $0.isWordPart || "-_.".utf8.contains($0) })
         case "@": add(.word, at..<at + 1, text: "at")
+        // "+2h", "now + 2 hours"
+        case "+" where tokens.allSatisfy { $0.text == "now" }:
+            tokens = []
+            add(.word, at..<at + 1, text: "in")
+        case "+" where isSpaced(at) && offset(at: at) != nil && followsTime: readOffset()
         case "&": add(.word, at..<at + 1, text: "and")
         // A chat's command: "/remind me".
         case "/" where at == 0 && has(" ", at: end(from: 1, while: \.isWordLetter)): at += 1
@@ -170,6 +175,8 @@ struct Tokenizer {
         default: add(.mark, at..<at + 1)
         }
     }
+
+    private var followsTime: Bool { tokens.last.map { $0.isClock || ["am", "pm"].contains($0.text) } ?? false }
 
     /// `@daily`, `@noon`: the sign adds nothing to the word.
     private var isMacro: Bool {

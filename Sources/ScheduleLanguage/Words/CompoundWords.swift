@@ -20,7 +20,7 @@ enum CompoundWords {
                 index = next + 1
             } else {
                 // "at 8 clock"
-                if token.text == "clock", case .number? = result.last?.kind { token.text = "o'clock" }
+                if token.text == "clock", result.last?.isNumber == true { token.text = "o'clock" }
                 index += 1
             }
             result.append(token)
@@ -59,6 +59,6 @@ enum CompoundWords {
         "after": ["noons"],
         "to": ["morrow", "night"],
         "e": ["mail", "mails"],
-        "every": ["day's"],
+        "every": ["day's"], "post": ["meridiem"], "ante": ["meridiem"],
     ]
 }

@@ -27,18 +27,15 @@ enum Lexicon {
 
     private static let weekdays = EnglishNames.weekdays.merging(EnglishNames.weekdayAbbreviations) { day, _ in day }
 
-    static let units: [String: TimeUnit] = [
-        "second": .second, "seconds": .second, "sec": .second, "secs": .second, "minute": .minute, "minutes": .minute,
-        "min": .minute, "mins": .minute, "hour": .hour, "hours": .hour, "hr": .hour, "hrs": .hour, "day": .day,
-        "days": .day, "week": .week, "weeks": .week, "wk": .week, "wks": .week, "month": .month, "months": .month,
-        "mth": .month, "mths": .month, "quarter": .quarter, "quarters": .quarter, "year": .year, "years": .year,
-        "yr": .year, "yrs": .year,
-    ]
+    static let units = [String: TimeUnit](names: [
+        "second|seconds|sec|secs": .second, "minute|minutes|min|mins": .minute, "hour|hours|hr|hrs": .hour,
+        "day|days": .day, "week|weeks|wk|wks": .week, "month|months|mth|mths": .month, "quarter|quarters": .quarter,
+        "year|years|yr|yrs": .year,
+    ])
 
-    static let multiples: [String: (Int, TimeUnit)] = [
-        "fortnight": (2, .week), "fortnights": (2, .week), "decade": (10, .year), "decades": (10, .year),
-        "century": (100, .year), "centuries": (100, .year),
-    ]
+    static let multiples = [String: (Int, TimeUnit)](names: [
+        "fortnight|fortnights": (2, .week), "decade|decades": (10, .year), "century|centuries": (100, .year),
+    ])
 
     private static let suffixes: [String: TimeUnit] = [
         "s": .second, "m": .minute, "h": .hour, "d": .day, "w": .week, "mo": .month, "mos": .month, "y": .year,
@@ -46,25 +43,20 @@ enum Lexicon {
 
     static let numbers = EnglishNames.numbers.merging(["zero": 0, "fourty": 40, "dozen": 12]) { $1 }
 
-    static let dayParts: [String: DayPart] = [
-        "morning": .morning, "mornings": .morning, "afternoon": .afternoon, "afternoons": .afternoon,
-        "evening": .evening, "evenings": .evening, "eve": .evening, "night": .night, "nights": .night, "nite": .night,
-        "nighttime": .night, "daytime": .afternoon, "arvo": .afternoon, "arvos": .afternoon,
-    ]
+    static let dayParts = [String: DayPart](names: [
+        "morning|mornings": .morning, "afternoon|afternoons|daytime|arvo|arvos": .afternoon,
+        "evening|evenings|eve": .evening, "night|nights|nite|nighttime": .night,
+    ])
 
-    private static let clockWords: [String: Int] = [
-        "noon": 12, "midday": 12, "noontime": 12, "noonday": 12, "lunchtime": 12, "midnight": 0,
-    ]
+    private static let clockWords = [String: Int](names: ["noon|midday|noontime|noonday|lunchtime": 12, "midnight": 0])
 
-    private static let frequencies: [String: (count: Int, unit: TimeUnit)] = [
+    private static let frequencies = [String: (count: Int, unit: TimeUnit)](names: [
         "minutely": (1, .minute), "hourly": (1, .hour), "halfhourly": (30, .minute), "quarterhourly": (15, .minute),
-        "bihourly": (2, .hour), "daily": (1, .day), "everyday": (1, .day), "weekly": (1, .week), "biweekly": (2, .week),
-        "fortnightly": (2, .week), "monthly": (1, .month), "quarterly": (1, .quarter), "semiannually": (6, .month),
-        "semiannual": (6, .month), "semiyearly": (6, .month), "biannually": (6, .month), "biannual": (6, .month),
-        "halfyearly": (6, .month), "yearly": (1, .year), "annually": (1, .year), "annual": (1, .year),
-        "biennially": (2, .year), "biennial": (2, .year), "biyearly": (2, .year), "triweekly": (3, .week),
-        "trimonthly": (3, .month),
-    ]
+        "bihourly": (2, .hour), "daily|everyday": (1, .day), "weekly": (1, .week), "biweekly|fortnightly": (2, .week),
+        "triweekly": (3, .week), "monthly": (1, .month), "trimonthly": (3, .month), "quarterly": (1, .quarter),
+        "semiannually|semiannual|semiyearly|biannually|biannual|halfyearly": (6, .month),
+        "yearly|annually|annual": (1, .year), "biennially|biennial|biyearly": (2, .year),
+    ])
 }
 
 /// A stretch of the day that people name instead of an hour. The raw value is the hour assumed when none is said.

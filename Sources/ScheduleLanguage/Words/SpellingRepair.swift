@@ -11,13 +11,17 @@ enum SpellingRepair {
             let word = token.text
             let before = index > 0 ? tokens[index - 1] : nil
             let next = index + 1 < tokens.count ? tokens[index + 1] : nil
-            let isBehindClock = if case .clock? = before?.kind { true } else { false }
-            if word == "2", index > 0, isBehindClock || beforeTo.contains(result[index - 1].text), let next,
+            if word == "2", index > 0, before?.isClock == true || beforeTo.contains(result[index - 1].text), let next,
                 Verbs.all.contains(next.text)
             {
                 (result[index].kind, result[index].text) = (.word, "to")
             } else if let full = shorthands[word], full != "until" || !articles.contains(before?.text ?? "") {
                 (result[index].kind, result[index].text) = (.word, full)
+            } else if word == "p" || word == "a" && next == nil,
+                before?.isClock == true
+                    || before?.isNumber == true && (index < 2 || beforeHour.contains(tokens[index - 2].text))
+            {
+                result[index].text += "m"
             } else if token.kind != .word {
                 continue
             } else if let unit = possessiveUnit(word, before?.text ?? "", next?.text ?? "") {
@@ -32,16 +36,15 @@ enum SpellingRepair {
 
     /// "remind me tomorrow 2 buy milk"
     private static let beforeTo = WordSet("me us am pm tomorrow today tonight morning afternoon evening")
+    /// "at 5 p"
+    private static let beforeHour = WordSet("at today tomorrow")
     /// "open the till": a thing.
     private static let articles = WordSet("the a my our their")
 
     /// "ever day" lacks a letter; "ever since" does not.
     private static func beginsInterval(_ token: Token?) -> Bool {
-        switch token?.kind {
-        case .word?: token.map { Lexicon.units[$0.text] != nil || Lexicon.weekday($0.text) != nil } ?? false
-        case .number?, .ordinal?: true
-        default: false
-        }
+        if case .ordinal? = token?.kind { return true }
+        return token.map { $0.isNumber || Lexicon.units[$0.text] != nil || Lexicon.weekday($0.text) != nil } ?? false
     }
 
     /// "every month's first Monday", "month's end": the unit is meant; "this month's report" is a thing.
@@ -55,10 +58,9 @@ enum SpellingRepair {
     /// Behind a number or "every" a unit is expected, so that more may be repaired.
     private static func repair(_ word: String, behind token: Token?) -> String? {
         if let repaired = repair(word) { return repaired }
-        guard let token else { return nil }
-        var countsUnits = ["every", "each", "other"].contains(token.text) || Lexicon.numbers[token.text] != nil
-        if case .number = token.kind { countsUnits = true }
-        guard countsUnits else { return nil }
+        guard let token,
+            token.isNumber || ["every", "each", "other"].contains(token.text) || Lexicon.numbers[token.text] != nil
+        else { return nil }
         let candidates = units.filter { $0.first == word.utf8.first }
         return closest(to: word, lengths: 3...8, among: candidates) { typed, _ in typed.count < 5 ? 1 : 2 }
     }
@@ -109,19 +111,17 @@ enum SpellingRepair {
     }
 
     /// What people write short on purpose.
-    private static let shorthands: [String: String] = [
-        "tmrw": "tomorrow", "tmr": "tomorrow", "tmw": "tomorrow", "tomo": "tomorrow", "tonite": "tonight",
-        "evry": "every", "evr": "every", "ev": "every", "thru": "through", "till": "until", "til": "until",
-        "oclock": "o'clock", "wknd": "weekend", "wkend": "weekend", "wkday": "weekday", "wkdays": "weekdays",
-        "wknds": "weekends", "pls": "please", "plz": "please", "msg": "message", "txt": "text", "adn": "and",
-        "nad": "and", "amd": "and", "evrey": "every", "dya": "day", "dyas": "days", "noom": "noon", "dont": "don't",
-        "cant": "can't", "wont": "won't", "bizday": "workday", "nites": "nights", "morn": "morning", "aft": "afternoon",
-        "hrly": "hourly", "wkly": "weekly", "mthly": "monthly", "beg": "beginning", "u": "you", "abt": "about",
-        "nxt": "next", "tho": "though", "thats": "that's", "lmk": "notify", "incl": "including", "uhr": "o'clock",
+    private static let shorthands = [String: String](names: [
+        "tmrw|tmr|tmro|tmw|tomo|2moro|2morrow": "tomorrow", "tonite|2nite|2night": "tonight",
+        "evry|evr|ev|evrey": "every", "thru": "through", "till|til": "until", "oclock|uhr": "o'clock",
+        "wknd|wkend": "weekend", "wkday": "weekday", "wkdays": "weekdays", "wknds": "weekends", "pls|plz": "please",
+        "msg": "message", "txt": "text", "adn|nad|amd": "and", "dya": "day", "dyas": "days", "noom": "noon",
+        "dont": "don't", "cant": "can't", "wont": "won't", "bizday": "workday", "nites": "nights", "morn": "morning",
+        "aft": "afternoon", "hrly": "hourly", "wkly": "weekly", "mthly": "monthly", "beg": "beginning", "u": "you",
+        "abt": "about", "nxt": "next", "tho": "though", "thats": "that's", "lmk": "notify", "incl": "including",
         "tomorrows": "tomorrow's", "todays": "today's", "yesterdays": "yesterday's", "forthnight": "fortnight",
-        "2moro": "tomorrow", "2morrow": "tomorrow", "2day": "today", "2nite": "tonight", "2night": "tonight",
-        "b4": "before",
-    ]
+        "2day": "today", "b4": "before", "postmeridiem": "pm", "antemeridiem": "am",
+    ])
 
     private static let vocabulary = letters(
         """
@@ -141,12 +141,10 @@ enum SpellingRepair {
 
     /// Names of days and months and a few more that resemble no other word.
     private static let generous = Set(
-        vocabulary.filter { letters in
-            let word = String(decoding: letters, as: UTF8.self)
-            return ["day", "days", "ber", "ary"].contains { word.hasSuffix($0) } || oftenMistyped.contains(word)
-        })
-    private static let oftenMistyped = WordSet(
-        "tomorrow weekend weekends afternoon quarterly annually christmas fifteenth twentieth")
+        vocabulary.filter { word in
+            ["day", "days", "ber", "ary"].contains { word.reversed().starts(with: $0.utf8.reversed()) }
+        }
+            + letters("tomorrow weekend weekends afternoon quarterly annually christmas fifteenth twentieth"))
 
     /// Words that would be taken for slips but mean what they say; a new word of the vocabulary may need more of them.
     private static let lookalikes = WordSet(

@@ -6,22 +6,33 @@ extension Set<String> {
     init(_ text: StaticString) { self.init(text.parts { $0 == .space || $0 == .lineBreak }) }
 }
 
+extension Dictionary where Key == String {
+    /// Each value under all of its names, which are separated by "|".
+    init(names: KeyValuePairs<StaticString, Value>) {
+        self.init(
+            uniqueKeysWithValues: names.flatMap { names, value in
+                names.parts { $0 == UInt8(ascii: "|") }.map { ($0, value) }
+            })
+    }
+}
+
 /// Phrases of several words; the longest that stands at a place counts.
 struct PhraseTable: Sendable {
-    /// The words of each phrase, by the first of them.
-    private let phrases: [String: [[String]]]
+    /// The words that may stand at each place of a phrase, by its first word.
+    private var phrases: [String: [[[String]]]] = [:]
 
-    /// One phrase a line or separated by "|".
+    /// One phrase a line or separated by "|"; "can/could you" stands for "can you" and "could you".
     init(_ text: StaticString) {
-        let phrases = text.parts { $0 == UInt8(ascii: "|") || $0 == .lineBreak }
-        self.phrases = Dictionary(grouping: phrases.map { $0.split(separator: " ").map(String.init) }) { $0[0] }
+        for phrase in text.parts(separatedBy: { $0 == UInt8(ascii: "|") || $0 == .lineBreak }) {
+            let places = phrase.split(separator: " ").map { $0.split(separator: "/").map(String.init) }
+            for first in places[0] { phrases[first, default: []].append(places) }
+        }
     }
 
     /// The place behind the longest phrase that stands at that place.
     func end(in reader: Reader, at index: Int) -> Int? {
-        guard reader.kind(index) == .word else { return nil }
-        return phrases[reader.word(index)]?.filter { phrase in
-            phrase.indices.allSatisfy { reader.word(index + $0) == phrase[$0] }
+        phrases[reader.word(index)]?.filter { phrase in
+            phrase.indices.allSatisfy { phrase[$0].contains(reader.word(index + $0)) }
         }
         .map { index + $0.count }.max()
     }

@@ -24,15 +24,13 @@ struct LocalMoment: Hashable, Sendable {
     var dayCode: String { dayName.prefix(3).uppercased() }
 
     /// `Monday`.
-    var dayName: String { Self.dayNames[weekday] }
+    var dayName: String { EnglishNames.weekdayNames[weekday] }
 
     /// 0 for Sunday to 6 for Saturday, by the whole name or its first three letters, upper and lower case alike.
     static func weekday(named text: String) -> Int? {
         let name = text.lowercased()
-        return dayNames.firstIndex { $0.lowercased() == name || $0.prefix(3).lowercased() == name }
+        return EnglishNames.weekdayNames.firstIndex { $0.lowercased() == name || $0.prefix(3).lowercased() == name }
     }
-
-    private static let dayNames = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"]
 
     /// `09:30`.
     var clock: String { "\(Self.twoDigits(dateTime.hour)):\(Self.twoDigits(dateTime.minute))" }

@@ -91,7 +91,7 @@ extension TemporalReader {
 
     /// The day of the month, in the year that may stand at `index`.
     private func dated(_ month: Int, _ day: Int, yearAt index: Int) -> Found<Day>? {
-        let written = "\(Self.monthNames[month - 1]) \(day)"
+        let written = "\(EnglishNames.monthNames[month - 1]) \(day)"
         guard text(index).utf8.count == 4, let year = Int(text(index)), (1900...2999).contains(year) else {
             return Found(value: nextDate(month, day, written: written), end: index)
         }
@@ -114,8 +114,4 @@ extension TemporalReader {
         return Day(date: today, problem: "\(written) is not a valid date")
     }
 
-    private static let monthNames = [
-        "January", "February", "March", "April", "May", "June", "July", "August", "September", "October", "November",
-        "December",
-    ]
-}
+    }
