@@ -32,6 +32,7 @@ import Testing
         compile the NOUN for Q3 2025|export NOUNs from January 2026|review the NOUNs in 2025
         ping the NOUN unless the NOUN ADJed in the last hour|ping the NOUN unless the NOUN is ADJ
         ping the NOUN as long as the NOUN ADJed in the past 2 days|ping me except when the NOUN ADJed yesterday
+        close NOUNs ADJ for 5 business days|archive NOUNs older than 10 working days
         """
     private static let unclearTasks = """
         archive NOUN ADJ for 14 days|close the NOUNs ADJ for 14 days|close NOUNs in NOUN for 3 days

@@ -56,10 +56,11 @@ extension Reader {
         if let (factor, unit) = Lexicon.multiples[word(index)] {
             return fraction(thousandths * factor, unit).map { ($0, index + 1) }
         }
-        // "in 1 h 30 m"; elsewhere "5 m" may be a length.
+        // "in 5 m", "1 h 30 m"; within a sentence "5 m" may be a length.
         let isTime =
-            isWord(start - 1, "in every each h hour hours") && (endsPhrase(index + 1) || number(index + 1) != nil)
-        let short = word(index) == "h" || isTime && number(start) != nil ? Lexicon.unitSuffix(word(index)) : nil
+            isWord(start - 1, "h hour hours")
+            || isWord(start - 1, "in every") && (start == 1 || word(start - 2) == "me")
+        let short = isWord(index, "h mo mos") || isTime && number(start) != nil ? Lexicon.unitSuffix(word(index)) : nil
         guard let unit = unit(index) ?? short else { return nil }
         index += 1
         if let end = after(index, "and a half|and half"), self.unit(end) == nil {
@@ -94,7 +95,7 @@ extension Reader {
     private func fraction(_ thousandths: Int, _ unit: TimeUnit) -> [Amount]? {
         if thousandths % 1000 == 0 { return [Amount(count: thousandths / 1000, unit: unit)] }
         let parts: [TimeUnit: (Int, TimeUnit)] = [
-            .minute: (60, .second), .hour: (60, .minute), .day: (24, .hour), .week: (7, .day), .year: (12, .month),
+            .minute: (60, .second), .hour: (60, .minute), .day: (24, .hour), .year: (12, .month),
         ]
         return parts[unit].flatMap { factor, smaller in fraction(thousandths * factor, smaller) }
     }

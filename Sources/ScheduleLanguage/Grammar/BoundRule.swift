@@ -54,9 +54,9 @@ extension Reader {
         return (point, index)
     }
 
-    /// "until 2027" names a year; "every hour until 2030" names a time.
+    /// "until 2027" names a year; "until 2030" and "until 2059" may name a time.
     private func isBoundYear(_ index: Int) -> Bool {
-        isYear(index) && number(index).map { $0 % 5 != 0 || $0 >= 2030 && !repeatsWithinDay } == true
+        isYear(index) && number(index).map { $0 % 5 != 0 && $0 != 2059 } == true
     }
 
     func isClockToken(_ index: Int) -> Bool { tokens.indices.contains(index) && tokens[index].isClock }
@@ -109,7 +109,7 @@ extension Reader {
     }
 
     private func saysRecurring(_ index: Int) -> Bool {
-        isWord(index, "every each nightly twice times") || frequency(index) != nil
+        isWord(index, "every each nightly twice times for") || frequency(index) != nil
             || dayNames(index)?.names.habit ?? .single != .single
     }
 

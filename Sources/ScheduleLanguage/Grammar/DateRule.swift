@@ -43,7 +43,8 @@ extension Reader {
 
     func dateItem(_ index: Int) throws(Refusal) -> DateItem? {
         switch kind(index) {
-        case .date(let year, let month, let day)?: return ([try checked(month: month, day: day, year: year)], index + 1)
+        case .date(let year, let month, let day)?:
+            return ([try checked(CalendarDay(month: month, day: day, year: year))], index + 1)
         case .slashed(let first, let second, let year)? where amount(index) == nil:
             return try slashedDate(first, second, year).map { ([$0], index + 1) }
         case .word?:
@@ -85,7 +86,7 @@ extension Reader {
         }
         guard index < lastMonth, let found = list(index, daysOfMonth) else { return nil }
         let numbers = found.values.flatMap(\.self)
-        let behindOf = after(found.next, "of|day of|day")
+        let behindOf = after(found.next, ordinal(index) == nil ? "of|day of" : "of|day of|day")
         let next = behindOf ?? found.next
         guard let month = month(next) else { return nil }
         // "at 5 May 3rd": the number before the month is a time there.
@@ -120,11 +121,8 @@ extension Reader {
 
     private func dated(_ numbers: [Int], _ months: [Int], _ next: Int) throws(Refusal) -> DateItem {
         let year = self.year(next)
-        var days: [CalendarDay] = []
-        for month in months {
-            for number in numbers { days.append(try checked(month: month, day: number, year: year?.value)) }
-        }
-        return (days, year?.next ?? next)
+        let days = months.flatMap { month in numbers.map { CalendarDay(month: month, day: $0, year: year?.value) } }
+        return (try days.map(checked), year?.next ?? next)
     }
 
     /// A year behind a date, perhaps after a comma.
@@ -138,23 +136,21 @@ extension Reader {
         return (year, value + 1)
     }
 
-    private func checked(month: Int, day: Int, year: Int?) throws(Refusal) -> CalendarDay {
+    private func checked(_ day: CalendarDay) throws(Refusal) -> CalendarDay {
         // 2024 is a leap year: without a year the 29th of February exists.
-        guard (1...12).contains(month), day >= 1, day <= CivilDate.daysInMonth(month, year: year ?? 2024) else {
-            throw .impossibleDate(CalendarDay(month: month, day: day, year: year).written)
-        }
-        return CalendarDay(month: month, day: day, year: year)
+        guard day.date(year: day.year ?? 2024) != nil else { throw .impossibleDate(day.written) }
+        return day
     }
 
     /// `3/15`: month first unless only the other way makes a date; refused where both would.
     private func slashedDate(_ first: Int, _ second: Int, _ year: Int?) throws(Refusal) -> CalendarDay? {
         if first == 24, second == 7 { return nil }
         if year == nil, first == 1, second <= 4, second > 1 { return nil }
-        if first > 12 || first == second { return try checked(month: second, day: first, year: year) }
-        if second > 12 { return try checked(month: first, day: second, year: year) }
         // "30/09 …, 1/09": another date tells the order.
-        if tokens.contains(where: { if case .slashed(13..., 1...12, _) = $0.kind { true } else { false } }) {
-            return try checked(month: second, day: first, year: year)
+        let isDayFirst = tokens.contains { if case .slashed(13..., 1...12, _) = $0.kind { true } else { false } }
+        if first <= 12, second > 12 { return try checked(CalendarDay(month: first, day: second, year: year)) }
+        if first > 12 || first == second || isDayFirst {
+            return try checked(CalendarDay(month: second, day: first, year: year))
         }
         throw .clarify(
             "ambiguous_date",

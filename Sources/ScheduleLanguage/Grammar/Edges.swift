@@ -26,13 +26,8 @@ struct Edges {
 
     /// The refusal that names the first such words.
     func refusal() -> Refusal? {
-        var start = 0
-        while start < roles.count {
-            let end = roles[start...].firstIndex { $0 == nil } ?? roles.count
-            if !reader.isCorrection(start..<end), let place = unread(start..<end) {
-                return .unread(reader, place..<min(place + 3, end))
-            }
-            start = end + 1
+        for gap in roles.indices.split(whereSeparator: { roles[$0] == nil }) where !reader.isCorrection(gap) {
+            if let place = unread(gap) { return .unread(reader, place..<min(place + 3, gap.upperBound)) }
         }
         return nil
     }
@@ -48,7 +43,7 @@ struct Edges {
     /// The first word that says when, in a stretch that no rule has read.
     private func unread(_ gap: Range<Int>) -> Int? {
         // "every day at noon: no more than 3 coffees"
-        guard !gap.isEmpty, !reader.isMark(gap.lowerBound, ":") || gap.lowerBound == 0 else { return nil }
+        guard !reader.isMark(gap.lowerBound, ":") || gap.lowerBound == 0 else { return nil }
         if let place = gap.first(where: { changesSchedule($0) }) ?? relation(before: gap) ?? stranger(behind: gap) {
             return place
         }
@@ -207,8 +202,7 @@ struct Edges {
     private func isThing(_ index: Int) -> Bool { roles[index] == .thing || roles[index] == .opener }
 
     private func isTime(_ index: Int) -> Bool {
-        guard index < roles.count else { return false }
-        return roles[index] == .number || roles[index] == .name || roles[index] == .condition
+        index < roles.count && [.number, .name, .condition].contains(roles[index])
     }
 
     /// Whether a word in front of a thing belongs to it: "the", "12", "last".

@@ -3,10 +3,11 @@ extension Reader {
     /// As cron tools describe a field: "every fifth minute from 30 through 59", "past hours 2 and 4", "on every day of
     /// month from 1 through 10".
     func cronField(_ start: Int, isListed: Bool) -> KindsFound? {
-        let index = skipping(start, "at on past")
-        let (step, place) = ordinal(index + 1).map { (max($0, 1), index + 2) } ?? (1, skipping(index, "every"))
+        let isPast = word(start) == "past" && (unit(start - 1) == .minute || number(start - 1) != nil)
+        let index = isPast ? start + 1 : skipping(start, "at on")
+        let (step, place) = ordinal(index + 1).map { ($0, index + 2) } ?? (1, skipping(index, "every"))
         guard let unit = unit(place), let next = after(place, "day of month|minute|hour|hours"),
-            let all = [.minute: 0...59, .hour: 0...23, .day: 1...31][unit], (unit == .hour) == (word(start) == "past")
+            let all = [.minute: 0...59, .hour: 0...23, .day: 1...31][unit], (unit == .hour) == isPast
         else { return nil }
         var found = numbers(next)
         if word(index) == "every" {
@@ -16,7 +17,8 @@ extension Reader {
                 ? numbers(next + 1) : (isWhole ? Array(all) : [], next)
             // "every minute from 9 through 17" names hours.
             let isSaid = unit != .minute || isWord(found.next, "past of") || mentions("minute", in: found.next..<count)
-            guard found.values.count > 1, isSaid || found.values.contains(where: { $0 > 24 }),
+            guard step > 0, month(found.next) == nil, found.values.count > 1,
+                isSaid || found.values.contains(where: { $0 > 24 }),
                 meridiem(found.next) == nil
             else { return nil }
             found.values = found.values.filter { ($0 - found.values[0]) % step == 0 }

@@ -231,6 +231,8 @@ indirect enum DayReference: Hashable, Sendable {
     /// The nth of those days of the week after a day, or below 0 before it: "the Monday before Thanksgiving".
     case counted(Int, Set<Int>, from: DayReference)
 
+    var comesAgain: Bool { if case .date = self { true } else if case .inMonth = self { true } else { false } }
+
     static let today = DayReference.daysAhead(0)
 
     func shifted(by amounts: [Amount], sign: Int = 1) -> DayReference {

@@ -8,7 +8,8 @@ extension Reader {
         }
         guard Self.holidayBeginnings.contains(plain(index)) else { return nil }
         for next in stride(from: index + 4, to: index, by: -1) where isWord(next - 1) {
-            let name = (index..<next).filter { !isMark($0, ".") }.map(plain).joined(separator: " ")
+            let name = (index..<next).filter { !isMark($0, ".") || word($0 - 1) != "st" }.map(plain).joined(
+                separator: " ")
             if let day = Self.holidays[name] { return (day, next) }
         }
         return nil

@@ -16,7 +16,7 @@ extension Reader {
         }
         if let found = list(index, minuteMark) { return (found.values, skippingHour(found.next, "past after")) }
         index = skipping(index, "the")
-        if unit(index) == .minute, number(index + 1) != nil, isIntroduced || word(index).hasPrefix("minute") {
+        if isWord(index, "minute minutes") || after(index - 2, "hour at min") != nil, number(index + 1) != nil {
             let found = numbers(index + 1)
             return (found.values, pastTheHour(found.next) ?? skippingHour(found.next, "past after"))
         }
@@ -102,7 +102,8 @@ extension Reader {
             let index = skipping(place, "the")
             return (ordinal(index) ?? number(index)).map { ($0, index + 1) }
         }
-        guard let found, case let place = isMark(found.next, "-") ? found.next + 1 : found.next, unit(place) == .minute
+        guard let found, case let place = isMark(found.next, "-") ? found.next + 1 : found.next,
+            isWord(place, "minute minutes")
         else { return nil }
         return (found.values, skippingHour(skipping(place + 1, "mark marks"), "of past"))
     }

@@ -38,6 +38,13 @@ extension Reader {
 
     /// One day in any form: "tomorrow", "Friday", "March 5", "the 15th". Only in a bound is "the 15th of the month" one.
     func knownDay(_ start: Int, isBound: Bool = false) throws(Refusal) -> MomentFound? {
+        // "the day before, on Friday" restates the day. A chain of days is read again from each link, so it is bounded.
+        if !isBound,
+            isWord(start, "on by")
+                || (start..<max(start, count)).count(where: { isWord($0, "before prior after from on") }) > 6
+        {
+            return nil
+        }
         if word(start) == "now" { return (.today, start + 1) }
         if let found = try moment(start, allowsBareWeekday: true).or(try dateMoment(start)) { return found }
         let index = skipping(start, "the")
@@ -53,9 +60,8 @@ extension Reader {
     private func namedDay(_ start: Int) -> MomentFound? {
         let index = skipping(start, "later first")
         let article = skipping(skipping(index, "at"), "the")
-        if let next = after(article, "day after tomorrow|day after next|overmorrow"), unit(next) == nil,
-            weekday(next) == nil
-        {
+        if let next = after(article, "day after tomorrow|overmorrow") { return (.daysAhead(2), next) }
+        if let next = after(article, "day after next"), next == count || isWord(next, "at to") {
             return (.daysAhead(2), next)
         }
         if let next = after(article, "next day") { return word(next) == "of" ? nil : (.daysAhead(1), next) }
@@ -75,7 +81,9 @@ extension Reader {
     /// "end of the week", "start of next month", "end of the year"; ends and starts of "every" period are no moments.
     private func edge(_ index: Int) throws(Refusal) -> MomentFound? {
         let short: TimeUnit? = ["eow": .week, "eom": .month, "eoq": .quarter, "eoy": .year][word(index)]
-        if let short, word(index - 1) != "the", endsPhrase(index + 1) { return (.endOf(short, ahead: 0), index + 1) }
+        if let short, index == 0 || isWord(index - 1, "by at until"), endsPhrase(index + 1), !comesEvery(short) {
+            return (.endOf(short, ahead: 0), index + 1)
+        }
         guard let edge = after(index, "end of|start of|beginning of") else { return nil }
         var place = skipping(edge, "the")
         let ahead = isWord(place, "next following") ? 1 : 0
@@ -98,7 +106,7 @@ extension Reader {
     /// What a distance is counted from, and in which direction: "from now", "before Easter".
     private func origin(_ index: Int) throws(Refusal) -> (day: DayReference, sign: Int, next: Int)? {
         if let next = fromNow(index) { return (.today, 1, next) }
-        guard let place = after(index, "before|prior to|after|following|from"), let base = try knownDay(place) else {
+        guard let place = after(index, "before|prior to|after|from"), let base = try knownDay(place) else {
             return nil
         }
         return (base.day, isWord(index, "before prior") ? -1 : 1, base.next)
@@ -107,26 +115,29 @@ extension Reader {
     /// "3 Fridays from now", "in 2 business days", "the Monday before Thanksgiving", "the second day after Easter"
     private func countedDays(_ start: Int) throws(Refusal) -> MomentFound? {
         let index = skipping(start, "in after the")
-        let count = number(index)
-        let rank = count ?? ordinal(index) ?? (word(index) == "last" ? 1 : nil)
+        let several = number(index)
+        let rank = several ?? ordinal(index) ?? (word(index) == "last" ? 1 : nil)
         let place = rank == nil ? index : index + 1
-        let day = word(place) == "day" && count == nil ? (DayNames(days: Self.allDays, habit: .single), place + 1) : nil
+        let day =
+            word(place) == "day" && several == nil ? (DayNames(days: Self.allDays, habit: .single), place + 1) : nil
         guard let (names, end) = day ?? dayNames(place), names.habit != .range, (1...1000).contains(rank ?? 1),
-            names.isGroup ? names.days == Self.weekdayNumbers : day != nil || names.days.count == 1
+            day != nil || names.days.count == 1 || names.days == Self.weekdayNumbers
         else { return nil }
-        // "4 Fridays from 3 April" and "Fridays after Easter" are several runs.
-        let isRun = word(end) == "from" && fromNow(end) == nil && (!names.isGroup || word(start - 1) == "for")
-        if count == nil ? names.habit == .single && isWord(end, "before prior after following") : !isRun,
-            var origin = try origin(end)
-        {
+        // "Fridays after Easter", "4 Fridays from 3 April" and "the 4 Sundays before Christmas" are several runs.
+        let isRanked =
+            several == nil && names.habit == .single && isWord(end, "before prior after")
+            && !isWord(index - 1, "any some")
+        let isDistance =
+            fromNow(end) != nil || !isWord(index - 1, "for on the") && (names.isGroup || word(end) != "from")
+        if isRanked || several != nil && isDistance, var origin = try origin(end) {
             // "the last Friday before the end of the month" may be its last day.
             if case .endOf = origin.day, word(index) == "last" { origin.day = .shifted(origin.day, .day) }
-            return (.counted((rank ?? 1) * origin.sign, names.days, from: origin.day), origin.next)
+            let steps = (rank ?? 1) * origin.sign
+            if day != nil { return (.shifted(origin.day, Amount(count: steps, unit: .day)), origin.next) }
+            return (.counted(steps, names.days, from: origin.day), origin.next)
         }
-        guard let count,
-            names.isGroup ? isWord(start, "in after") : word(start) == "in" && word(place).hasSuffix("days")
-        else { return nil }
-        return (.counted(count, names.days, from: .today), end)
+        let isIn = names.isGroup ? isWord(start, "in after") : word(start) == "in" && word(place).hasSuffix("days")
+        return isIn ? several.map { (.counted($0, names.days, from: .today), end) } : nil
     }
 
     /// "in two weeks", "3 days from now", "a week from Monday"
@@ -142,7 +153,8 @@ extension Reader {
                 return (.inWeek(weekday: day.day, ahead: amounts[0].count), named + 1)
             }
             // "a week tomorrow", "a week on Friday"
-            if isWord(end, isIn ? "today tomorrow" : "today tomorrow on"), let base = try knownDay(end) {
+            if isWord(end, isIn ? "today tomorrow" : "today tomorrow on"), let base = try knownDay(skipping(end, "on"))
+            {
                 return (base.day.shifted(by: amounts), base.next)
             }
         }
@@ -194,7 +206,7 @@ extension Reader {
         )
     }
 
-    /// "this time tomorrow", "this time next week", "tomorrow at this time"; not "this time tomorrow at 9".
+    /// "this time tomorrow", "this time next week", "tomorrow at this time", where no other time is said.
     func sameTime(_ start: Int) throws(Refusal) -> KindsFound? {
         let place = after(start, "at this time|this time") ?? start
         let isNext = word(place) == "next" && unit(place + 1) ?? .day >= .week
@@ -203,7 +215,9 @@ extension Reader {
             ? singleUnit(place + 1).map { DayReference.today.shifted(by: [$0]) }
             : word(place) == "tomorrow" ? .daysAhead(1) : nil
         let end = place + (isNext ? 2 : 1)
-        guard let day, let next = place > start ? end : after(end, "at this time|this time"), try times(next) == nil
+        guard let day, let next = place > start ? end : after(end, "at this time|this time"),
+            !isWord(next, "with without"), partOfDay(next) == nil,
+            !(0..<count).contains(where: { (try? times($0)) != nil })
         else { return nil }
         return ([.elapsed(seconds: 0, from: day)], next)
     }
@@ -221,7 +235,7 @@ extension Reader {
             after(index, "next next") != nil
             ? 2 : isWord(index + 1, "coming upcoming") ? nil : ["this": 0, "next": 1][word(index)]
         let isModified = isWord(index, "next this coming upcoming following")
-        if isModified { index = skipping(index + 1, "coming upcoming next") }
+        if isModified { index = ahead == 2 ? index + 2 : skipping(index + 1, "coming upcoming") }
         guard let day = weekday(index), !day.isPlural else { return nil }
         let next = afterName(index)
         if let end = after(next, "after next") { return (.inWeek(weekday: day.day, ahead: 2), end) }

@@ -77,7 +77,7 @@ extension Reader {
     private func monthDayItem(_ index: Int) throws(Refusal) -> (days: [MonthDay], isHeaded: Bool, next: Int)? {
         if let found = try numberedDays(index) { return (found.days, true, found.next) }
         if let found = try dayRange(index) { return (found.days, false, found.next) }
-        if let found = firstDays(index) { return (found.days, true, found.next) }
+        if let found = try firstDays(index) { return (found.days, true, found.next) }
         if let found = try nearestWeekday(index) { return ([.nearestWeekday(found.day)], true, found.next) }
         if let found = beforeEnd(index) { return (found.days, true, found.next) }
         guard let ranks = try ranks(index) else { return nil }
@@ -109,13 +109,16 @@ extension Reader {
     }
 
     /// "first 5 days", "last three days", "first two Mondays"
-    private func firstDays(_ index: Int) -> (days: [MonthDay], next: Int)? {
+    private func firstDays(_ index: Int) throws(Refusal) -> (days: [MonthDay], next: Int)? {
         let isFirst = ordinal(index) == 1
-        guard isFirst || word(index) == "last", let value = number(index + 1), value > 0,
-            let found = try? headed((1...min(value, 32)).map { isFirst ? $0 : -$0 }, index + 2),
-            isFirst && weekday(index + 2) != nil || monthScope(found.next) != nil
+        guard isFirst || word(index) == "last", let value = number(index + 1),
+            let next = after(index + 2, "days") ?? dayNames(index + 2)?.next,
+            isFirst && weekday(index + 2) != nil || monthScope(next) != nil
         else { return nil }
-        return found
+        guard (1...(isFirst ? 31 : 28)).contains(value) else {
+            throw .clarify("impossible_date", "No month has \(value) days at that end.")
+        }
+        return try headed((1...value).map { isFirst ? $0 : -$0 }, index + 2)
     }
 
     /// "3 days before the end of the month", "two days before month end"
@@ -193,8 +196,8 @@ extension Reader {
 
     /// The noun that ranks belong to.
     private func headed(_ ranks: [Int], _ index: Int) throws(Refusal) -> (days: [MonthDay], next: Int)? {
-        if let weekdays = dayNames(after(index, "instance of|occurrence of") ?? index), !weekdays.names.isGroup {
-            guard ranks.allSatisfy({ $0 <= 5 && $0 != 0 }) else {
+        if let weekdays = dayNames(index), !weekdays.names.isGroup {
+            guard ranks.allSatisfy({ (1...5).contains(abs($0)) }) else {
                 throw .clarify("impossible_date", "No month has that many of one weekday.")
             }
             let days = weekdays.names.days.sorted()

@@ -13,8 +13,13 @@ extension Reader {
         {
             return (.ahead(unit, isWord(named, "next following") ? 1 : 0), named + 2)
         }
-        if word(start) == "of", isYear(index) { return (.span(1...12), start) }
-        if word(start) == "of", let quarter = quarterMonths(named) { return (.span(quarter.months), quarter.next) }
+        // Not "the end of 2026 budget", "of Q1 and Q3" or "of Q1 next year".
+        if word(start) == "of", let (months, next) = isYear(index) ? (1...12, start) : quarterMonths(named),
+            endsPhrase(year(next)?.next ?? next), listSeparator(next).flatMap(quarterMonths) == nil,
+            !mentions("year yearly annually")
+        {
+            return (.span(months), next)
+        }
         if isWord(index, "this next"), let month = month(index + 1) { return (.months([month]), index + 2) }
         guard hasPreposition else { return nil }
         // "for a year" says how long.

@@ -264,9 +264,13 @@ struct Parser {
         }
         if let found = try reader.momentList(i) { return ([.moments(found.days)], found.next) }
         if let found = try reader.monthDays(i) { return monthDays(found) }
-        if let found = reader.namedDays(i) { return found }
+        // "waiting for 5 *business days*" is a length.
+        let isCounted = reader.lengthOfTime(i - 1) != nil && !isRead(i - 1)
+        if isCounted, reader.word(i - 2) == "for", reader.dayGroup(i) != nil { throw .unread(reader, i - 2..<i + 1) }
+        if !isCounted, let found = reader.namedDays(i) { return found }
         if let found = reader.monthNames(i) { return ([.months(found.names)], found.next) }
-        let followsDay = fragments.last.map { $0.range.upperBound == i && $0.kind.isDay } ?? false
+        let followsDay =
+            fragments.last.map { $0.range.upperBound == i && $0.kind.isDay } == true && reader.unit(i - 1) == nil
         if let found = try reader.dayPart(i, followsDay: followsDay) {
             // "on Monday mornings at 7 and evenings at 6"
             let isOfDays = found.kinds.count > 1 && fragments.contains(where: \.kind.isDaysOfWeek)
@@ -286,8 +290,7 @@ struct Parser {
     }
 
     private func monthDays(_ found: Reader.MonthDaysFound) -> Reader.KindsFound {
-        reader.certainDays(found, isOnce: false).map { ([.moments($0.days)], $0.next) } ?? (
-            [.monthDays(found.days)], found.next
-        )
+        let certain = reader.certainDays(found, isOnce: false)
+        return certain.map { ([.moments($0.days)], $0.next) } ?? ([.monthDays(found.days)], found.next)
     }
 }

@@ -51,10 +51,8 @@ extension Reader {
         // "every 60 minutes (1 hour)"
         let step = try total(found.amounts)
         let restated = isMark(found.next, "(") ? amount(found.next + 1) : nil
-        return (
-            [.step(step)],
-            restated.flatMap { $0.amounts.map(\.seconds) == [step.seconds] ? $0.next : nil } ?? found.next
-        )
+        if let restated, restated.amounts.map(\.seconds) == [step.seconds] { return ([.step(step)], restated.next) }
+        return ([.step(step)], found.next)
     }
 
     func comesEvery(_ unit: TimeUnit) -> Bool {
@@ -63,7 +61,7 @@ extension Reader {
 
     var repeatsWithinDay: Bool {
         mentions("hourly")
-            || (0..<count).contains { isWord($0, "every each") && unit($0 + 1) ?? unit($0 + 2) ?? .day < .day }
+            || (0..<count).contains { isWord($0, "every each") && (unit($0 + 1) ?? unit($0 + 2) ?? .day) < .day }
     }
 
     /// "every second Friday", "every month end": other rules read these.

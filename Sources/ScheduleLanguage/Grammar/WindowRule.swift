@@ -12,18 +12,12 @@ extension Reader {
         }
         if let found = singleHour(start) { return found }
         let index = skipping(start, "only in")
-        if word(index) == "between" {
-            let place =
-                isWord(index + 1, "the") && isWord(index + 2, "hours") ? skipping(index + 3, "of") : index + 1
-            var found = try clockRange(place, separators: "and to until through", isIntroduced: true)
-            found?.window.isBetween = true
+        if isWord(index, "between from during within") {
+            let isBetween = word(index) == "between"
+            let place = after(index + 1, "the hours") ?? (isBetween ? index + 1 : skipping(index + 1, "the hours"))
+            var found = try clockRange(skipping(place, "of"), separators: "and to until through", isIntroduced: true)
+            found?.window.isBetween = isBetween
             return found
-        }
-        if isWord(index, "from during within") {
-            let place = skipping(skipping(index + 1, "the hours"), "of")
-            return try clockRange(
-                place, separators: "to until through and", isIntroduced: true,
-                needsRange: word(index) != "from")
         }
         // "at 8pm-9pm" is a stretch as well.
         if word(index) == "at", let found = try clockRange(index + 1, separators: "", isIntroduced: true) {
@@ -49,9 +43,8 @@ extension Reader {
     }
 
     /// Two clocks joined as a range. Without "from" or "between" one of them must look like a time.
-    private func clockRange(
-        _ start: Int, separators: StaticString, isIntroduced: Bool, needsRange: Bool = true
-    ) throws(Refusal) -> WindowFound? {
+    private func clockRange(_ start: Int, separators: StaticString, isIntroduced: Bool) throws(Refusal) -> WindowFound?
+    {
         // "from 16 to 27 March"
         if number(start) != nil || isClockToken(start), number(start + 2) != nil,
             month(skipping(start + 3, "of")) != nil

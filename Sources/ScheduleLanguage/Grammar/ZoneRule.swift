@@ -32,10 +32,10 @@ extension Reader {
     private func offsetZone(_ index: Int) throws(Refusal) -> ZoneFound? {
         guard isWord(index, "utc gmt z zulu") else { return nil }
         if word(index) == "z" { return tokens[index].isSpaced ? nil : ("UTC", index + 1) }
-        let hours = number(index + 2).flatMap {
+        let plain = number(index + 2).flatMap {
             tokens[index + 2].text.utf8.count == 4 ? $0 / 100 * 60 + $0 % 100 : $0 <= 14 ? $0 * 60 : nil
         }
-        let offset = if case .clock(let clock)? = kind(index + 2), clock.hour <= 14 { clock.minuteOfDay } else { hours }
+        let offset = if case .clock(let clock)? = kind(index + 2), clock.hour <= 14 { clock.minuteOfDay } else { plain }
         guard isMark(index + 1, "+-"), let offset else { return ("UTC", afterZoneNoun(index + 1)) }
         guard let identifier = ZoneNames.fixed(offsetMinutes: isMark(index + 1, "-") ? -offset : offset) else {
             throw .clarify("unknown_zone", "No zone is always that far from UTC; name a city or an IANA zone.")
@@ -58,8 +58,7 @@ extension Reader {
     /// "time", "standard time", "daylight time", "timezone" behind a zone.
     private func afterZoneNoun(_ start: Int) -> Int {
         let index = skipping(start, "standard daylight local summer winter")
-        if isWord(index, "time timezone tz zone") { return skipping(index + 1, "zone") }
-        return start
+        return isWord(index, "time timezone tz zone") ? skipping(index + 1, "zone") : start
     }
 
     /// "London time", "New York time"; a place alone only right behind a time: "9am Tokyo", "9am in Tokyo".

@@ -56,7 +56,10 @@ struct TemporalSignal {
 extension Reader {
     /// The place behind a length of time: "30 minutes", "half an hour", "a week"; not "a second chance".
     func lengthOfTime(_ index: Int) -> Int? {
-        guard let found = amount(index) else { return nil }
+        guard let found = amount(index) else {
+            return number(index) == nil
+                ? nil : after(index + 1, "business days|working days|work days|workdays|weekdays")
+        }
         let isWordToo = isWord(index, "a an") && isWord(index + 1, "second sec minute min quarter")
         return isWordToo && found.next == index + 2 ? nil : found.next
     }

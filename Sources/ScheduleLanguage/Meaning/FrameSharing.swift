@@ -50,7 +50,7 @@ enum FrameSharing {
         let first = frames.first
         let isHabit =
             first?.days.map { $0.habit != .single } ?? false || first?.dayStep?.count == 1
-            || first?.monthDays.map { $0.scope != .unsaid && !$0.isMonthEnd } ?? false
+            || first?.monthDays.map { $0.scope == .everyMonth || $0.scope == .theMonth && !$0.isMonthEnd } ?? false
             // "full on Sunday at 1, incremental Mon-Sat at 1"
             || frames.contains { $0.isBehindComma && $0.days.map { $0.habit != .single && $0.days.count > 2 } ?? false }
         let isTimetable = frames.allSatisfy { $0.days?.habit == .single && $0.moments.isEmpty && $0.dates.isEmpty }

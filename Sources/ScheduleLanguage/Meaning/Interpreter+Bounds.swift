@@ -22,7 +22,10 @@ extension Interpreter {
         if lasting.unit < .day {
             // "every day at 9 for an hour", "stretch for 10 minutes every 2 hours": how long each run takes says
             // nothing about when it runs.
-            guard let step = frame.timeStep, lasting.seconds >= step.seconds else { return }
+            let isDaily = frame.days == nil && frame.monthDays == nil && frame.dayStep ?? .day == .day
+            guard frame.timeStep.map({ lasting.seconds >= $0.seconds }) ?? (isDaily && lasting.seconds > 86_400) else {
+                return
+            }
             guard frame.windows.isEmpty, frame.start == nil else {
                 throw .clarify("ambiguous_end", "Does that stretch come once or every day? Say from when to when.")
             }

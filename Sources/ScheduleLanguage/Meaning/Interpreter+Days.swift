@@ -87,6 +87,7 @@ extension Interpreter {
 
     /// "every 3 days", "weekly", "every 2 months" with what else was said about days.
     private mutating func add(_ step: Amount, to days: inout DayPattern) throws(Refusal) {
+        if step.unit == .year ? days.months == nil : step.unit >= .month { try checkWhichWeek(days) }
         switch step.unit {
         case .day: try addDays(step.count, to: &days)
         case .week:
@@ -96,23 +97,17 @@ extension Interpreter {
             let start = try startDate()
             if start == nil { notes.append("no day was said: Monday is assumed") }
             days.weekdays = [start?.weekday ?? 1]
-        case .month:
-            try checkWhichWeek(days)
-            if step.count > 1 { days.months = try months(every: step.count, among: days.months) }
-            try addDefaultDay(to: &days)
+        case .month where step.count > 1: days.months = try months(every: step.count, among: days.months)
         case .quarter:
-            guard step.count == 1 || step.count == 2 else { throw .inexact("every \(step.count) quarters") }
-            try checkWhichWeek(days)
+            guard step.count <= 2 else { throw .inexact("every \(step.count) quarters") }
             let isAtEnd = step.count == 1 && days.monthDays.contains(where: \.isFromEnd)
             days.months = try months(every: 3 * step.count, among: days.months ?? (isAtEnd ? [3] : nil))
-            try addDefaultDay(to: &days)
         case .year:
             guard step.count == 1 else { throw .inexact("every \(step.count) years") }
-            if days.months == nil { try checkWhichWeek(days) }
             if days.months == nil { days.months = [try startDate()?.month ?? 1] }
-            try addDefaultDay(to: &days)
-        case .second, .minute, .hour: break
+        default: break
         }
+        if step.unit >= .month { try addDefaultDay(to: &days) }
     }
 
     /// "monthly on Mondays": the first, the last or all of them? "every Monday of every month" are all.

@@ -82,7 +82,7 @@ extension Interpreter {
         }
         for clock in exception.times {
             let settled = try ClockReading.alone(clock)
-            let length = frame.timeStep?.unit == .minute && settled.minute == 0 ? 60 : 1
+            let length = frame.timeStep != nil && settled.minute == 0 ? 60 : 1
             minutes = minutes.subtracting(.range(from: settled.minuteOfDay, to: (settled.minuteOfDay + length) % 1440))
         }
     }

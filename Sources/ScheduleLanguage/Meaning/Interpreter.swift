@@ -179,7 +179,7 @@ struct Interpreter {
     private func timesRecur() throws(Refusal) -> Bool {
         guard !frame.times.isEmpty || !frame.dayParts.isEmpty else { throw .noTime }
         // "at 3pm for 90 minutes" is the length of one run.
-        let isBounded = frame.end != nil || frame.lasting.map { $0.unit >= .day } == true
+        let isBounded = frame.end != nil || frame.lasting?.seconds ?? 0 >= 86_400
         switch utterance.verb {
         case .none:
             if !utterance.hasObject || isBounded { return true }

@@ -70,27 +70,27 @@ struct MomentCalendar {
         case .endOf(.week, let ahead): return start(of: .week, ahead: ahead).adding(days: 4)
         case .endOf(let unit, let ahead): return start(of: unit, ahead: ahead + 1).adding(days: -1)
         case .shifted(let base, let amount):
-            return try moved(base) { date throws(Refusal) in try adding(amount, to: date) }
+            // When the day before a date has passed, it is the day before that date next time.
+            let later: Int64 = if case .inMonth = base { 28 } else { 365 }
+            return try moved(base, seenIn: [-14, 0, later]) { date throws(Refusal) in try adding(amount, to: date) }
         case .counted(let count, let weekdays, let base):
-            return try moved(base) { date in
+            return try moved(base, seenIn: [-14, 0]) { date in
                 let days = (1...).lazy.map { date.adding(days: $0 * count.signum()) }
                 return Array(days.filter { weekdays.contains($0.weekday) }.prefix(abs(count))).last ?? date
             }
         }
     }
 
-    /// A day counted from another. A date without a year is taken in the first year that gives a day to come: on 26
-    /// December, "the Monday after Christmas" is less than a week away.
-    private func moved(_ base: DayReference, by move: (CivilDate) throws(Refusal) -> CivilDate) throws(Refusal)
-        -> CivilDate
+    /// A day counted from another. A base that comes every month or year is looked for from each of the `offsets`, in days
+    /// from now, until the result is to come: on 26 December, "the Monday after Christmas" is less than a week away.
+    private func moved(_ base: DayReference, seenIn offsets: [Int64], by move: (CivilDate) throws(Refusal) -> CivilDate)
+        throws(Refusal) -> CivilDate
     {
-        let next = try date(of: base, minute: nil)
-        guard case .date(let day) = base, day.year == nil else { return try move(next) }
-        for date in (next.year - 1...next.year + 1).compactMap(day.date) {
-            let result = try move(date)
-            if result >= today, result != next { return result }
+        for days in offsets where base.comesAgain {
+            let result = try move(MomentCalendar(now: now + .days(days), zone: zone).date(of: base, minute: nil))
+            if result >= today { return result }
         }
-        return try move(next)
+        return try move(date(of: base, minute: nil))
     }
 
     private func isOver(_ date: CivilDate, _ minute: Int?) -> Bool {

@@ -12,29 +12,36 @@ extension Tokenizer {
             index = has("-/.", at: part.end) && byte(part.end) == byte(parts[0].end) ? part.end + 1 : part.end
         }
         guard let first = parts.first, let last = parts.last else { return false }
-        let isExpected = parts.count > 1 && isDateExpected(upTo: last.end)
         let (isDotted, isSlashed) = (has(".", at: first.end), has("/", at: first.end))
         let middle = parts[parts.count / 2].value
-        if order == "ddd", last.count == 2, isSlashed || isExpected { order = "ddy" }
+        // Within a sentence `2026.3.1` is a version, `MAR-12` a ticket and `Oct-31-2026.csv` a file.
+        let isAlone =
+            tokens.isEmpty && (last.end == letters.count || has(" ", at: last.end) && byte(last.end + 1).isDigit)
+        if first.count == 0, !isSpaced(at) || has("_.", at: last.end) && !isBoundary(last.end + 1) { return false }
+        if order == "ddd", last.count == 2, isSlashed || isAlone { order = "ddy" }
         let kind: Token.Kind
         switch order {
         case "w":
             let (year, month, day) = (first.value / 10_000, first.value / 100 % 100, first.value % 100)
             guard (1900...2199).contains(year), (1...12).contains(month), (1...31).contains(day) else { return false }
             kind = .date(year: year, month: month, day: day)
-        case "ydd" where !isDotted || isExpected, "ymd":
+        case "ymd",
+            "ydd" where !isDotted || isAlone:
             let date = CalendarDay(month: middle, day: last.value, year: first.value)
             if has("t", at: last.end), readTimestamp(last.end + 1, on: date) { return true }
             kind = .date(year: first.value, month: middle, day: last.value)
         case "mdy": kind = .date(year: last.year, month: first.value, day: middle)
-        case "dmd" where last.count == 2, "ddy" where isDotted, "dmy":
+        case "dmy",
+            "dmd" where last.count == 2, "ddy" where isDotted:
             kind = .date(year: last.year, month: middle, day: first.value)
-        case "dd" where isSlashed, "ddy": kind = .slashed(first.value, middle, year: parts.count == 3 ? last.year : nil)
+        case "ddy",
+            "dd" where isSlashed:
+            kind = .slashed(first.value, middle, year: parts.count == 3 ? last.year : nil)
         case "dd" where isDotted: return readDottedDay(first, last)
         // Of `4-Mar` and `April14` only the first part is taken; the rule for dates reads on.
-        case "dm", "dmd", "md", "mdd", "mdm":
-            guard isBoundary(last.end), !has("_", at: last.end), first.count > 0 || isExpected || first.end > at + 4
-            else { return false }
+        case "dm", "dmd",
+            "md" where isAlone || first.end > at + 4:
+            guard isBoundary(last.end) else { return false }
             add(first.count > 0 ? .ordinal(first.value) : .word, at..<first.end)
             if has("-/.", at: at) { at += 1 }
             return true
@@ -61,15 +68,6 @@ extension Tokenizer {
         add(.word, day.end + 1..<stop, text: EnglishNames.monthNames[month.value - 1].lowercased())
         at = stop + 1
         return true
-    }
-
-    /// Whether a date is likely up to that place: elsewhere `2026.3.1` is a version and `MAR-12` a ticket.
-    private func isDateExpected(upTo stop: Int) -> Bool {
-        guard !has(".", at: stop) || isBoundary(stop + 1) else { return false }
-        guard let before = tokens.last?.text else {
-            return stop + 1 >= letters.count || byte(stop + 1).isDigit || text(stop..<stop + 4) == " at "
-        }
-        return ["on", "until", "starting"].contains(before) || Lexicon.weekday(before) != nil
     }
 
     /// `06:30`, `06:30:15.123Z`, `06:30+02:00`

@@ -48,8 +48,6 @@ extension Tokenizer {
                 // Without am or pm the rules decide what `5.30` is.
                 return false
             }
-        // "at 17-59" cannot be a range of hours.
-        case "-" where (25...59).contains(minute.value) && tokens.last?.text == "at" && isBoundary(stop): break
         // `1h30` is left to the rules as an amount.
         case "h" where minute.value < 60 && isBoundary(stop):
             if hour.count == 2 { clock.reading = .exact }

@@ -51,9 +51,7 @@ struct Tokenizer {
 
     /// Where the run of bytes that satisfy the condition ends.
     func end(from start: Int, while condition: (UInt8) -> Bool) -> Int {
-        var index = start
-        while index < letters.count, condition(letters[index].byte) { index += 1 }
-        return index
+        (min(start, letters.count)..<letters.count).first { !condition(letters[$0].byte) } ?? max(start, letters.count)
     }
 
     func text(_ range: Range<Int>) -> String {
@@ -69,7 +67,7 @@ struct Tokenizer {
         at = range.upperBound
     }
 
-    private func isSpaced(_ index: Int) -> Bool { index == 0 || letters[index - 1].byte == .space }
+    func isSpaced(_ index: Int) -> Bool { index == 0 || letters[index - 1].byte == .space }
 
     /// Whether a word, number or mark can end before that place.
     func isBoundary(_ index: Int) -> Bool { !byte(index).isWordPart }
@@ -161,7 +159,7 @@ struct Tokenizer {
         case "@" where isName: add(.opaque, at..<end(from: at + 1) { $0.isWordPart || "-_.".utf8.contains($0) })
         case "@": add(.word, at..<at + 1, text: "at")
         // "+2h", "now + 2 hours"
-        case "+" where tokens.allSatisfy { $0.text == "now" }:
+        case "+" where tokens.isEmpty ? self.byte(at + 1).isDigit : tokens.count == 1 && tokens[0].text == "now":
             tokens = []
             add(.word, at..<at + 1, text: "in")
         case "+" where isSpaced(at) && offset(at: at) != nil && followsTime: readOffset()

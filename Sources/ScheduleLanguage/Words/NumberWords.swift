@@ -2,19 +2,18 @@
 enum NumberWords {
     static func merged(_ tokens: [Token]) -> [Token] {
         var result: [Token] = []
+        result.reserveCapacity(tokens.count)
         var index = 0
         while index < tokens.count {
             var token = tokens[index]
-            let (kind, next) = number(in: tokens, at: index) ?? (token.kind, index + 1)
-            token.kind = kind
-            token.source = token.source.lowerBound..<tokens[next - 1].source.upperBound
-            if next > index + 1 { token.text = tokens[index..<next].map(\.text).joined(separator: " ") }
-            // "at seventeen hundred" is `1700`.
-            if token.text.hasSuffix(" hundred"), result.last?.text == "at", case .number(let value) = kind {
-                token.text = "\(value)"
+            let found = token.kind == .word ? number(in: tokens, at: index) : nil
+            if let (kind, next) = found {
+                token.kind = kind
+                token.text = tokens[index..<next].map(\.text).joined(separator: " ")
+                token.source = token.source.lowerBound..<tokens[next - 1].source.upperBound
             }
+            index = found?.next ?? index + 1
             result.append(token)
-            index = next
         }
         return result
     }
@@ -31,13 +30,6 @@ enum NumberWords {
             let hour = Lexicon.numbers[word(index + 1)], (0...9).contains(hour)
         {
             return (.clock(WrittenClock(hour: hour)), index + 3)
-        }
-        // "a hundred", "two hundred and fifty"
-        if word(index + 1) == "hundred", let hundreds = first == "a" ? 1 : Lexicon.numbers[first] {
-            let place = word(index + 2) == "and" ? index + 3 : index + 2
-            let rest = hundreds < 10 && word(place + 1) != "hundred" ? number(in: tokens, at: place) : nil
-            guard case (.number(let rest), let next)? = rest else { return (.number(100 * hundreds), index + 2) }
-            return (.number(100 * hundreds + rest), next)
         }
         guard let value = Lexicon.numbers[first] else { return nil }
         if value >= 20, value % 10 == 0 {

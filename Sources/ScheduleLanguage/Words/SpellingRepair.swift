@@ -17,10 +17,12 @@ enum SpellingRepair {
                 (result[index].kind, result[index].text) = (.word, "to")
             } else if let full = shorthands[word], full != "until" || !articles.contains(before?.text ?? "") {
                 (result[index].kind, result[index].text) = (.word, full)
-            } else if word == "p" || word == "a" && next == nil,
+            } else if ["a", "p"].contains(word), tokens[(index + 1)...].allSatisfy({ $0.text == "." }),
                 before?.isClock == true
-                    || before?.isNumber == true && (index < 2 || beforeHour.contains(tokens[index - 2].text))
+                    || before?.isNumber == true && index > 1
+                        && ["at", "today", "tomorrow"].contains(tokens[index - 2].text)
             {
+                // "at 5 p"
                 result[index].text += "m"
             } else if token.kind != .word {
                 continue
@@ -36,8 +38,6 @@ enum SpellingRepair {
 
     /// "remind me tomorrow 2 buy milk"
     private static let beforeTo = WordSet("me us am pm tomorrow today tonight morning afternoon evening")
-    /// "at 5 p"
-    private static let beforeHour = WordSet("at today tomorrow")
     /// "open the till": a thing.
     private static let articles = WordSet("the a my our their")
 
