@@ -1,17 +1,19 @@
 /// Minutes, hours, days and months that are selected by their numbers.
 extension Reader {
     /// As cron tools describe a field: "every fifth minute from 30 through 59", "past hours 2 and 4", "on every day of
-    /// month from 1 through 10".
-    func cronField(_ start: Int, isListed: Bool) -> KindsFound? {
+    /// month from 1 through 10". `listed` is the fragment that this one follows in a list.
+    func cronField(_ start: Int, listed: Fragment.Kind?) -> KindsFound? {
         let isPast = word(start) == "past" && (unit(start - 1) == .minute || number(start - 1) != nil)
+        let isHours = isPast || listed?.isWindow == true && (0..<24).contains { listed == .window(.hour($0)) }
         let index = isPast ? start + 1 : skipping(start, "at on")
         let (step, place) = ordinal(index + 1).map { ($0, index + 2) } ?? (1, skipping(index, "every"))
         guard let unit = unit(place), let next = after(place, "day of month|minute|hour|hours"),
-            let all = [.minute: 0...59, .hour: 0...23, .day: 1...31][unit], (unit == .hour) == isPast
+            let all = [.minute: 0...59, .hour: 0...23, .day: 1...31][unit], (unit == .hour) == isHours
         else { return nil }
         var found = numbers(next)
         if word(index) == "every" {
-            let isWhole = unit == .hour || unit == .minute && (isListed || after(next, "and minute") != nil)
+            let isWhole =
+                unit == .hour || unit == .minute && (listed?.isMinutes == true || after(next, "and minute") != nil)
             found =
                 word(next) == "from" && word(next + 2) == "through"
                 ? numbers(next + 1) : (isWhole ? Array(all) : [], next)

@@ -55,7 +55,7 @@ extension Reader {
         "fathers day": floating(.behind(0, nth: 3, weekday: 0, month: 6)),
         "memorial day": floating(.behind(0, nth: -1, weekday: 1, month: 5)),
         "labor day|labour day": floating(.behind(0, nth: 1, weekday: 1, month: 9)),
-        "columbus day": floating(.behind(0, nth: 2, weekday: 1, month: 10)),
+        "columbus day|canadian thanksgiving": floating(.behind(0, nth: 2, weekday: 1, month: 10)),
         "mlk day|martin luther king day": floating(.behind(0, nth: 3, weekday: 1, month: 1)),
         "presidents day|washingtons birthday": floating(.behind(0, nth: 3, weekday: 1, month: 2)),
     ])

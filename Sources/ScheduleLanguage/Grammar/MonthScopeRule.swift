@@ -61,10 +61,8 @@ extension Reader {
         let single = periodStart(skipping(index, "single"))
         if let scope = scope(single, month: .everyMonth) { return (scope, single + 1) }
         if let months = monthList(single), !isDayNumber(months.next) { return (.months(months.months), months.next) }
-        let isMonth = unit(index + 1) == .month
-        if isWord(index, "other second alternate"), isMonth { return (.everyMonths(2), index + 2) }
-        if let value = ordinal(index) ?? number(index), value > 1, isMonth { return (.everyMonths(value), index + 2) }
-        return nil
+        let step = isWord(index, "other alternate") ? 2 : ordinal(index) ?? number(index) ?? 0
+        return step > 1 && unit(index + 1) == .month ? (.everyMonths(step), index + 2) : nil
     }
 
     private func isDayNumber(_ index: Int) -> Bool {

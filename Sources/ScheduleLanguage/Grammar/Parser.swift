@@ -196,12 +196,11 @@ struct Parser {
         if let found = try reader.except(i) { return ([.except(found.exception)], found.next) }
         // Most rules read several words, so a word before a comma need not be shown to them.
         let goesOn = !reader.isWord(i) || !reader.isMark(i + 1, ",")
-        let isListed =
-            fragments.last.map { $0.kind.isMinutes && reader.listSeparator($0.range.upperBound) == i } ?? false
-        if goesOn, let found = reader.minutesOfHour(i, isListed: isListed) {
+        let listed = fragments.last.flatMap { reader.listSeparator($0.range.upperBound) == i ? $0.kind : nil }
+        if goesOn, let found = reader.minutesOfHour(i, isListed: listed?.isMinutes == true) {
             return ([.minutes(found.minutes)], found.next)
         }
-        if let found = reader.cronField(i, isListed: isListed) { return found }
+        if let found = reader.cronField(i, listed: listed) { return found }
         if goesOn, let found = reader.parityRule(i) {
             // "every 2 hours, on the odd hours"
             let isStepped = fragments.contains { $0.kind.isStep && $0.kind.isTime }

@@ -114,12 +114,12 @@ extension Interpreter {
         // "every 20 minutes from 9:10": the first run is at the time said.
         let isWindowed = minutes < 60 && frame.windows.first?.from != nil
         let first = (isWindowed ? nil : frame.minutes.first) ?? windowStart?.minuteOfDay ?? 0
-        // "every 3 minutes, minutes 0 through 20"
-        if let last = frame.minutes.last, frame.minutes.count > minutes,
-            last - frame.minutes[0] == frame.minutes.count - 1
+        // "every 3 minutes, minutes 0 through 20", "every minute starting at 5 past"
+        if let from = frame.minutes.first, frame.minutes.count >= minutes,
+            frame.minutes.elementsEqual(from..<from + frame.minutes.count)
         {
-            return MinutesOfDay(
-                (0..<24).flatMap { stride(from: $0 * 60 + frame.minutes[0], through: $0 * 60 + last, by: minutes) })
+            let past = stride(from: from, to: frame.minutes.count > 1 ? from + frame.minutes.count : 60, by: minutes)
+            return MinutesOfDay((0..<24).flatMap { hour in past.map { hour * 60 + $0 } })
         }
         guard frame.minutes.allSatisfy({ ($0 - frame.minutes[0]) % minutes == 0 }) else { throw .twoTimes }
         return MinutesOfDay(stride(from: first % minutes, to: 1440, by: minutes))

@@ -145,7 +145,8 @@ struct Interpreter {
             if days.isMonthEnd, days.isNamed, !days.isEvery { return isOfJob }
             return !days.isMonthEnd || days.isEvery || frame.dayStep != nil
         case .months(let months):
-            return days.isEvery || months.count > 1 || utterance.verb == .job || isOfJob && frame.hasTime
+            let isRule = isOfJob && frame.hasTime && !utterance.reader.mentions("beginning start middle end")
+            return days.isEvery || months.count > 1 || utterance.verb == .job || isRule
         case .unsaid:
             if days.isEvery || frame.months != nil || frame.start?.day != nil { return true }
             guard days.days.count > 1 else { return false }

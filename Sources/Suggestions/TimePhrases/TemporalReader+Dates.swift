@@ -114,4 +114,4 @@ extension TemporalReader {
         return Day(date: today, problem: "\(written) is not a valid date")
     }
 
-    }
+}
