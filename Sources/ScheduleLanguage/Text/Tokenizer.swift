@@ -179,7 +179,7 @@ struct Tokenizer {
     /// `@daily`, `@noon`: the sign adds nothing to the word.
     private var isMacro: Bool {
         let word = text(at + 1..<end(from: at + 1, while: \.isWordLetter))
-        return Lexicon.frequency(word) != nil || Lexicon.clockWord(word) != nil
+        return Lexicon.frequency(word) != nil || Lexicon.clockWord(word) != nil || word == "midnite"
     }
 
     /// Quoted text means nothing here; a quote that never closes is a slip and is left out.
