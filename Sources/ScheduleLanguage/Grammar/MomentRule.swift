@@ -80,10 +80,8 @@ extension Reader {
 
     /// "end of the week", "start of next month", "end of the year"; ends and starts of "every" period are no moments.
     private func edge(_ index: Int) throws(Refusal) -> MomentFound? {
-        let short: TimeUnit? = ["eow": .week, "eom": .month, "eoq": .quarter, "eoy": .year][word(index)]
-        if let short, index == 0 || isWord(index - 1, "by at until"), endsPhrase(index + 1), !comesEvery(short) {
-            return (.endOf(short, ahead: 0), index + 1)
-        }
+        let short = index == 0 || isWord(index - 1, "by at until") ? Lexicon.periodEnds[word(index)] : nil
+        if let short, endsPhrase(index + 1), !comesEvery(short) { return (.endOf(short, ahead: 0), index + 1) }
         guard let edge = after(index, "end of|start of|beginning of") else { return nil }
         var place = skipping(edge, "the")
         let ahead = isWord(place, "next following") ? 1 : 0
@@ -231,10 +229,9 @@ extension Reader {
             let place = skipping(skipping(isMark(next, ",") ? next + 1 : next, "on"), "the")
             return weekday(place).flatMap { $0.isPlural ? nil : (.inWeek(weekday: $0.day, ahead: 2), place + 1) }
         }
-        let ahead =
-            after(index, "next next") != nil
-            ? 2 : isWord(index + 1, "coming upcoming") ? nil : ["this": 0, "next": 1][word(index)]
         let isModified = isWord(index, "next this coming upcoming following")
+        let isCounted = isWord(index, "this next") && !isWord(index + 1, "coming upcoming")
+        let ahead = !isCounted ? nil : word(index) == "this" ? 0 : word(index + 1) == "next" ? 2 : 1
         if isModified { index = ahead == 2 ? index + 2 : skipping(index + 1, "coming upcoming") }
         guard let day = weekday(index), !day.isPlural else { return nil }
         let next = afterName(index)

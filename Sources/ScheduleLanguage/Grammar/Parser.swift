@@ -264,8 +264,8 @@ struct Parser {
         if let found = try reader.momentList(i) { return ([.moments(found.days)], found.next) }
         if let found = try reader.monthDays(i) { return monthDays(found) }
         // "waiting for 5 *business days*" is a length.
-        let isCounted = reader.lengthOfTime(i - 1) != nil && !isRead(i - 1)
-        if isCounted, reader.word(i - 2) == "for", reader.dayGroup(i) != nil { throw .unread(reader, i - 2..<i + 1) }
+        let isCounted = reader.dayGroup(i) != nil && reader.lengthOfTime(i - 1) != nil && !isRead(i - 1)
+        if isCounted, reader.word(i - 2) == "for" { throw .unread(reader, i - 2..<i + 1) }
         if !isCounted, let found = reader.namedDays(i) { return found }
         if let found = reader.monthNames(i) { return ([.months(found.names)], found.next) }
         let followsDay =

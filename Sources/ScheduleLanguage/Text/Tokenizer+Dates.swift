@@ -7,7 +7,7 @@ extension Tokenizer {
         var (order, parts): (String, [Digits]) = ("", [])
         var index = at
         while parts.count < 3, let part = digits(index) ?? monthName(index) {
-            order += [0: "m", 1: "d", 2: "d", 4: "y", 8: "w"][part.count] ?? "?"
+            order += part.count == 0 ? "m" : part.count <= 2 ? "d" : part.count == 4 ? "y" : part.count == 8 ? "w" : "?"
             parts.append(part)
             index = has("-/.", at: part.end) && byte(part.end) == byte(parts[0].end) ? part.end + 1 : part.end
         }

@@ -41,6 +41,7 @@ enum Lexicon {
         "s": .second, "m": .minute, "h": .hour, "d": .day, "w": .week, "mo": .month, "mos": .month, "y": .year,
     ]
 
+    static let periodEnds: [String: TimeUnit] = ["eow": .week, "eom": .month, "eoq": .quarter, "eoy": .year]
     static let numbers = EnglishNames.numbers.merging(["zero": 0, "fourty": 40, "dozen": 12]) { $1 }
 
     static let dayParts = [String: DayPart](names: [
