@@ -268,8 +268,8 @@ struct Parser {
         if isCounted, reader.word(i - 2) == "for" { throw .unread(reader, i - 2..<i + 1) }
         if !isCounted, let found = reader.namedDays(i) { return found }
         if let found = reader.monthNames(i) { return ([.months(found.names)], found.next) }
-        let followsDay =
-            fragments.last.map { $0.range.upperBound == i && $0.kind.isDay } == true && reader.unit(i - 1) == nil
+        let last = fragments.last.flatMap { $0.range.upperBound == i ? $0.kind : nil }
+        let followsDay = (last?.isDay == true || last?.singleDay != nil) && reader.unit(i - 1) == nil
         if let found = try reader.dayPart(i, followsDay: followsDay) {
             // "on Monday mornings at 7 and evenings at 6"
             let isOfDays = found.kinds.count > 1 && fragments.contains(where: \.kind.isDaysOfWeek)
