@@ -6,16 +6,18 @@ enum CivilCalendar {
     static func date(of day: MonthDay, month: Int, year: Int) -> CivilDate? {
         let last = CivilDate.daysInMonth(month, year: year)
         guard let first = CivilDate(year: year, month: month, day: 1) else { return nil }
-        func days(on weekdays: Set<Int>) -> [CivilDate] {
-            (0..<last).map(first.adding(days:)).filter { weekdays.contains($0.weekday) }
+        func days(on weekdays: Set<Int>) -> [Int] {
+            (1...last).filter { [start = first.weekday] in weekdays.contains((start + $0 - 1) % 7) }
         }
-        switch day {
-        case .day(let number): return CivilDate(year: year, month: month, day: number)
-        case .fromEnd(let distance): return CivilDate(year: year, month: month, day: last - distance)
-        case .nth(let rank, let weekdays):
-            return rank > 0 ? days(on: weekdays).dropFirst(rank - 1).first : days(on: weekdays).dropLast(-rank - 1).last
-        case .nearestWeekday(let number):
-            return days(on: Reader.weekdayNumbers).min { abs($0.day - number) < abs($1.day - number) }
-        }
+        let number: Int? =
+            switch day {
+            case .day(let number): number
+            case .fromEnd(let distance): last - distance
+            case .nth(let rank, let weekdays) where rank > 0: days(on: weekdays).dropFirst(rank - 1).first
+            case .nth(let rank, let weekdays): days(on: weekdays).dropLast(-rank - 1).last
+            case .nearestWeekday(let number):
+                days(on: Reader.weekdayNumbers).min { abs($0 - number) < abs($1 - number) }
+            }
+        return number.flatMap { CivilDate(year: year, month: month, day: $0) }
     }
 }

@@ -5,20 +5,19 @@ enum DateList {
     /// The dates of a pattern from a day on, at most so many; bounded in years.
     static func dates(_ days: DayPattern, from first: CivilDate, through last: CivilDate?, limit: Int) -> [CivilDate] {
         var result: [CivilDate] = []
-        for months in 0..<12 * (days.dates.isEmpty ? 60 : 120) where result.count < limit {
-            let month = first.adding(days: 1 - first.day).adding(months: months)
-            if let last, month > last { break }
-            result += inMonth(days, year: month.year, month: month.month).filter { $0 >= first && $0 <= last ?? $0 }
+        let lastYear = min(last?.year ?? .max, first.year + (days.dates.isEmpty ? 60 : 120))
+        for year in stride(from: first.year, through: lastYear, by: 1) where result.count < limit {
+            result += dates(days, in: year).filter { $0 >= first && $0 <= last ?? $0 }
         }
         return Array(result.prefix(limit))
     }
 
-    private static func inMonth(_ days: DayPattern, year: Int, month: Int) -> [CivilDate] {
-        if let months = days.months, !months.contains(month) { return [] }
+    private static func dates(_ days: DayPattern, in year: Int) -> [CivilDate] {
+        let months = days.months ?? Set(1...12)
         let found =
-            days.monthDays.compactMap { CivilCalendar.date(of: $0, month: month, year: year) }
+            days.monthDays.flatMap { day in months.compactMap { CivilCalendar.date(of: day, month: $0, year: year) } }
             + days.dates.compactMap { $0.date(year: year) }
-        return Set(found).filter { $0.month == month && days.weekdays?.contains($0.weekday) != false }.sorted()
+        return Set(found).filter { months.contains($0.month) && days.weekdays?.contains($0.weekday) != false }.sorted()
     }
 
     /// A cron's day of the month and months, with the dates between which it is exact.
