@@ -37,6 +37,12 @@ import Testing
         #expect(job.subject == "Send weekly reports")
     }
 
+    @Test(arguments: ["every day at 9:00:30", "tomorrow at 9:00:30"])
+    func secondsThatAreLeftOutAreReported(prompt: String) throws {
+        let job = try onlyJob(request(prompt))
+        #expect(job.metadata == [.init(key: "approximation", value: "approximate: the seconds are left out")])
+    }
+
     @Test func defaultsHoldWithoutLists() throws {
         let job = try onlyJob(request("Remind me to stretch every hour"))
         #expect(job.kind == .reminder && job.delivery == .email && job.channel == "primary" && job.recipients.isEmpty)

@@ -72,6 +72,17 @@ import Testing
         }
     }
 
+    /// The word may mean "only" or "except", and the two schedules have no run in common.
+    @Test(arguments: ["every day at 6am", "every hour", "every 15 minutes", "daily at noon"])
+    func anUnknownWordBeforeDaysNeverSelectsThem(schedule: String) {
+        for days in ["weekends", "Mondays", "on Fridays", "in August", "Mon-Wed"] {
+            for joint in [" ", ", ", " and "] {
+                let prompt = "\(schedule)\(joint)blorzim \(days)"
+                #expect(reading(prompt) == "clarify", "\(prompt)")
+            }
+        }
+    }
+
     @Test(arguments: [
         "unless it is Sunday", "provided it is a weekday", "if it is December", "unless today is the 1st",
         "if the build passed in the last hour and it is Monday", "unless yesterday was a holiday",

@@ -72,13 +72,12 @@ struct Generator {
         guard frames.count <= 12 else {
             throw .clarify("too_many_schedules", "A prompt can have at most 12 schedules.")
         }
+        let asker = MomentCalendar(now: request.now, zone: request.zone)
         var schedules: [Schedule] = []
         for frame in frames where !frame.isEmpty {
-            guard let zone = frame.zone.map({ Zone(identifier: $0) }) ?? request.zone else {
-                throw .clarify("unknown_zone", "That time zone is not known.")
-            }
-            var interpreter = Interpreter(
-                frame: frame, utterance: utterance, now: request.now, zone: zone, askerZone: request.zone)
+            guard let zone = frame.zone.map({ Zone(identifier: $0) }) ?? request.zone else { throw .unknownZone }
+            let calendar = MomentCalendar(now: request.now, zone: zone)
+            var interpreter = Interpreter(frame: frame, utterance: utterance, calendar: calendar, asker: asker)
             schedules.append(try interpreter.schedule())
         }
         if schedules.contains(where: { $0.notes.contains { $0.hasPrefix("no day was said") } }),

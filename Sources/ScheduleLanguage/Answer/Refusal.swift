@@ -66,6 +66,8 @@ extension Refusal {
         "once_or_repeating", "Is that once or recurring? The prompt says both.")
     static let otherWeekday = Refusal.clarify(
         "weekday_does_not_match", "That date is not the day of the week that was named.")
+    static let unknownZone = Refusal.clarify(
+        "unknown_zone", "Which time zone is that? Name a large city or an IANA zone such as Asia/Tokyo.")
     static let twoDays = Refusal.clarify("two_days", "Different days were given; which ones are meant?")
     static let twoTimes = Refusal.clarify("two_times", "Two times were given; which one is meant?")
     static let twoIntervals = Refusal.clarify("two_intervals", "Two intervals were given; which one is meant?")

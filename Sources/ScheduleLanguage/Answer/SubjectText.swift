@@ -47,9 +47,7 @@ extension Wording {
         for word in ["and ", "then ", "please "] where result.lowercased().hasPrefix(word) {
             result = result.dropFirst(word.count)
         }
-        if ["and", "then", "please", "at", "on", "the", "a", "to", "in", "of", "( )"].contains(result.lowercased()) {
-            return ""
-        }
-        return String(result)
+        let joints = ["and", "then", "please", "at", "on", "the", "a", "to", "in", "of", "( )"]
+        return joints.contains(result.lowercased()) ? "" : String(result)
     }
 }

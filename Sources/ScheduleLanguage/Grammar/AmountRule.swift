@@ -30,8 +30,6 @@ extension Reader {
 
     private func amountPart(_ start: Int) -> AmountFound? {
         if case .amount(let amounts)? = kind(start) { return (amounts, start + 1) }
-        // Any other amount has a second word.
-        if isMark(start + 1), !isMark(start + 1, "-") { return nil }
         if let found = partOfUnit(start) { return found }
         var index = start
         var thousandths: Int

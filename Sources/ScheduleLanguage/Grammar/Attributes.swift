@@ -25,7 +25,8 @@ struct Attributes {
             guard
                 isSaid
                     || !weak.contains(where: {
-                        $0.kind.isClock && !(0..<$0.range.lowerBound).contains(where: reader.beginsComment)
+                        $0.kind.isTime && !$0.kind.isElapsed
+                            && !(0..<$0.range.lowerBound).contains(where: reader.beginsComment)
                     })
             else {
                 throw .clarify("time_not_said", "At what time? The prompt only names a time of something else.")

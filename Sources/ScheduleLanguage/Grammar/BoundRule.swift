@@ -36,7 +36,9 @@ extension Reader {
         } else if let day = try boundDay(index) {
             point.day = day.day
             index = day.next
-            if clock != nil, let found = partOfDay(index) { (part, index) = (found, index + 1) }
+            // "every day until Friday evening" includes Friday.
+            let isLate = isEnd && !repeatsWithinDay && isWord(index, "evening night")
+            if clock != nil || isLate, let found = partOfDay(index) { (part, index) = (found, index + 1) }
             if clock == nil, isWord(index, "at") || isClockToken(index) || clockWord(index) != nil,
                 let found = try self.clock(skipping(index, "at"), allowsBareHour: true)
             {
@@ -54,9 +56,10 @@ extension Reader {
         return (point, index)
     }
 
-    /// "until 2027" names a year; "until 2030" and "until 2059" may name a time.
+    /// "until 2027" names a year; in "every hour until 2030", a round number or one before the hour names a time.
     private func isBoundYear(_ index: Int) -> Bool {
-        isYear(index) && number(index).map { $0 % 5 != 0 && $0 != 2059 } == true
+        let isDaily = isWord(index - 1, "until through") && !repeatsWithinDay && !mentions("hour")
+        return isYear(index) && (isDaily || number(index).map { $0 % 5 != 0 && $0 != 2059 } == true)
     }
 
     func isClockToken(_ index: Int) -> Bool { tokens.indices.contains(index) && tokens[index].isClock }

@@ -9,8 +9,7 @@ extension Reader {
     func clock(_ start: Int, allowsBareHour: Bool) throws(Refusal) -> ClockFound? {
         let index = skipping(start, "exactly precisely promptly sharp")
         guard var found = try clockCore(index, allowsBareHour: allowsBareHour) else { return nil }
-        if isWord(found.next, "o'clock sharp") { found.next += 1 }
-        if let next = after(found.next, "on the dot") { found.next = next }
+        found.next = after(found.next, "o'clock|sharp|on the dot") ?? found.next
         if let isAfternoon = meridiem(found.next), found.clock.reading != .exact || !found.clock.hasMeridiem {
             found = (ClockReading.applying(isAfternoon: isAfternoon, to: found.clock), found.next + 1)
         }

@@ -47,7 +47,7 @@ extension Reader {
             return ([try checked(CalendarDay(month: month, day: day, year: year))], index + 1)
         case .slashed(let first, let second, let year)? where amount(index) == nil:
             return try slashedDate(first, second, year).map { ([$0], index + 1) }
-        case .word?:
+        case .word? where ordinal(index) == nil:
             let index = skipping(index, "next this")
             if let holiday = holiday(index) {
                 let year = year(holiday.next)
@@ -56,14 +56,13 @@ extension Reader {
                 return ([day], year?.next ?? holiday.next)
             }
             return try monthFirst(index)
-        case .ordinal?, .number?: return try dayFirst(index)
+        case .word?, .ordinal?, .number?: return try dayFirst(index)
         default: return nil
         }
     }
 
     /// "April 9th", "March 1, 10 and 20", "Oct 12, 2026", "March 1-5".
     private func monthFirst(_ index: Int) throws(Refusal) -> DateItem? {
-        if word(index) == "second" { return try dayFirst(index) }
         guard let month = month(index) else { return nil }
         guard var (numbers, next) = daysOfMonth(isMark(index + 1, "./") ? index + 2 : index + 1) else { return nil }
         // "March 5, 10 and 11 am" lists times after the date.

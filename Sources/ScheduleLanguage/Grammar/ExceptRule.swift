@@ -37,7 +37,9 @@ extension Reader {
         }
         if let found = dayNames(place) {
             exception.days.formUnion(found.names.days)
-            return found.next
+            guard let part = partOfDay(found.next), part != .night else { return found.next }
+            exception.parts.append(part)
+            return found.next + 1
         }
         if let found = monthList(skipping(place, "the month months")) {
             exception.months.formUnion(found.months)

@@ -3,7 +3,7 @@ struct Fragment: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         /// "every 5 minutes", "daily", "each month"
         case step(Amount)
-        /// "every other Tuesday"; only its words matter, no cron says it.
+
         case days(DayNames)
         case monthDays(MonthDays)
         case months(MonthNames)
@@ -272,6 +272,8 @@ struct Exception: Hashable, Sendable {
     var dates: [CalendarDay] = []
     var window: Window?
     var times: [WrittenClock] = []
+    /// "except Sunday morning": all runs of a day must lie there.
+    var parts: [DayPart] = []
 
     var isOfDays: Bool { !days.isEmpty || !months.isEmpty || !monthDays.isEmpty || !dates.isEmpty }
     var isEmpty: Bool { !isOfDays && window == nil && times.isEmpty }

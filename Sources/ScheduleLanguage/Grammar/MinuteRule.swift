@@ -103,7 +103,7 @@ extension Reader {
             return (ordinal(index) ?? number(index)).map { ($0, index + 1) }
         }
         guard let found, case let place = isMark(found.next, "-") ? found.next + 1 : found.next,
-            isWord(place, "minute minutes")
+            isWord(place, "minute minutes"), word(place + 1) != "of" || month(place + 2) == nil
         else { return nil }
         return (found.values, skippingHour(skipping(place + 1, "mark marks"), "of past"))
     }

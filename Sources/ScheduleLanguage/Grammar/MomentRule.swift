@@ -28,9 +28,7 @@ extension Reader {
     /// A day told once. `allowsBareWeekday`: "Friday" alone, as in a bound.
     func moment(_ start: Int, allowsBareWeekday: Bool = false) throws(Refusal) -> MomentFound? {
         let index = skipping(start, "on by")
-        if let found = namedDay(index) { return found }
-        // Of the rest only a day of the week can be a single word.
-        if isWord(index), isMark(index + 1, ","), weekday(index) == nil { return nil }
+        if let found = namedDay(index) { return later(than: found) ?? found }
         if let found = try countedDays(index) { return found }
         if let found = weekdayMoment(index, allowsBare: allowsBareWeekday) { return found }
         return try edge(skipping(skipping(index, "at by"), "the")).or(try countedAmount(index))
@@ -76,6 +74,15 @@ extension Reader {
         // "later today" needs a time to mean something.
         let isVague = word(start) == "later" && word(index + 1) != "at" && !isClockToken(index + 1)
         return word(index) == "today" && !isVague ? (.today, index + 1) : nil
+    }
+
+    /// "Friday week", "tomorrow week", "today + 3 days"
+    private func later(than base: MomentFound) -> MomentFound? {
+        let week = word(base.next) == "week" ? ([Amount(count: 1, unit: .week)], base.next + 1) : nil
+        guard let (amounts, next) = isMark(base.next, "+") ? amount(base.next + 1) : week, connects(next),
+            amounts.allSatisfy({ $0.unit >= .day })
+        else { return nil }
+        return (base.day.shifted(by: amounts), next)
     }
 
     /// "end of the week", "start of next month", "end of the year"; ends and starts of "every" period are no moments.
@@ -225,10 +232,6 @@ extension Reader {
     /// "next Friday", "this Friday", "Monday next week", "the Monday after next".
     private func weekdayMoment(_ start: Int, allowsBare: Bool) -> MomentFound? {
         var index = skipping(start, "the")
-        if let next = after(index, "week after next") {
-            let place = skipping(skipping(isMark(next, ",") ? next + 1 : next, "on"), "the")
-            return weekday(place).flatMap { $0.isPlural ? nil : (.inWeek(weekday: $0.day, ahead: 2), place + 1) }
-        }
         let isModified = isWord(index, "next this coming upcoming following")
         let isCounted = isWord(index, "this next") && !isWord(index + 1, "coming upcoming")
         let ahead = !isCounted ? nil : word(index) == "this" ? 0 : word(index + 1) == "next" ? 2 : 1
@@ -237,10 +240,7 @@ extension Reader {
         let next = afterName(index)
         if let end = after(next, "after next") { return (.inWeek(weekday: day.day, ahead: 2), end) }
         if let ahead = weeksAhead(next) { return (.inWeek(weekday: day.day, ahead: ahead.weeks), ahead.next) }
-        // "Friday week"
-        if !isModified, word(next) == "week", endsPhrase(next + 1) {
-            return (.shifted(.coming(weekday: day.day), Amount(count: 1, unit: .week)), next + 1)
-        }
+        if !isModified, let found = later(than: (.coming(weekday: day.day), next)) { return found }
         if let ahead { return (.inWeek(weekday: day.day, ahead: ahead), next) }
         return isModified || allowsBare ? (.coming(weekday: day.day), next) : nil
     }

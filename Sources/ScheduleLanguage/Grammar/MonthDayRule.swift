@@ -173,7 +173,7 @@ extension Reader {
         guard let value = ordinal(index) ?? plainDay(index) else { return nil }
         var next = index + 1
         if isMark(next, "-") { next += 1 }
-        if isWord(next, "to from") {
+        if isWord(next, value > 1 ? "to from" : "from") {
             let place = skipping(isMark(next + 1, "-") ? next + 2 : next + 1, "the")
             if word(place) == "last" { return (-value, place + 1) }
         }

@@ -105,7 +105,7 @@ extension Reader {
         var next = afterName(start)
         // Bounded: a text of nothing but months is read again from each of them.
         while next < count, next < start + 36 {
-            if let separated = rangeSeparator(next), let to = month(separated), !hasDay(separated) {
+            if let separated = rangeSeparator(next, itemAt: next - 1), let to = month(separated), !hasDay(separated) {
                 months.formUnion((1...12).wrapping(from: last, to: to))
                 (last, next) = (to, afterName(separated))
                 continue
@@ -149,15 +149,6 @@ extension Reader {
         if isPlain, isBehindVerb || found.months.count == 1 || !endsPhrase(found.next) { return nil }
         let isRecurring = isEvery || isOnly || found.months.count > 1
         return (MonthNames(months: found.months, isRecurring: isRecurring, isEvery: isEvery), found.next)
-    }
-
-    /// "from June to August", "between October and March"
-    func monthRange(_ start: Int) -> (names: MonthNames, next: Int)? {
-        guard let first = month(start + 1), !hasDay(start + 1),
-            let joint = rangeSeparator(start + 2, itemAt: start + 1), let last = month(joint), !hasDay(joint),
-            year(joint + 1) == nil
-        else { return nil }
-        return (MonthNames(months: (1...12).wrapping(from: first, to: last), isRecurring: true), joint + 1)
     }
 
     /// "Q1", "the second quarter".

@@ -194,25 +194,23 @@ struct Parser {
             return ([.filler], next)
         }
         if let found = try reader.except(i) { return ([.except(found.exception)], found.next) }
-        // Most rules read several words, so a word before a comma need not be shown to them.
-        let goesOn = !reader.isWord(i) || !reader.isMark(i + 1, ",")
         let listed = fragments.last.flatMap { reader.listSeparator($0.range.upperBound) == i ? $0.kind : nil }
-        if goesOn, let found = reader.minutesOfHour(i, isListed: listed?.isMinutes == true) {
+        if let found = reader.minutesOfHour(i, isListed: listed?.isMinutes == true) {
             return ([.minutes(found.minutes)], found.next)
         }
         if let found = reader.cronField(i, listed: listed) { return found }
-        if goesOn, let found = reader.parityRule(i) {
+        if let found = reader.parityRule(i) {
             // "every 2 hours, on the odd hours"
             let isStepped = fragments.contains { $0.kind.isStep && $0.kind.isTime }
             return (isStepped ? found.kinds.filter { !$0.isStep } : found.kinds, found.next)
         }
         if let found = try reader.step(i) { return found }
         if let found = try reader.window(i) { return ([.window(found.window)], found.next) }
-        if goesOn, let found = try rangeOfDays(i) { return found }
-        if goesOn, let found = try reader.bound(i) { return found }
+        if let found = try rangeOfDays(i) { return found }
+        if let found = try reader.bound(i) { return found }
         if let found = try reader.sameTime(i).or(try readDays(i)) { return found }
-        if goesOn, let found = try reader.elapsed(i) { return found }
-        if goesOn, let found = try reader.openWindow(i) { return ([.window(found.window)], found.next) }
+        if let found = try reader.elapsed(i) { return found }
+        if let found = try reader.openWindow(i) { return ([.window(found.window)], found.next) }
         if let found = try reader.times(i) { return ([.times(found.clocks)], found.next) }
         return try zone(i) ?? reader.unclear(i).map { ([.refusal($0.refusal)], $0.next) }
     }
@@ -228,7 +226,10 @@ struct Parser {
             }
             return found
         }
-        if let found = reader.monthRange(i) { return ([.months(found.names)], found.next) }
+        let isRange = reader.rangeSeparator(i + 2, itemAt: i + 1) != nil
+        if isRange, let (months, next) = reader.monthList(i + 1), next > i + 3, reader.year(next) == nil {
+            return ([.months(MonthNames(months: months, isRecurring: true))], next)
+        }
         // "from the 25th to the last" is of every month.
         if let found = try reader.monthDays(i),
             found.days.scope != .unsaid || reader.word(found.next - 1) == "last"
@@ -270,12 +271,10 @@ struct Parser {
         if let found = reader.monthNames(i) { return ([.months(found.names)], found.next) }
         let last = fragments.last.flatMap { $0.range.upperBound == i ? $0.kind : nil }
         let followsDay = (last?.isDay == true || last?.singleDay != nil) && reader.unit(i - 1) == nil
-        if let found = try reader.dayPart(i, followsDay: followsDay) {
-            // "on Monday mornings at 7 and evenings at 6"
-            let isOfDays = found.kinds.count > 1 && fragments.contains(where: \.kind.isDaysOfWeek)
-            return (isOfDays ? found.kinds.filter { !$0.isStep } : found.kinds, found.next)
-        }
-        return nil
+        guard let found = try reader.dayPart(i, followsDay: followsDay) else { return nil }
+        // "on Monday mornings at 7 and evenings at 6"
+        let isOfDays = found.kinds.count > 1 && fragments.contains(where: \.kind.isDaysOfWeek)
+        return (isOfDays ? found.kinds.filter { !$0.isStep } : found.kinds, found.next)
     }
 
     private func zone(_ index: Int) throws(Refusal) -> Reader.KindsFound? {

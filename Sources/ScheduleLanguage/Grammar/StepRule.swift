@@ -10,7 +10,11 @@ extension Reader {
         if let found = try intervals(start) { return found }
         if let found = try daysPerWeek(start) { return found }
         var index = start
-        if let next = after(index, "every leap year") { return ([.step(Amount(count: 1, unit: .year))], next) }
+        if let next = after(index, "every leap year") {
+            let isLeapDay = (0..<count).contains { (try? dateItem($0))?.days == [CalendarDay(month: 2, day: 29)] }
+            guard isLeapDay else { throw .inexact("every leap year") }
+            return ([.step(Amount(count: 1, unit: .year))], next)
+        }
         if let next = after(index, "on a|on an"), let amount = frequency(next), word(next + 1) == "basis" {
             return ([.step(amount)], next + 2)
         }

@@ -6,6 +6,7 @@ extension Reader {
     func wholePeriod(_ start: Int) -> KindsFound? {
         let index = skipping(skipping(start, "during in for throughout within"), "all the")
         if isWord(start, "for over"), word(index - 1) == "the" { return nil }
+        if let next = after(index, "week after next") { return ([.period(.week, ahead: 2)], next) }
         guard isWord(index, "this next current following coming") else { return nil }
         guard let unit = unit(index + 1), unit >= .week,
             !isWord(word(start - 1) == "the" ? start - 2 : start - 1, "of from starting until")

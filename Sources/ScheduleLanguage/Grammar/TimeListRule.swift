@@ -151,9 +151,10 @@ extension Reader {
         }
         // "every day at 2am and also at 2pm on Mondays"
         if word(separated) == "also", word(found.next) == "on", dayNames(found.next + 1) != nil { return nil }
-        // "at 9am and 2 pills": a bare number in a list must end there.
+        // "at 9am and 2 pills", "9am +2": a bare number in a list must end there.
         let isBare = found.clock.reading == .face && found.next == place + 1
-        if isBare, !isSpelledAt, !endsPhrase(found.next) { return nil }
+        let isOffset = isMark(place - 1, "+") && !tokens[place].isSpaced && isBehindClock(index)
+        if isBare, !isSpelledAt, !endsPhrase(found.next) || isOffset { return nil }
         // "… and one for Friday"
         if isBare, isWord(found.next, "for at"), tokens[place].text == "one" { return nil }
         if isOr { throw .clarify("choice_of_times", "The prompt offers a choice of times; say which one is meant.") }

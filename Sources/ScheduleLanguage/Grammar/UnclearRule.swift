@@ -155,12 +155,7 @@ extension Reader {
         if word(index) == "some", weekday(index + 1)?.isPlural == false { return (.vague, index + 2) }
         if isWord(index, Self.vagueWords) { return isWord(index - 1, "for until too") ? nil : (.vague, index + 1) }
         if after(index, "very early|very late") != nil, partOfDay(index + 2) != nil { return (.vague, index + 3) }
-        let isTwilight =
-            isWord(index, "twilight daybreak nightfall")
-            || word(index) == "light" && ordinal(index - 1) == 1 && word(index - 2) == "at"
-        if isTwilight, !tokens[index].isCapitalised, !isWord(index - 1, Sentence.determiners), endsPhrase(index + 1) {
-            return (.vague, index + 1)
-        }
+        if word(index) == "at", ordinal(index + 1) == 1, word(index + 2) == "light" { return (.vague, index + 3) }
         // "in summer": other months in other countries
         if isWord(index, "in next this every each during"), isWord(index + 1, "summer winter spring autumn"),
             endsPhrase(index + 2)

@@ -62,12 +62,11 @@ enum WordRole {
         if word == "each", index > 0, reader.number(index - 1) != nil || reader.kind(index - 1) == .opaque {
             return .thing
         }
-        // "start it up again"
-        if reader.isWord(index, "start end"), reader.isWord(index + 1, "it them") { return .thing }
+        // "start it up again", "to start the server", "to rest"
+        let isVerb = reader.word(index - 1) == "to" || reader.isWord(index + 1, "it them")
+        if isVerb, reader.isWord(index, "start end rest") { return .thing }
         // "the failed jobs from yesterday"
         if word == "yesterday", reader.isWord(index - 1, "from of") { return .thing }
-        // "to start the server", "to rest"
-        if reader.word(index - 1) == "to", reader.isWord(index, "start end rest") { return .thing }
         // "…, but remind me", "Since Tom left, …"
         if word == "but", reader.isWord(index + 1, Verbs.all) || reader.isWord(index + 1, Sentence.pronouns) {
             return .joint
@@ -109,6 +108,6 @@ enum WordRole {
         other alternate weekday weekdays weekend weekends workday workdays business working fortnight fortnights midweek \
         overnight today tomorrow yesterday tonight ago past nightly weeknight weeknights holiday holidays vacation \
         summer winter spring autumn season semester term lent ramadan advent mid midmonth midmorning midafternoon coming upcoming current duration \
-        clock following remainder onward onwards am pm o'clock ish
+        clock following remainder onward onwards am pm o'clock ish twilight daybreak nightfall exclusive q1 q2 q3 q4 h1 h2
         """)
 }

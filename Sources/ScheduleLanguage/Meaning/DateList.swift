@@ -15,7 +15,7 @@ enum DateList {
     private static func dates(_ days: DayPattern, in year: Int) -> [CivilDate] {
         let months = days.months ?? Set(1...12)
         let found =
-            days.monthDays.flatMap { day in months.compactMap { CivilCalendar.date(of: day, month: $0, year: year) } }
+            days.monthDays.flatMap { day in months.compactMap { day.date(month: $0, year: year) } }
             + days.dates.compactMap { $0.date(year: year) }
         return Set(found).filter { months.contains($0.month) && days.weekdays?.contains($0.weekday) != false }.sorted()
     }
@@ -50,14 +50,9 @@ enum DateList {
 
     private static func isExact(_ stretch: Stretch, _ wanted: Set<CivilDate>) -> Bool {
         guard stretch.last.year - stretch.first.year <= 4 else { return false }
-        for year in stretch.first.year...stretch.last.year {
-            for month in stretch.months {
-                guard let date = CivilDate(year: year, month: month, day: stretch.day), date >= stretch.first,
-                    date <= stretch.last
-                else { continue }
-                if !wanted.contains(date) { return false }
-            }
+        let runs = (stretch.first.year...stretch.last.year).flatMap { year in
+            stretch.months.compactMap { CivilDate(year: year, month: $0, day: stretch.day) }
         }
-        return true
+        return runs.filter((stretch.first...stretch.last).contains).allSatisfy(wanted.contains)
     }
 }

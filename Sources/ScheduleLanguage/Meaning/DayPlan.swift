@@ -43,13 +43,11 @@ enum DayPlan {
         guard left.count == days.exceptMonthDays.count else {
             throw .inexact("every day except the last or a certain weekday of the month")
         }
-        var result = grouped(
+        return grouped(
             (days.months ?? Set(1...12)).sorted().map { month in
                 let without = Set(left + days.exceptDates.filter { $0.month == month }.map(\.day))
                 return (month, without.isEmpty ? nil : Set(1...31).subtracting(without))
             })
-        for index in result.indices where result[index].months?.count == 12 { result[index].months = nil }
-        return result
     }
 
     // MARK: Days of the month

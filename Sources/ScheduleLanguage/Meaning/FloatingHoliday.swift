@@ -11,7 +11,7 @@ enum FloatingHoliday: Hashable, Sendable {
         switch self {
         case .easter(let days): Self.fullMoonSunday(year)?.adding(days: days)
         case .behind(let days, let rank, let weekday, let month):
-            CivilCalendar.date(of: .nth(rank, weekdays: [weekday]), month: month, year: year)?.adding(days: days)
+            MonthDay.nth(rank, weekdays: [weekday]).date(month: month, year: year)?.adding(days: days)
         }
     }
 

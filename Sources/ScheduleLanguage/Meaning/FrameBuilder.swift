@@ -38,6 +38,8 @@ struct FrameBuilder {
             frame.isListed = !gap.isEmpty && gap.allSatisfy { reader.isMark($0, ",(") }
             frame.isBehindComma = gap.first.map { reader.isMark($0, ",") } ?? false
             isTimeFirst = false
+        } else if let words = relation(before: index) {
+            throw .unread(reader, words)
         }
         // "every 6 hours and at 1am": the time is a further run, not the start of the steps.
         let isFurther = item.kind.isStep || frame.timeStep != nil && frame.times.isEmpty && frame.minutes.isEmpty
@@ -45,6 +47,23 @@ struct FrameBuilder {
         if item.kind.isTime, frame.hasTime, isFurther, isAdded { throw .intervalAndTimes }
         if item.kind.isTime, !frame.hasDay { isTimeFirst = true }
         try add(item, at: index)
+    }
+
+    /// Words between a complete schedule and days or hours may exclude those, unless they can be the task: "every hour
+    /// *closed* Mondays", "run it daily, *skip it* on weekends"; not "every hour *drink water* on Mondays".
+    private func relation(before index: Int) -> Range<Int>? {
+        let (kind, gap) = (items[index].kind, gap(before: index))
+        let isWeekly = frame.days.map { $0.habit != .single && ($0.isGroup || !kind.isDaysOfWeek) } ?? false
+        let isLimit = kind.isDay && !kind.isStep && (isWeekly || frame.dayStep == .day || frame.timeStep != nil)
+        guard isLimit || kind.isWindow && frame.timeStep != nil, !items[index - 1].isWeak else { return nil }
+        let words = gap.filter { reader.tokens[$0].isSpaced && WordRole.of($0, in: reader) == .thing }
+        guard let first = words.first, !reader.mentions("to about for via by of", in: gap.prefix(upTo: first)) else {
+            return nil
+        }
+        let isSetOff = reader.isJoint(gap.lowerBound)
+        let isSecond = isSetOff && reader.namesThing(0..<gap.lowerBound, besides: items)
+        return isSecond || words.count == 1 && (isSetOff || !reader.isWord(first, Verbs.all))
+            ? first..<gap.upperBound : nil
     }
 
     /// "but at 10 on Sundays", "on Sundays at 10 instead"

@@ -178,23 +178,3 @@ extension Interpreter {
         guard days.weekdays?.isEmpty != true, days.months?.isEmpty != true else { throw .emptySchedule }
     }
 }
-
-extension MonthDay {
-    var number: Int? { if case .day(let number) = self { number } else { nil } }
-
-    var weekday: Int? { if case .nth(_, let weekdays) = self, weekdays.count == 1 { weekdays.first } else { nil } }
-
-    /// The place among such days of the month: 1 is the first, -1 the last.
-    var rank: Int? {
-        switch self {
-        case .fromEnd(let distance): -distance - 1
-        case .nth(let rank, _): rank
-        case .day, .nearestWeekday: nil
-        }
-    }
-
-    var isFromEnd: Bool { rank ?? 0 < 0 }
-
-    /// The month in which this day of a quarter or year lies.
-    func month(in months: ClosedRange<Int>) -> Int { isFromEnd ? months.upperBound : months.lowerBound }
-}

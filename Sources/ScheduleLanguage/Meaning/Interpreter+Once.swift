@@ -81,17 +81,13 @@ extension Interpreter {
                 result.append(.inPeriod(day, unit, ahead: ahead))
             default:
                 // "Friday the 13th": the next month in which both agree.
-                guard let weekday = frame.days?.days.first, case .day(let number) = day else {
+                guard let weekdays = frame.days?.days, case .day(let number) = day else {
                     result.append(.inMonth(day))
                     continue
                 }
-                var pattern = DayPattern()
-                (pattern.monthDays, pattern.weekdays) = ([.day(number)], [weekday])
-                guard let date = DateList.dates(pattern, from: calendar.today, through: nil, limit: 1).first else {
-                    throw .impossibleDate("that weekday and day of the month")
-                }
                 // "Wednesday the 12th", five months from now: one of them is a slip.
-                guard date <= calendar.today.adding(months: 2) else { throw .otherWeekday }
+                let dates = (0...61).map(calendar.today.adding(days:)).filter { weekdays.contains($0.weekday) }
+                guard let date = dates.first(where: { $0.day == number }) else { throw .otherWeekday }
                 result.append(.date(CalendarDay(month: date.month, day: date.day, year: date.year)))
             }
         }

@@ -10,6 +10,7 @@ extension Interpreter {
     /// The clocks of a schedule with am and pm settled, as minutes since midnight.
     mutating func clockMinutes(defaultMinute: Int = Interpreter.defaultMinute) throws(Refusal) -> [Int] {
         if frame.times.isEmpty { return try dayPartMinutes(defaultMinute: defaultMinute) }
+        if frame.times.contains(where: { $0.second != 0 }) { notes.append("approximate: the seconds are left out") }
         if let part = frame.dayParts.first {
             // "morning and evening at 8 and 9": one clock for each part.
             let isShared = frame.times.count == 1 && frame.times[0].reading != .exact

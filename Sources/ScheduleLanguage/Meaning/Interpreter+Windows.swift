@@ -80,6 +80,9 @@ extension Interpreter {
         if let window = exception.window, let from = window.from, let to = window.to {
             minutes = minutes.subtracting(.range(from: from.minuteOfDay, to: to.minuteOfDay))
         }
+        for part in exception.parts {
+            for minute in minutes.minutes { _ = try ClockReading.applying(part, to: WrittenClock(hour: minute / 60)) }
+        }
         for clock in exception.times {
             let settled = try ClockReading.alone(clock)
             let length = frame.timeStep != nil && settled.minute == 0 ? 60 : 1

@@ -9,13 +9,6 @@ struct Interpreter {
     let asker: MomentCalendar
     var notes: [String] = []
 
-    init(frame: Frame, utterance: Utterance, now: Instant, zone: Zone, askerZone: Zone) {
-        self.frame = frame
-        self.utterance = utterance
-        calendar = MomentCalendar(now: now, zone: zone)
-        asker = MomentCalendar(now: now, zone: askerZone)
-    }
-
     mutating func schedule() throws(Refusal) -> Schedule {
         try makeStep()
         makePeriod()
@@ -126,8 +119,8 @@ struct Interpreter {
         }
         if !frame.dates.isEmpty { return datesRecur() }
         if !frame.windows.isEmpty, frame.times.isEmpty, frame.days != nil || !frame.hasDay { return true }
-        if let days = frame.days { return try singleDaysRecur(days) }
         if frame.monthDays != nil { return false }
+        if let days = frame.days { return try singleDaysRecur(days) }
         if frame.months != nil, isOfJob, frame.hasTime { return true }
         guard frame.months == nil else { throw .noMonthDay }
         guard try timesRecur() else { return false }
@@ -145,11 +138,12 @@ struct Interpreter {
             if days.isMonthEnd, days.isNamed, !days.isEvery { return isOfJob }
             return !days.isMonthEnd || days.isEvery || frame.dayStep != nil
         case .months(let months):
-            let isRule = isOfJob && frame.hasTime && !utterance.reader.mentions("beginning start middle end")
-            return days.isEvery || months.count > 1 || utterance.verb == .job || isRule
+            let isWeekday = days.days[0].weekday != nil && !utterance.reader.mentions("annual yearly")
+            let isDate = isWeekday || utterance.reader.mentions("beginning start middle end")
+            return days.isEvery || months.count > 1 || utterance.verb == .job || isOfJob && frame.hasTime && !isDate
         case .unsaid:
             if days.isEvery || frame.months != nil || frame.start?.day != nil { return true }
-            guard days.days.count > 1 else { return false }
+            guard days.days.count > 1, days.days.count != frame.days?.days.count else { return false }
             if utterance.verb != .reminder { return true }
             throw .clarify(
                 "once_or_every_month", "Is that once, or every month? Say 'of every month' or name the month.")

@@ -42,11 +42,7 @@ struct MomentCalendar {
             let date = today.adding(days: (weekday - today.weekday + 7) % 7)
             return isOver(date, minute) ? date.adding(days: 7) : date
         case .inWeek(let weekday, let ahead): return start(of: .week, ahead: ahead).adding(days: (weekday + 6) % 7)
-        case .date(let day):
-            guard let date = date(in: day.year, minute, { day.date(year: $0) }) else {
-                throw .impossibleDate(day.written)
-            }
-            return date
+        case .date(let day): return try date(named: day.written, in: day.year, minute, day.date)
         case .inYear(var day, let ahead):
             day.year = today.year + ahead
             return try date(of: .date(day), minute: minute)
@@ -54,17 +50,11 @@ struct MomentCalendar {
             let month = start(of: unit, ahead: day.isFromEnd ? ahead + 1 : ahead).adding(days: day.isFromEnd ? -1 : 0)
             return try date(of: .inNamedMonth(day, month: month.month, year: month.year), minute: minute)
         case .inMonth(let day):
-            let dates = (0...12).lazy.map { start(of: .month, ahead: $0) }
-                .compactMap { CivilCalendar.date(of: day, month: $0.month, year: $0.year) }
-            guard let date = dates.first(where: { !isOver($0, minute) }) else {
-                throw .impossibleDate("that day in any month")
+            return try date(named: "that day in any month", in: nil, minute) { year in
+                (1...12).lazy.compactMap { day.date(month: $0, year: year) }.first { !isOver($0, minute) }
             }
-            return date
         case .inNamedMonth(let day, let month, let year):
-            guard let date = date(in: year, minute, { CivilCalendar.date(of: day, month: month, year: $0) }) else {
-                throw .impossibleDate("that day in month \(month)")
-            }
-            return date
+            return try date(named: "that day in month \(month)", in: year, minute) { day.date(month: month, year: $0) }
         case .startOf(let unit, let ahead): return start(of: unit, ahead: ahead)
         // The week ends on Friday, as at work.
         case .endOf(.week, let ahead): return start(of: .week, ahead: ahead).adding(days: 4)
@@ -94,15 +84,17 @@ struct MomentCalendar {
     }
 
     private func isOver(_ date: CivilDate, _ minute: Int?) -> Bool {
-        if date != today { return date < today }
-        return minute.map { $0 <= minuteOfDay } ?? false
+        date < today || date == today && minute.map { $0 <= minuteOfDay } == true
     }
 
     /// The date in the year that was said, or else the next one to come.
-    private func date(in year: Int?, _ minute: Int?, _ date: (Int) -> CivilDate?) -> CivilDate? {
-        if let year { return date(year) }
+    private func date(named name: String, in year: Int?, _ minute: Int?, _ date: (Int) -> CivilDate?) throws(Refusal)
+        -> CivilDate
+    {
         // The 29th of February can be eight years away.
-        return (today.year...today.year + 8).lazy.compactMap(date).first { !isOver($0, minute) }
+        let next = (today.year...today.year + 8).lazy.compactMap(date).first { !isOver($0, minute) }
+        guard let found = year.map(date) ?? next else { throw .impossibleDate(name) }
+        return found
     }
 
     /// The first day of a period. Weeks start on Monday.

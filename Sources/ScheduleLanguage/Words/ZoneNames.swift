@@ -10,10 +10,10 @@ enum ZoneNames {
     }
 
     /// A place whose name means its time: "london", "new york".
-    static func place(_ words: String) -> String? {
-        let city = words.replacing(" ", with: "_")
-        return cities.contains(city) ? identifiers.first { $0.key.hasSuffix("/" + city) }?.value : places[words]
-    }
+    static func place(_ words: String) -> String? { places[words] ?? cities[words.replacing(" ", with: "_")] }
+
+    /// The areas, countries and cities that the names of zones are made of: "europe", "brazil", "edmonton".
+    static let parts = Set(identifiers.keys.flatMap { $0.split(separator: "/").map(String.init) })
 
     /// The zone that is always so far ahead of UTC, where the IANA database has one.
     static func fixed(offsetMinutes: Int) -> String? {
@@ -37,15 +37,17 @@ enum ZoneNames {
         "pacific": "America/Los_Angeles",
     ]) { $1 }
 
-    /// Cities that occur in the name of exactly one zone: "new_york" is America/New_York.
-    private static let cities = WordSet(
+    /// Cities by their place in the name of a zone. Outside Europe, Asia and Africa, many share theirs with another.
+    private static let cities = Zone.identifiers.sorted().reduce(into: [String: String]()) { cities, zone in
+        let city = zone.split(separator: "/").last?.lowercased() ?? ""
+        let isUnique = ["Europe/", "Asia/", "Africa/"].contains(where: zone.hasPrefix) && city != "jersey"
+        if isUnique || unique.contains(city) { cities[city] = zone }
+    }
+
+    private static let unique = WordSet(
         """
-        london dublin lisbon madrid paris brussels amsterdam berlin zurich vienna rome prague warsaw budapest stockholm
-        oslo copenhagen helsinki athens kyiv kiev bucharest sofia moscow new_york toronto detroit chicago denver phoenix
-        los_angeles vancouver anchorage honolulu halifax mexico_city bogota lima santiago caracas sao_paulo dubai riyadh
-        tehran jerusalem cairo lagos nairobi johannesburg accra casablanca karachi kolkata kathmandu dhaka bangkok
-        jakarta singapore kuala_lumpur manila hong_kong shanghai taipei seoul tokyo perth adelaide darwin brisbane
-        sydney melbourne hobart auckland
+        new_york toronto detroit chicago denver phoenix los_angeles vancouver anchorage honolulu halifax mexico_city
+        bogota lima santiago caracas sao_paulo perth adelaide darwin brisbane sydney melbourne hobart auckland reykjavik
         """)
 
     /// Other places, by the zone whose time they have.
@@ -53,14 +55,16 @@ enum ZoneNames {
         "uk|british": "Europe/London", "irish": "Europe/Dublin", "barcelona": "Europe/Madrid",
         "munich|hamburg|frankfurt|german": "Europe/Berlin", "geneva": "Europe/Zurich", "milan": "Europe/Rome",
         "central european": "Europe/Paris", "eastern european": "Europe/Athens", "western european": "Europe/Lisbon",
-        "nyc|ny|boston|miami|washington|atlanta|philadelphia": "America/New_York", "montreal": "America/Toronto",
+        "nyc|ny|boston|miami|washington|atlanta|philadelphia|east coast": "America/New_York",
+        "montreal": "America/Toronto",
         "dallas|houston|austin|texas": "America/Chicago", "arizona": "America/Phoenix",
-        "la|san francisco|sf|seattle|california|portland|san diego|las vegas": "America/Los_Angeles",
+        "la|san francisco|sf|seattle|california|portland|san diego|las vegas|west coast": "America/Los_Angeles",
         "alaska": "America/Anchorage", "hawaii": "Pacific/Honolulu", "rio de janeiro": "America/Sao_Paulo",
         "abu dhabi": "Asia/Dubai", "doha": "Asia/Qatar", "tel aviv|israel": "Asia/Jerusalem",
         "cape town": "Africa/Johannesburg", "delhi|new delhi|mumbai|bangalore|chennai|india|indian": "Asia/Kolkata",
         "hanoi": "Asia/Ho_Chi_Minh", "beijing|china": "Asia/Shanghai", "korea": "Asia/Seoul", "japan": "Asia/Tokyo",
-        "canberra": "Australia/Sydney", "wellington|new zealand": "Pacific/Auckland", "greenwich|universal": "UTC",
-        "istanbul": "Europe/Istanbul", "buenos aires": "America/Argentina/Buenos_Aires",
+        "canberra": "Australia/Sydney", "wellington|new zealand": "Pacific/Auckland",
+        "greenwich|universal|coordinated universal": "UTC",
+        "buenos aires": "America/Argentina/Buenos_Aires",
     ])
 }
