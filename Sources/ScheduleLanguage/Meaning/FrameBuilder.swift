@@ -62,8 +62,8 @@ struct FrameBuilder {
         }
         let isSetOff = reader.isJoint(gap.lowerBound)
         let isSecond = isSetOff && reader.namesThing(0..<gap.lowerBound, besides: items)
-        return isSecond || words.count == 1 && (isSetOff || !reader.isWord(first, Verbs.all))
-            ? first..<gap.upperBound : nil
+        let isOrder = reader.isWord(first, Verbs.all) && (!isSetOff || reader.isWord(first + 1, "me us"))
+        return isSecond || words.count == 1 && !isOrder ? first..<gap.upperBound : nil
     }
 
     /// "but at 10 on Sundays", "on Sundays at 10 instead"
