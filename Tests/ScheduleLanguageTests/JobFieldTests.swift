@@ -43,6 +43,19 @@ import Testing
         #expect(job.metadata == [.init(key: "approximation", value: "approximate: the seconds are left out")])
     }
 
+    @Test func theWeekAfterNextIsNotExplainedAsNextWeek() {
+        #expect(readings(of: "every day the week after next").last?.means == "a later week")
+    }
+
+    /// Two months from 4 February end on 4 April; the next Monday the 6th is in April, 61 days away.
+    @Test func aWeekdayAndItsDateAgreeWithinTwoMonths() throws {
+        let answer = schedule(try request("remind me on Tuesday the 3rd", now: "2026-02-04T10:00:00-05:00"))
+        let late = schedule(try request("remind me on Monday the 6th", now: "2026-02-04T10:00:00-05:00"))
+        guard case .jobs(let jobs) = answer, case .refused(let refusal) = late else { throw ExpectedJob() }
+        #expect(jobs.map(\.nextRunAt) == ["2026-03-03T09:00:00-05:00"])
+        #expect(refusal.reason == "weekday_does_not_match")
+    }
+
     @Test func defaultsHoldWithoutLists() throws {
         let job = try onlyJob(request("Remind me to stretch every hour"))
         #expect(job.kind == .reminder && job.delivery == .email && job.channel == "primary" && job.recipients.isEmpty)

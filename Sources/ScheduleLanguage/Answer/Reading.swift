@@ -73,7 +73,7 @@ extension Fragment.Kind {
         case .window: "stretch of the day"
         case .start: "start"
         case .end: "end"
-        case .period(let unit, let ahead): "\(ahead == 0 ? "this" : "next") \(unit.word)"
+        case .period(let unit, let ahead): "\(ahead == 0 ? "this" : ahead == 1 ? "next" : "a later") \(unit.word)"
         case .lasting(let amount): "lasting \(amount.words)"
         case .runs(let count): "\(count) runs"
         case .perUnit(let count, let unit): "\(count) times a \(unit.word)"

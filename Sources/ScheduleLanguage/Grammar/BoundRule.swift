@@ -37,7 +37,7 @@ extension Reader {
             point.day = day.day
             index = day.next
             // "every day until Friday evening" includes Friday.
-            let isLate = isEnd && !repeatsWithinDay && isWord(index, "evening night")
+            let isLate = isEnd && isWord(index, "evening night") && !repeatsWithinDay
             if clock != nil || isLate, let found = partOfDay(index) { (part, index) = (found, index + 1) }
             if clock == nil, isWord(index, "at") || isClockToken(index) || clockWord(index) != nil,
                 let found = try self.clock(skipping(index, "at"), allowsBareHour: true)
@@ -56,7 +56,7 @@ extension Reader {
         return (point, index)
     }
 
-    /// "until 2027" names a year; in "every hour until 2030", a round number or one before the hour names a time.
+    /// "until 2027" names a year. In "every hour until 2030", 2059 or a number that ends in 0 or 5 names a time.
     private func isBoundYear(_ index: Int) -> Bool {
         let isDaily = isWord(index - 1, "until through") && !repeatsWithinDay && !mentions("hour")
         return isYear(index) && (isDaily || number(index).map { $0 % 5 != 0 && $0 != 2059 } == true)

@@ -3,7 +3,6 @@ struct Fragment: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         /// "every 5 minutes", "daily", "each month"
         case step(Amount)
-
         case days(DayNames)
         case monthDays(MonthDays)
         case months(MonthNames)

@@ -76,9 +76,9 @@ extension Reader {
         for length in (1...3).reversed() where index + length <= count {
             let next = afterZoneNoun(index + length)
             // Not "at 9am india call", "at 6pm in German".
-            let isName = tokens[index].isCapitalised || word(index - 1) == "in" || next == count
-            let isPlace = isName && endsPhrase(next) && !isWord(index, "irish german indian")
-            guard followsTime && isPlace || next > index + length else { continue }
+            let (isCapital, isIn) = (tokens[index].isCapitalised, word(index - 1) == "in")
+            let isName = isWord(index, "irish german indian") ? isCapital && !isIn : isCapital || isIn || next == count
+            guard next > index + length || followsTime && isName && endsPhrase(next) else { continue }
             let name = (index..<index + length).map(word).joined(separator: " ").replacing("'s", with: "")
             if let identifier = ZoneNames.place(name) { return (identifier, next) }
         }

@@ -81,13 +81,16 @@ extension Interpreter {
                 result.append(.inPeriod(day, unit, ahead: ahead))
             default:
                 // "Friday the 13th": the next month in which both agree.
-                guard let weekdays = frame.days?.days, case .day(let number) = day else {
+                guard let weekdays = frame.days?.days, day.number != nil else {
                     result.append(.inMonth(day))
                     continue
                 }
+                var pattern = DayPattern()
+                (pattern.monthDays, pattern.weekdays) = ([day], weekdays)
                 // "Wednesday the 12th", five months from now: one of them is a slip.
-                let dates = (0...61).map(calendar.today.adding(days:)).filter { weekdays.contains($0.weekday) }
-                guard let date = dates.first(where: { $0.day == number }) else { throw .otherWeekday }
+                let dates = DateList.dates(
+                    pattern, from: calendar.today, through: calendar.today.adding(months: 2), limit: 1)
+                guard let date = dates.first else { throw .otherWeekday }
                 result.append(.date(CalendarDay(month: date.month, day: date.day, year: date.year)))
             }
         }

@@ -120,7 +120,6 @@ enum SpellingRepair {
         "dont": "don't", "cant": "can't", "wont": "won't", "bizday": "workday", "nites": "nights", "morn": "morning",
         "aft": "afternoon", "hrly": "hourly", "wkly": "weekly", "mthly": "monthly", "beg": "beginning", "u": "you",
         "abt": "about", "nxt": "next", "tho": "though", "thats": "that's", "lmk": "notify", "incl": "including",
-
         "tomorrows": "tomorrow's", "todays": "today's", "yesterdays": "yesterday's", "forthnight": "fortnight",
         "2day": "today", "b4": "before", "postmeridiem": "pm", "antemeridiem": "am",
     ])

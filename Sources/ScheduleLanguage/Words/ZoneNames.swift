@@ -37,7 +37,7 @@ enum ZoneNames {
         "pacific": "America/Los_Angeles",
     ]) { $1 }
 
-    /// Cities by their place in the name of a zone. Outside Europe, Asia and Africa, many share theirs with another.
+    /// Zones by their city. Outside Europe, Asia and Africa only the `unique` cities count: others have namesakes.
     private static let cities = Zone.identifiers.sorted().reduce(into: [String: String]()) { cities, zone in
         let city = zone.split(separator: "/").last?.lowercased() ?? ""
         let isUnique = ["Europe/", "Asia/", "Africa/"].contains(where: zone.hasPrefix) && city != "jersey"
