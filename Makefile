@@ -9,7 +9,7 @@ LINUX_FLAGS   := -Xswiftc -static-executable -Xswiftc -use-ld=lld -Xswiftc -Xfro
 RELEASE_FLAGS := -c release -Xswiftc -enforce-exclusivity=unchecked \
 	$(if $(filter Linux,$(shell uname)),$(LINUX_FLAGS)) -Xlinker -s $(SWIFT_FLAGS)
 PRODUCT       := scheduler0-mock
-SOURCES       := Package.swift Sources Tests
+SOURCES       := Package.swift Sources Tests IntegrationTests
 
 SUITES        := test-unit test-sockets test-json-schema test-document test-cron test-flask test-differences test-sdk \
 	test-page test-disk test-schemathesis test-python test-e2e
@@ -79,63 +79,63 @@ test-sockets:
 	swift test --skip-build $(SWIFT_FLAGS) --filter '^($(SOCKET_TESTS))\.' --no-parallel
 
 test-json-schema:
-	@echo "== Tests/json-schema-suite"
-	suite=$$(sh Tests/json-schema-suite/fetch.sh) && \
+	@echo "== IntegrationTests/json-schema"
+	suite=$$(sh IntegrationTests/json-schema/fetch.sh) && \
 		JSON_SCHEMA_SUITE=$$suite swift test --skip-build $(SWIFT_FLAGS) --filter JSONSchemaSuiteTests
 
 # Black-box tests of the debug program.
 test-e2e:
-	@echo "== Tests/e2e"
-	@bash .ci/pytest Tests/e2e
+	@echo "== IntegrationTests/e2e"
+	@bash .ci/pytest IntegrationTests/e2e
 
 # The document, by an independent validator and by our own rules.
 test-document:
-	@echo "== Tests/document"
-	@python=$$(bash .ci/venv document Tests/document/requirements.txt) && \
-		$$python Tests/document/validate.py && $$python -m unittest discover -s Tests/document
+	@echo "== IntegrationTests/document"
+	@python=$$(bash .ci/venv document IntegrationTests/document/requirements.txt) && \
+		$$python IntegrationTests/document/validate.py && $$python -m unittest discover -s IntegrationTests/document
 
 # The next runs of cron specs, compared with another implementation.
 test-cron:
-	@echo "== Tests/cron-croniter"
-	@python=$$(bash .ci/venv cron-croniter Tests/cron-croniter/requirements.txt) && \
-		$$python Tests/cron-croniter/compare.py --command ".build/debug/$(PRODUCT) cron next"
+	@echo "== IntegrationTests/cron"
+	@python=$$(bash .ci/venv cron-croniter IntegrationTests/cron/requirements.txt) && \
+		$$python IntegrationTests/cron/compare.py --command ".build/debug/$(PRODUCT) cron next"
 
 # The second API, and the runs of its triggers, compared with Flask-APScheduler and APScheduler themselves.
 test-flask:
-	@echo "== Tests/flask-apscheduler"
-	@python=$$(bash .ci/venv flask-apscheduler Tests/flask-apscheduler/requirements.txt) && \
-		$$python Tests/flask-apscheduler/triggers.py --command .build/debug/trigger-runs && \
-		$$python Tests/flask-apscheduler/samples.py --command ".build/debug/$(PRODUCT)" && \
-		$$python Tests/flask-apscheduler/cases.py --real 2>/dev/null && \
-		$$python Tests/flask-apscheduler/cases.py --command ".build/debug/$(PRODUCT)"
+	@echo "== IntegrationTests/flask"
+	@python=$$(bash .ci/venv flask-apscheduler IntegrationTests/flask/requirements.txt) && \
+		$$python IntegrationTests/flask/triggers.py --command .build/debug/trigger-runs && \
+		$$python IntegrationTests/flask/samples.py --command ".build/debug/$(PRODUCT)" && \
+		$$python IntegrationTests/flask/cases.py --real 2>/dev/null && \
+		$$python IntegrationTests/flask/cases.py --command ".build/debug/$(PRODUCT)"
 
 # What a green run says of the real server, tried with a small service and both SDKs.
 test-differences:
-	@echo "== Tests/reminders"
+	@echo "== IntegrationTests/differences"
 	@for release in 1.0.0/1.0 1.2.0/1.2; do version=$${release%/*}; \
-		python=$$(bash .ci/venv sdk-$$version Tests/sdk/requirements-$$version.txt) && \
-		$$python Tests/reminders/foretold.py --command ".build/debug/$(PRODUCT)" --api-level $${release#*/} || exit 1; done
+		python=$$(bash .ci/venv sdk-$$version IntegrationTests/sdk/requirements-$$version.txt) && \
+		$$python IntegrationTests/differences/foretold.py --command ".build/debug/$(PRODUCT)" --api-level $${release#*/} || exit 1; done
 
 # The released SDKs against the program.
 test-sdk:
-	@echo "== Tests/sdk"
-	@bash Tests/sdk/run.sh
+	@echo "== IntegrationTests/sdk"
+	@bash IntegrationTests/sdk/run.sh
 
 # The page, in a real browser.
 test-page:
-	@echo "== Tests/page"
-	@python=$$(bash .ci/venv page Tests/page/requirements.txt) && $$python -m unittest discover -s Tests/page
+	@echo "== IntegrationTests/page"
+	@python=$$(bash .ci/venv page IntegrationTests/page/requirements.txt) && $$python -m unittest discover -s IntegrationTests/page
 
 # A disk that is small or full, a file that is locked.
 test-disk:
-	@echo "== Tests/disk"
-	@python3 -m unittest discover --verbose -s Tests/disk
+	@echo "== IntegrationTests/disk"
+	@python3 -m unittest discover --verbose -s IntegrationTests/disk
 
 # Requests made up from the document.
 test-schemathesis:
-	@echo "== Tests/schemathesis"
-	@python=$$(bash .ci/venv schemathesis Tests/schemathesis/requirements.txt) && \
-		$$python Tests/schemathesis/run.py .build/debug/$(PRODUCT)
+	@echo "== IntegrationTests/schemathesis"
+	@python=$$(bash .ci/venv schemathesis IntegrationTests/schemathesis/requirements.txt) && \
+		$$python IntegrationTests/schemathesis/run.py .build/debug/$(PRODUCT)
 
 # The wheel, as its users have it: installed offline, with a program in it that runs anywhere, here the debug build.
 test-python:
@@ -149,10 +149,10 @@ test-python:
 # pip from a folder, a git URL and a source distribution; SwiftPM from a git URL. Slow: each compiles from scratch.
 test-install:
 	@bash .ci/packages headers python
-	@bash Tests/install/run.sh $(ARGS)
+	@bash IntegrationTests/install/run.sh $(ARGS)
 
 fuzz: packages
-	@bash Tests/fuzz/run.sh $(ARGS)
+	@bash IntegrationTests/fuzz/run.sh $(ARGS)
 
 bench:
 	@$(MAKE) --no-print-directory --keep-going --jobs=1 $(BENCHMARKS)

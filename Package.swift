@@ -122,7 +122,7 @@ let package = Package(
             path: "Benchmarks/BareServer", swiftSettings: strict),
         .executableTarget(
             name: "trigger-runs", dependencies: ["APSchedulerTriggers", "CivilTime", "WireJSON"],
-            path: "Tests/flask-apscheduler/TriggerRuns", swiftSettings: strict),
+            path: "IntegrationTests/flask/TriggerRuns", swiftSettings: strict),
 
         .target(name: "SeededTesting", path: "Tests/SeededTesting", swiftSettings: strict),
         tests("TidyTests", []),

@@ -2,7 +2,7 @@ import APSchedulerTriggers
 import CivilTime
 import Testing
 
-/// What the triggers do, by example; `Tests/flask-apscheduler/triggers.py` compares thousands with APScheduler itself.
+/// What the triggers do, by example; `IntegrationTests/flask/triggers.py` compares thousands with APScheduler itself.
 @Suite("APScheduler's triggers")
 struct TriggerTests {
     private let paris = Zone(identifier: "Europe/Paris").map(ZonedTime.Clock.zone) ?? .zone(.utc)

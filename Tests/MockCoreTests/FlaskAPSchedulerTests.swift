@@ -3,8 +3,8 @@ import MockCore
 import Testing
 import WireJSON
 
-/// What `Tests/flask-apscheduler` cannot compare with the real server: the documented profile, the place of this API's jobs
-/// in the world, and inputs on which the real server hangs.
+/// What `IntegrationTests/flask` cannot compare with the real server: the documented profile, the place of this API's
+/// jobs in the world, and inputs on which the real server hangs.
 @Suite("The second API")
 struct FlaskAPSchedulerTests {
     private let interval: JSON = [

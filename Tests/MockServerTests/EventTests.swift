@@ -141,7 +141,7 @@ struct EventTests {
     }
 }
 
-/// The page's files; what they do is tested in a browser (`Tests/page`).
+/// The page's files; what they do is tested in a browser (`IntegrationTests/page`).
 @Suite struct PageFileTests {
     @Test func thePageIsServedUnderAStrictPolicyAndMakesNoWorld() async throws {
         try await withServer { server in

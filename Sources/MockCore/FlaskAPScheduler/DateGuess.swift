@@ -4,7 +4,7 @@ import CivilTime
 /// Reads a date as people write it, with the guesses of the parser that Flask-APScheduler uses: `May 6 2031 7:08 PM`,
 /// `06/05/2031` (June 5), `25/12/2031`, `5pm` (today).
 ///
-/// Observed: flask-apscheduler 4 and the cases in `Tests/flask-apscheduler`.
+/// Observed: flask-apscheduler 4 and the cases in `IntegrationTests/flask`.
 struct DateGuess {
     private var tokens: DateTokens
     private let text: String

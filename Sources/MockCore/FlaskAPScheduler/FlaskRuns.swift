@@ -3,7 +3,7 @@ import CivilTime
 import WireJSON
 
 /// The jobs of this API as the engine fires them: misfires, coalescing, instances at a time. Observed: flask-apscheduler
-/// 12, and the cases in `Tests/flask-apscheduler`.
+/// 12, and the cases in `IntegrationTests/flask`.
 final class FlaskRuns: JobSource {
     static let number: Int64 = 1
     /// As often as the clock moves: intervals are given to the microsecond.

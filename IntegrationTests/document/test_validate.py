@@ -1,6 +1,6 @@
 """The checks must find what is broken: each test breaks a copy of the document in one way.
 
-python3 -m unittest discover -s Tests/document
+python3 -m unittest discover -s IntegrationTests/document
 """
 
 import copy
@@ -24,7 +24,7 @@ class TheDocument(unittest.TestCase):
         self.assertEqual(layout.DOCUMENT.read_text(encoding="utf-8"), layout.laid_out(DOCUMENT))
 
     def test_the_page_of_the_control_api_says_what_its_document_says(self):
-        wanted = "run python3 Tests/document/control_page.py --write"
+        wanted = "run python3 IntegrationTests/document/control_page.py --write"
         self.assertEqual(control_page.PAGE.read_text(encoding="utf-8"), control_page.text(), wanted)
 
 

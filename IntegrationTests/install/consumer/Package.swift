@@ -1,7 +1,7 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-// Tests/install/run.sh copies this package out of the checkout and fills in the URL and the revision.
+// IntegrationTests/install/run.sh copies this package out of the checkout and fills in the URL and the revision.
 let package = Package(
     name: "Consumer",
     platforms: [.macOS(.v15)],

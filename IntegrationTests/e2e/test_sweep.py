@@ -36,7 +36,7 @@ def summary(output):
 
 @pytest.fixture
 def applications(tmp_path):
-    return shutil.copytree(ROOT / "Tests/e2e/applications", tmp_path / "applications")
+    return shutil.copytree(ROOT / "IntegrationTests/e2e/applications", tmp_path / "applications")
 
 
 @pytest.fixture

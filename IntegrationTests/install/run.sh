@@ -33,7 +33,7 @@ for way in "$@"; do
             run_readme_test dist/*.whl
             ;;
         swiftpm)
-            consumer=$clone/Tests/install/consumer
+            consumer=$clone/IntegrationTests/install/consumer
             cp -R "$consumer/Sources" .
             sed "s|@URL@|file://$clone|; s|@REVISION@|$(git -C "$clone" rev-parse HEAD)|" \
                 "$consumer/Package.swift" >Package.swift

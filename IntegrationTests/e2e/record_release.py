@@ -1,6 +1,6 @@
 """Writes Fixtures/releases/NAME with a release's own program. Run it once per release.
 
-Usage: PYTHONPATH=python .venv/e2e/bin/python Tests/e2e/record_release.py NAME CHECKOUT
+Usage: PYTHONPATH=python .venv/e2e/bin/python IntegrationTests/e2e/record_release.py NAME CHECKOUT
 CHECKOUT is that release, after `make debug`.
 """
 

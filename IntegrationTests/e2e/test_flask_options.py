@@ -1,4 +1,4 @@
-"""The command-line options of the Flask-APScheduler API. Tests/flask-apscheduler compares it with the library."""
+"""The command-line options of the Flask-APScheduler API. IntegrationTests/flask compares it with the library."""
 
 import json
 import sys

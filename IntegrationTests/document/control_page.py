@@ -1,7 +1,7 @@
 """Writes docs/control-api.md from the document of the control API.
 
-python3 Tests/document/control_page.py            prints the page
-python3 Tests/document/control_page.py --write    rewrites it
+python3 IntegrationTests/document/control_page.py            prints the page
+python3 IntegrationTests/document/control_page.py --write    rewrites it
 """
 
 import json

@@ -1,7 +1,7 @@
 """The layout of our documents: two spaces deep, 120 columns wide, and what fits on a line stays on it.
 
-python3 Tests/document/layout.py            prints openapi.json as it should be laid out
-python3 Tests/document/layout.py --write    rewrites them all
+python3 IntegrationTests/document/layout.py            prints openapi.json as it should be laid out
+python3 IntegrationTests/document/layout.py --write    rewrites them all
 """
 
 import json

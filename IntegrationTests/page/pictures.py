@@ -1,6 +1,6 @@
 """Takes the pictures of the page that the documentation shows; made smaller by pngquant where that is installed.
 
-PYTHONPATH=python python Tests/page/pictures.py writes docs/page-light.png and docs/page-dark.png
+PYTHONPATH=python python IntegrationTests/page/pictures.py writes docs/page-light.png and docs/page-dark.png
 """
 
 import shutil

@@ -1,7 +1,7 @@
 """Checks our documents: by an independent validator, by our own rules, by their examples and their layout.
 
-    pip install -r Tests/document/requirements.txt
-    python3 Tests/document/validate.py [FILE…]
+    pip install -r IntegrationTests/document/requirements.txt
+    python3 IntegrationTests/document/validate.py [FILE…]
 
 Prints one line a finding; ends with 0 when there is none, 1 when there are some, 2 when the file cannot be read.
 """
@@ -41,7 +41,7 @@ def independent_findings(document: dict) -> list:
 def layout_findings(document: dict, text: str) -> list:
     if text == layout.laid_out(document):
         return []
-    return [("#", "is not laid out as it should be: run python3 Tests/document/layout.py --write")]
+    return [("#", "is not laid out as it should be: run python3 IntegrationTests/document/layout.py --write")]
 
 
 def findings(document: dict, rules: list = lint.RULES) -> list:

@@ -23,7 +23,7 @@ def sections(text):
 
 def comments():
     """(place, text) of each run of comment lines in the Swift sources, joined as one text."""
-    for path in sorted(p for folder in ("Sources", "Tests") for p in (ROOT / folder).rglob("*.swift")):
+    for path in sorted(p for folder in ("Sources", "Tests", "IntegrationTests") for p in (ROOT / folder).rglob("*.swift")):
         start, run = 0, []
         for number, line in enumerate([*path.read_text().splitlines(), ""], 1):
             if line.lstrip().startswith("//"):

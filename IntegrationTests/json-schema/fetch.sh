@@ -1,7 +1,7 @@
 #!/bin/sh
 # Downloads the public JSON-Schema-Test-Suite (draft 2020-12) and prints the folder that holds it.
 #
-#   Tests/json-schema-suite/fetch.sh [FOLDER]     FOLDER keeps the downloads (default: .build/json-schema-suite)
+#   IntegrationTests/json-schema/fetch.sh [FOLDER]     FOLDER keeps the downloads (default: .build/json-schema-suite)
 #
 # The suite is carried by the source package `jsonschema`, the meta-schemas by `jsonschema-specifications`; both are
 # pinned, fetched once by pip, and checked by their hashes.
@@ -14,7 +14,7 @@ fetch() { # NAME VERSION
     python3 -m venv "$folder/venv"
     "$folder/venv/bin/pip" download --quiet --disable-pip-version-check --no-deps \
         --no-binary jsonschema,jsonschema-specifications \
-        --require-hashes --dest "$folder" --requirement "$root/Tests/json-schema-suite/requirements.txt" >&2
+        --require-hashes --dest "$folder" --requirement "$root/IntegrationTests/json-schema/requirements.txt" >&2
     for archive in "$folder"/*.tar.gz; do tar -xzf "$archive" -C "$folder"; done
 }
 

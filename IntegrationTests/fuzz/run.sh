@@ -34,12 +34,12 @@ compile_imports() { # PATH
 [ $# -gt 0 ] || set -- json cron dates patterns prompts har
 status=0
 for name in "$@"; do
-    [ -e "Tests/fuzz/seeds/$name.txt" ] || { echo "unknown fuzz target $name: see Tests/fuzz/seeds" >&2 && exit 2; }
-    compile_imports "Tests/fuzz/$name.swift"
-    swiftc "${flags[@]}" -module-name Fuzz Tests/fuzz/{Entry,"$name"}.swift "${objects[@]}" -o "$out/fuzz-$name"
+    [ -e "IntegrationTests/fuzz/seeds/$name.txt" ] || { echo "unknown fuzz target $name: see IntegrationTests/fuzz/seeds" >&2 && exit 2; }
+    compile_imports "IntegrationTests/fuzz/$name.swift"
+    swiftc "${flags[@]}" -module-name Fuzz IntegrationTests/fuzz/{Entry,"$name"}.swift "${objects[@]}" -o "$out/fuzz-$name"
     corpus=$out/corpus/$name number=0
     mkdir -p "$corpus"
-    while read -r line; do printf %s "$line" >"$corpus/seed-$((++number))"; done <"Tests/fuzz/seeds/$name.txt"
+    while read -r line; do printf %s "$line" >"$corpus/seed-$((++number))"; done <"IntegrationTests/fuzz/seeds/$name.txt"
     if "$out/fuzz-$name" -max_total_time="${FUZZ_SECONDS:-60}" -timeout=10 -max_len=2048 \
         -artifact_prefix="$out/$name-" "$corpus" 2>"$out/$name.log"; then
         echo "$name: $(tail -1 "$out/$name.log")"
