@@ -31,7 +31,7 @@ help:
 	@echo "make test           run all test suites (with -k, also those after a failure)"
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
-	@echo "make bench          measure the figures in docs/figures.md"
+	@echo "make bench          measure the figures in docs/performance.md"
 	@echo "make soak           measure memory, disk use and latency over three minutes"
 	@echo "make lint           run swift-format, ruff, mypy and deno lint"
 	@echo "make format         format the Swift sources"

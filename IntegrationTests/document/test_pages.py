@@ -7,7 +7,8 @@ import subprocess
 import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted((ROOT / "docs").glob("*.md"))]
+FOR_CONTRIBUTORS = [ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/contributing/*.md"))]
+PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
 LINK = re.compile(r"\]\((?!https?:)([^)#\s]*)(?:#([^)\s]*))?\)")
 FILE = re.compile(r"`([\w+/.-]+(?:\.swift|\.py|\.json|/))`")
 # Told as places in a user's own project.
@@ -32,7 +33,7 @@ class PagesTest(unittest.TestCase):
     def test_files_of_the_source_have_their_names(self):
         listed = subprocess.run(["git", "ls-files"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
         files = [f"/{line}" for line in listed.splitlines()]
-        for page in (ROOT / "CONTRIBUTING.md", ROOT / "docs/source.md", ROOT / "docs/schedule-language.md"):
+        for page in FOR_CONTRIBUTORS:
             for name in FILE.findall(page.read_text()):
                 if name in FOREIGN:
                     continue

@@ -18,7 +18,7 @@ def blocks(page, language):
 
 
 def test_the_edge_case_guide_prints_what_its_comments_say():
-    setup, *samples = blocks("docs/testing.md", "sh")
+    setup, *samples = blocks("docs/edge-cases.md", "sh")
     with Server(api_level="1.0") as server:
         environment = {**os.environ, "SCHEDULER0_BASE_URL": server.url, "no_proxy": "127.0.0.1"}
         for line in "".join(samples).splitlines():

@@ -1,6 +1,6 @@
 """Takes the pictures of the page that the documentation shows; made smaller by pngquant where that is installed.
 
-PYTHONPATH=python python IntegrationTests/page/pictures.py writes docs/page-light.png and docs/page-dark.png
+PYTHONPATH=python python IntegrationTests/page/pictures.py writes docs/web-ui-light.png and docs/web-ui-dark.png
 """
 
 import shutil
@@ -19,7 +19,7 @@ def take(chromium, server: Server, name: str, scheme: str, address: str, prepare
     expect(page.locator("#link")).to_have_text("Live")
     prepare(page)
     page.wait_for_timeout(800)
-    path = ROOT / f"docs/page-{name}.png"
+    path = ROOT / f"docs/web-ui-{name}.png"
     page.screenshot(path=path)
     page.close()
     if shutil.which("pngquant"):
