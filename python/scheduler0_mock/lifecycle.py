@@ -12,7 +12,7 @@ from . import run_report
 from .control import members, query, rfc3339
 from .errors import MockError, Refused
 from .files import read_bytes
-from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, asks_for_strict, fail, is_on, marked, option
+from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, is_on, is_switched_on, marked, option
 from .overlap import Overlap
 from .server import Server
 from .world import World, sdk_level
@@ -57,14 +57,15 @@ class WorldsOfTest:
     def __init__(self, item: pytest.Item, server: Server) -> None:
         self.worlds: Dict[str, World] = {}
         self.failed = False
+        self.has_passed = False
         self.next_item: Optional[pytest.Item] = None
         self._item = item
         self._server = server
         self._options: Dict[str, Dict[str, Any]] = {}
         #: For each world that has any, the kinds of findings that fail the test.
         self._strict: Dict[str, Dict[str, str]] = {}
-        #: The findings that have already failed the test; None until the test function has passed.
-        self._reported: Optional[Set[str]] = None
+        #: The findings that have already failed the test.
+        self._reported: Set[str] = set()
         self._is_audited = item.config.stash.get(_AUDITED, None) is server
         self._overlap = item.config.stash[_OVERLAP] if self._is_audited else None
         if self._overlap and not self._overlap.is_usable:
@@ -159,7 +160,7 @@ class WorldsOfTest:
     def _forbidden(self, options: Dict[str, Any]) -> Dict[str, str]:
         """The kinds of findings that fail the test, each with the option that says so."""
         config, kinds = self._item.config, {}
-        if asks_for_strict(options, config):
+        if is_switched_on("strict", options, config):
             kinds = dict.fromkeys(["difference", "request", "response"], "strict")
         if is_on(option(config, "fail_on_ignored")):
             kinds["ignored"] = "fail-on-ignored"
@@ -167,7 +168,7 @@ class WorldsOfTest:
 
     def check(self) -> None:
         """Fails the test if it has met something that its options forbid."""
-        self._reported = set()
+        self.has_passed = True
         strict = [name for name in self.worlds if name in self._strict]
         try:
             reports = {name: self.worlds[name].call("GET", "test") for name in strict}
@@ -176,7 +177,7 @@ class WorldsOfTest:
         self._fail_on_new_findings(reports)
 
     def _fail_on_new_findings(self, reports: Dict[str, Any]) -> None:
-        if self._reported is None:
+        if not self.has_passed:
             return
         by_option: Dict[str, List[str]] = {}
         for name, report in reports.items():

@@ -24,6 +24,7 @@ OPTIONS = {
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
     "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
     "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
+    "sync_time": "make datetime.now() and time.time() return the time of the test's world; needs time-machine",
     "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
     "min_coverage": "fail the run if the tests saw a smaller percentage of the documented response statuses",
 }
@@ -31,6 +32,7 @@ _ON, _OFF = ["1", "true", "yes", "on"], ["0", "false", "no", "off"]
 _KINDS: Dict[str, Dict[str, Any]] = {
     "strict": {"action": "store_true", "default": None},
     "fail_on_ignored": {"action": "store_true", "default": None},
+    "sync_time": {"action": "store_true", "default": None},
     "report": {"action": "append", "metavar": "FORMAT=FILE"},
 }
 
@@ -118,7 +120,7 @@ def _is_misspelt(switch: object) -> bool:
 
 def check_switches(config: pytest.Config) -> None:
     """A misspelt value must not turn a check off."""
-    for name in ["strict", "fail_on_ignored"]:
+    for name in ["strict", "fail_on_ignored", "sync_time"]:
         value = option(config, name)
         if _is_misspelt(value):
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
@@ -137,14 +139,14 @@ def unread_variables() -> List[str]:
 
 
 def is_strict(item: pytest.Item) -> bool:
-    return asks_for_strict(marked(item), item.config)
+    return is_switched_on("strict", marked(item), item.config)
 
 
-def asks_for_strict(options: Dict[str, Any], config: pytest.Config) -> bool:
+def is_switched_on(name: str, options: Dict[str, Any], config: pytest.Config) -> bool:
     """The options of a test decide, else those of the run."""
-    value = options.get("strict", option(config, "strict"))
+    value = options[name] if name in options else option(config, name)
     if _is_misspelt(value):
-        fail(f"strict={value!r}: expected True or False")
+        fail(f"{name}={value!r}: expected True or False")
     return is_on(value)
 
 

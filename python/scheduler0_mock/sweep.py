@@ -9,6 +9,7 @@ from typing import Any, Optional
 import pytest
 
 from .options import EXEC, marked
+from .pytest_internals import fixture_definitions, prepare_rerun, tear_down_until
 from .recordings import folder, save
 from .sweep_options import RUN, SweepOptions
 from .sweep_run import VariantRun
@@ -51,9 +52,9 @@ def sweep(session: pytest.Session, items: list[pytest.Item], planner: World, opt
         patch.setattr(session.config.option, "tbstyle", "native", raising=False)
         for number, item in enumerate(items, 1):
             _progress(session.config, f"[{number}/{len(items)}] {_name(item)}")
-            session._setupstate.teardown_exact(item)
+            tear_down_until(session, item)
             results.append(_TestSweep(item, planner, options).result())
-        session._setupstate.teardown_exact(None)
+        tear_down_until(session, None)
     return results
 
 
@@ -109,14 +110,14 @@ class _TestSweep:
 
     def _passing_run(self) -> Optional[VariantRun]:
         """A plain rerun must pass. Class and module fixtures are rebuilt for each run only if needed."""
-        definitions = getattr(getattr(self._item, "_fixtureinfo", None), "name2fixturedefs", {})
+        definitions = fixture_definitions(self._item)
         if all(each.scope in ("function", "session") for many in definitions.values() for each in many):
             run = self._run("")
             return None if run.failure else run
         # Only a second run shows whether those fixtures keep state.
         for node in (self._item.parent, self._item.session):
             self._kept = node
-            self._item.session._setupstate.teardown_exact(self._kept)
+            tear_down_until(self._item.session, self._kept)
             if not self._run("").failure and not (run := self._run("")).failure:
                 return run
         return None
@@ -144,10 +145,7 @@ class _TestSweep:
         run = item.stash[RUN] = VariantRun(item, variant, self._seconds, is_rerun=True)
         if records and folder(item.config):
             run.recordings = {}
-        # pytest keeps the instance of a test class and the captured output with the item.
-        if vars(item).pop("_instance", None) is not None:
-            vars(item)["_obj"] = None
-        item._report_sections.clear()
+        prepare_rerun(item)
         # A rerun's traceback is never shown, and this style formats one without parsing source files.
         style, item.config.option.tbstyle = item.config.getoption("tbstyle", "auto"), "native"
         try:

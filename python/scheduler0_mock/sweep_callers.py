@@ -15,6 +15,7 @@ from urllib.parse import quote, urlsplit
 
 import pytest
 
+from .pytest_internals import fixture_definitions
 from .world import World
 
 #: Packages that only carry a request; whoever calls them makes it.
@@ -49,7 +50,7 @@ class Callers:
     def __init__(self, item: pytest.Item) -> None:
         self._item = item
         self._own: set[CodeType] = set()
-        definitions = getattr(getattr(item, "_fixtureinfo", None), "name2fixturedefs", {})
+        definitions = fixture_definitions(item)
         functions = [getattr(item, "function", None), *(each.func for many in definitions.values() for each in many)]
         self._application_is_elsewhere = False
         for function in filter(None, functions):

@@ -1,15 +1,15 @@
 """The pytest hooks of the sweep. Other modules are imported only when a sweep or a variant needs them."""
 
 import os
-import warnings
 from collections.abc import Iterator
-from contextlib import nullcontext
 from typing import TYPE_CHECKING, Any
 
 import pytest
 
+from . import sweep_hooks
 from .errors import MockError, Refused
 from .options import EXEC, fail, marked, option
+from .pytest_internals import collected_items, keeping_session_fixtures, raise_from_wrapper
 from .sweep_options import ACCEPT, DURATION, RUN, SweepOptions, add_options
 
 if TYPE_CHECKING:
@@ -32,6 +32,7 @@ def pytest_configure(config: pytest.Config) -> None:
             "--scheduler0-mock-sweep cannot be used with --scheduler0-mock-variant or `scheduler0-mock sweep`"
         )
     if options.is_on and not config.option.collectonly:
+        config.pluginmanager.register(sweep_hooks)
         config.pluginmanager.register(_Sweep(config, options))
 
 
@@ -40,6 +41,8 @@ def pytest_scheduler0_mock_configure(item: pytest.Item, options: dict[str, Any])
     if variant and RUN not in item.stash:
         from .sweep_run import VariantRun
 
+        if not item.config.pluginmanager.is_registered(sweep_hooks):
+            item.config.pluginmanager.register(sweep_hooks)
         item.stash[RUN] = VariantRun(item, str(variant), SweepOptions(item.config).time_limit(item), is_rerun=False)
     run = item.stash.get(RUN, None)
     if run and run.is_rerun:
@@ -60,35 +63,6 @@ def pytest_scheduler0_mock_world_ready(item: pytest.Item, name: str, world: "Wor
         patch = pytest.MonkeyPatch()
         item.addfinalizer(patch.undo)
         Callers(item).label_requests(world, patch)
-
-
-@pytest.hookimpl(hookwrapper=True, trylast=True)
-def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
-    with item.stash[RUN].time_limit() if RUN in item.stash else nullcontext():
-        yield
-
-
-pytest_runtest_setup = pytest_runtest_teardown = pytest_runtest_call
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> None:
-    run = item.stash.get(RUN, None)
-    if not run:
-        return
-    # unittest keeps its failures aside until pytest's own implementation of this hook.
-    failure = call.excinfo or next(iter(getattr(item, "_excinfo", None) or []), None)
-    if failure and not isinstance(failure.value, (pytest.skip.Exception, pytest.xfail.Exception)):
-        run.failed_with(failure.value)
-    # A subtest is reported while its test is still running.
-    if (failure or call.when != "setup") and not run.is_in_phase:
-        run.finish()
-    if call.when == "teardown" and not run.is_rerun:
-        del item.stash[RUN]
-        if not run.failure and not any(trace["isApplied"] for trace in run.traces):
-            with warnings.catch_warnings():
-                warnings.simplefilter("always")  # As an error it would end the session.
-                item.warn(pytest.PytestWarning(f"the variant {run.variant} never occurred in this test"))
 
 
 class _Sweep:
@@ -117,10 +91,8 @@ class _Sweep:
 
     @pytest.hookimpl(hookwrapper=True, tryfirst=True)
     def pytest_runtestloop(self, session: pytest.Session) -> Iterator[None]:
-        tear_down: Any = session._setupstate.teardown_exact
-        with pytest.MonkeyPatch.context() as patch:
-            # Session fixtures stay for the sweep: some cannot be set up twice.
-            patch.setattr(session._setupstate, "teardown_exact", lambda following: tear_down(following or session))
+        # Session fixtures stay for the sweep: some cannot be set up twice.
+        with keeping_session_fixtures(session):
             outcome: Any = yield
         if outcome.excinfo:
             self._lines = ["Sweep: not run, because the tests were interrupted"]
@@ -128,7 +100,7 @@ class _Sweep:
         try:
             self._sweep(session)
         except KeyboardInterrupt as interrupt:
-            outcome.force_exception(interrupt)
+            raise_from_wrapper(outcome, interrupt)
         except (Exception, pytest.fail.Exception) as error:  # Also from the teardown of a fixture.
             self._output["problems"].append(error.error if isinstance(error, Refused) else repr(error))
         getattr(self._config, "workeroutput", {})[_OUTPUT] = self._output
@@ -138,7 +110,7 @@ class _Sweep:
         from .sweep import sweep
 
         items = [item for item in self._with_world if item not in self._not_passed and "variant" not in marked(item)]
-        self._output["unswept"] += {item.nodeid for item in session.items if DURATION in item.stash} - {
+        self._output["unswept"] += {item.nodeid for item in collected_items(session) if DURATION in item.stash} - {
             item.nodeid for item in items
         }
         with self._planner() as server:

@@ -1,4 +1,4 @@
-"""The marker option `sync_time=True`: Python's clock follows the world's."""
+"""The option `sync_time`: Python's clock follows the world's."""
 
 import threading
 import time
@@ -6,7 +6,9 @@ from typing import TYPE_CHECKING, Any, Dict, Optional
 
 import pytest
 
-from .options import fail, marked
+from . import monotonic
+from .options import fail, is_switched_on, marked
+from .pytest_internals import fixture_definitions
 
 if TYPE_CHECKING:
     from .world import World
@@ -32,6 +34,7 @@ class SyncedClock:
         expected = self._time_ns()
         self._travel = time_machine.travel(expected / 1e9 + 1e6, tick=False)
         self._travel.start().time_ns = self._time_ns  # type: ignore[method-assign]
+        monotonic.keep_running()
         world.call = self._tracked_call  # type: ignore[method-assign]
         if time.time_ns() != self._nanoseconds:
             self.stop()
@@ -75,8 +78,29 @@ class SyncedClock:
 _CLOCK = pytest.StashKey[Optional[SyncedClock]]()
 
 
-def pytest_scheduler0_mock_configure(options: Dict[str, Any]) -> None:
-    if options.get("sync_time"):
+def pytest_collection_finish(session: pytest.Session) -> None:
+    """Sets the world up before the test's other function-scoped fixtures, so that they see its time."""
+    for item in session.items:
+        names = getattr(item, "fixturenames", [])
+        if "scheduler0_mock" in names and _may_sync(item):
+            definitions = fixture_definitions(item)
+            names.sort(key=lambda name: 1 if name == "scheduler0_mock" else _rank(definitions.get(name)))
+
+
+def _may_sync(item: pytest.Item) -> bool:
+    """A wrong marker is reported when its test is set up, not during collection."""
+    try:
+        return is_switched_on("sync_time", marked(item), item.config)
+    except pytest.fail.Exception:
+        return False
+
+
+def _rank(definitions: Optional[list[Any]]) -> int:
+    return 0 if definitions and definitions[-1].scope != "function" else 2
+
+
+def pytest_scheduler0_mock_configure(item: pytest.Item, options: Dict[str, Any]) -> None:
+    if is_switched_on("sync_time", options, item.config):
         try:
             import time_machine  # noqa: F401
         except ImportError:
@@ -84,7 +108,7 @@ def pytest_scheduler0_mock_configure(options: Dict[str, Any]) -> None:
 
 
 def pytest_scheduler0_mock_world_ready(item: pytest.Item, world: "World") -> None:
-    if marked(item).get("sync_time") and not item.stash.get(_CLOCK, None):
+    if is_switched_on("sync_time", marked(item), item.config) and not item.stash.get(_CLOCK, None):
         item.stash[_CLOCK] = SyncedClock(world)
 
 

@@ -1,6 +1,9 @@
 #!/usr/bin/env bash
-# Installs a wheel offline and tries it as its users do. Usage: run.sh WHEEL [arguments of pytest]
+# Installs a wheel offline and tries it as its users do. Usage: run.sh [--oldest] WHEEL [arguments of pytest]
+# With --oldest, the plugin's tests run on the oldest supported pytest, pluggy, pytest-xdist and time-machine.
 set -euo pipefail
+oldest=
+if [ "$1" = --oldest ]; then oldest=-oldest && shift; fi
 wheel=$(realpath "$1")
 shift
 cd "$(dirname "$0")/../.."
@@ -16,11 +19,18 @@ import scheduler0_mock
 with scheduler0_mock.Server() as server:
     print("from a new environment:", server.world("x").freeze("2026-01-01"))'
 
-python=$(bash .ci/venv python python/tests/requirements.txt)
+python=$(bash .ci/venv "python$oldest" "python/tests/requirements$oldest.txt")
 "$python" -m pip install --quiet --no-index --no-deps --force-reinstall "$wheel"
 export SDKS=$PWD/.venv/sdks
 for version in 1.0.0 1.2.0; do
     [ -e "$SDKS/$version/scheduler0" ] || "$python" -m pip install --quiet --no-deps --target "$SDKS/$version" "scheduler0==$version"
 done
 export PYTHONPATH=$SDKS/1.2.0
-"$python" -m pytest -p no:cacheprovider python/tests "$@"
+export PYTEST_6=$PWD/.venv/pytest-6
+[ -e "$PYTEST_6/pytest" ] || "$python" -m pip install --quiet --no-deps --target "$PYTEST_6" \
+    pytest==6.2.5 attrs==26.1.0 py==1.11.0 toml==0.10.2
+# test_server.py and test_wheel.py do not involve the plugin.
+"$python" -m pytest -p no:cacheprovider python/tests ${oldest:+--ignore-glob='*/test_server.py' --ignore-glob='*/test_wheel.py'} "$@"
+if [ -n "$oldest" ]; then
+    PATH=$PWD/$(dirname "$python"):$PATH "$python" -m pytest -p no:cacheprovider IntegrationTests/e2e/test_sweep.py "$@"
+fi

@@ -221,6 +221,7 @@ def test_a_difference_may_be_expected(fails, strict):
     fails(marked, "--scheduler0-mock-strict", xfailed=1)
 
 
+@pytest.mark.skipif(pytest.version_tuple < (9,), reason="the subtests fixture came with pytest 9")
 def test_subtests_do_not_repeat_a_difference(pytester):
     pytester.makepyfile(DIFFERENT.replace("scheduler0_mock):", "scheduler0_mock, subtests):") + """
     for number in range(3):

@@ -1,0 +1,101 @@
+"""The fixture `scheduler0_mock`, a world of its own for each test.
+
+pytest loads this module in every run, so whatever talks to the server is imported only when a test asks for a world.
+"""
+
+from collections.abc import Callable, Iterator
+from typing import TYPE_CHECKING
+
+import pytest
+
+from . import hooks
+from .files import real_files
+from .options import (  # noqa: F401 (all have been importable from pytest_plugin)
+    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, choose, detect_exec, fail, is_strict,
+    marked, option, read_run_settings,
+)
+from .pytest_internals import add_last_finalizer
+
+if TYPE_CHECKING:
+    from .lifecycle import WorldsOfTest  # noqa: F401
+    from .server import Server
+    from .world import World
+
+#: Of a report's section, before the world's URL.
+TITLE = "scheduler0-mock: "
+
+#: The worlds of the test that is running.
+WORLDS = pytest.StashKey["WorldsOfTest"]()
+
+
+def pytest_addhooks(pluginmanager: pytest.PytestPluginManager) -> None:
+    pluginmanager.add_hookspecs(hooks)
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    add_options(parser)
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    detect_exec(config)
+    read_run_settings(config)
+    check_switches(config)
+    config.addinivalue_line(
+        "markers",
+        f"scheduler0_mock({', '.join(f'{name}=…' for name in MARKER + SETTINGS)}): the world of this test",
+    )
+
+
+@pytest.fixture(scope="session")
+def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]":
+    """The session's server: that of `scheduler0-mock exec`, the one given by URL, or a new one per xdist worker."""
+    with real_files():
+        from . import lifecycle, runtest_hooks  # noqa: F401 (imported before a test can fake the file system)
+        from .errors import MockError
+        from .server import Server
+
+    config = request.config
+    url = config.stash[EXEC].get("url") or option(config, "url")
+    level = config.stash[EXEC].get("apiLevel")
+    more = {"api_level": level} if level else {}
+    # Tests run one at a time, and waking a second thread costs more than a request.
+    server = Server(url=url, token=option(config, "token"), binary=option(config, "binary"), threads=1, **more)
+    try:
+        server.start()
+        if not url:
+            lifecycle.audit_server(config, server)
+    except MockError as error:
+        server.stop()
+        fail(error)
+    yield server
+    lifecycle.collect_server_report(config, server)
+    server.stop()
+
+
+@pytest.fixture
+def scheduler0_mock(scheduler0_mock_worlds: "Callable[[str], World]") -> "World":
+    """A Scheduler0 cluster of this test's own, its clock frozen at the start of 2026."""
+    return scheduler0_mock_worlds("")
+
+
+@pytest.fixture
+def scheduler0_mock_worlds(
+    request: pytest.FixtureRequest, scheduler0_mock_server: "Server"
+) -> "Callable[[str], World]":
+    """For a test that needs more worlds than one: `scheduler0_mock_worlds("a")` is as new as `scheduler0_mock`."""
+    from . import runtest_hooks
+    from .lifecycle import WorldsOfTest
+
+    if not request.config.pluginmanager.is_registered(runtest_hooks):
+        request.config.pluginmanager.register(runtest_hooks)
+    item = request.node
+    worlds = item.stash[WORLDS] = WorldsOfTest(item, scheduler0_mock_server)
+
+    def finish() -> None:
+        try:
+            worlds.finish()
+        finally:
+            del item.stash[WORLDS]
+
+    add_last_finalizer(item, finish)  # Every fixture can use the worlds in its teardown.
+    return worlds.get

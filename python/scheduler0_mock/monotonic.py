@@ -1,0 +1,26 @@
+"""Keeps `time.monotonic()` running under time-machine 2, the newest release for Python 3.9.
+
+That release stops the monotonic clock too, so `asyncio.sleep` and every timeout would wait for ever.
+"""
+
+import time
+from inspect import isbuiltin
+
+
+def keep_running() -> None:
+    """Undoes that part of time-machine's patch for the rest of the process, so that the clock never jumps."""
+    import ctypes
+
+    import time_machine
+
+    if not hasattr(time_machine.escape_hatch.time, "monotonic"):
+        return
+
+    def implementation(builtin: object) -> ctypes.c_void_p:
+        """`m_ml->ml_meth`, which time-machine replaces. A patch of the module would miss `from time import …`."""
+        definition = ctypes.c_size_t.from_address(id(builtin) + object.__basicsize__).value
+        return ctypes.c_void_p.from_address(definition + ctypes.sizeof(ctypes.c_void_p))
+
+    for stopped, running in ((time.monotonic, time.perf_counter), (time.monotonic_ns, time.perf_counter_ns)):
+        if isbuiltin(stopped) and isbuiltin(running):  # Not if a test has replaced one.
+            implementation(stopped).value = implementation(running).value

@@ -1,0 +1,56 @@
+"""Every use of pytest's private attributes, and the differences between its supported versions."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from typing import Any, Optional
+
+import pytest
+
+
+def fixture_definitions(item: pytest.Item) -> dict[str, list[Any]]:
+    """The fixtures of a test by name, overridden ones first. Each definition has `scope` and `func`."""
+    return getattr(getattr(item, "_fixtureinfo", None), "name2fixturedefs", {})
+
+
+def add_last_finalizer(item: pytest.Item, finalizer: Callable[[], None]) -> None:
+    """Runs it after the teardown of all the test's function-scoped fixtures, also of those that are set up already."""
+    item.session._setupstate.stack[item][0].insert(0, finalizer)
+
+
+def tear_down_until(session: pytest.Session, node: Any) -> None:
+    """Tears down the fixtures that `node` and its parents do not own; with None, all."""
+    session._setupstate.teardown_exact(node)
+
+
+@contextmanager
+def keeping_session_fixtures(session: pytest.Session) -> Iterator[None]:
+    """The last test of the run leaves them set up."""
+    tear_down: Any = session._setupstate.teardown_exact
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(session._setupstate, "teardown_exact", lambda following: tear_down(following or session))
+        yield
+
+
+def collected_items(session: pytest.Session) -> list[pytest.Item]:
+    """Before pytest 8, the session of xdist's controller has no such attribute."""
+    return getattr(session, "items", [])
+
+
+def prepare_rerun(item: pytest.Item) -> None:
+    """Forgets the instance of the test's class and the captured output, which pytest keeps with the item."""
+    if getattr(item, "cls", None):
+        vars(item).pop("_instance", None)  # Since pytest 8.2. Before, only the bound method holds it.
+        vars(item)["_obj"] = None
+    item._report_sections.clear()
+
+
+def failure_of(item: pytest.Item, call: "pytest.CallInfo[None]") -> "Optional[pytest.ExceptionInfo[BaseException]]":
+    """For `pytest_runtest_makereport`: unittest keeps its failures aside until pytest's own implementation runs."""
+    return call.excinfo or next(iter(getattr(item, "_excinfo", None) or []), None)
+
+
+def raise_from_wrapper(outcome: Any, error: BaseException) -> None:
+    """Makes a hook fail from a `hookwrapper`, after its `yield`."""
+    if not hasattr(outcome, "force_exception"):  # Before pluggy 1.1.
+        raise error
+    outcome.force_exception(error)

@@ -1,0 +1,64 @@
+"""The hooks around a test that has worlds. They are registered with the first world, so other runs do not pay."""
+
+from collections.abc import Iterator
+from typing import Any, Optional
+
+import pytest
+
+from . import story
+from .fixtures import TITLE, WORLDS
+from .sweep_options import RUN
+from .world import World
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_call(item: pytest.Item) -> None:
+    """Runs after a test has passed."""
+    if WORLDS in item.stash:
+        item.stash[WORLDS].check()
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_teardown(item: pytest.Item, nextitem: Optional[pytest.Item]) -> None:
+    if WORLDS in item.stash:
+        item.stash[WORLDS].next_item = nextitem
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Iterator[None]:
+    """Adds to a failed test what happened in its worlds."""
+    outcome: Any = yield
+    if outcome.excinfo or WORLDS not in item.stash:
+        return
+    report = outcome.get_result()
+    if call.when == "call" and report.passed:
+        item.stash[WORLDS].has_passed = True
+    if not report.failed:
+        return
+    item.stash[WORLDS].failed = True
+    if RUN in item.stash and item.stash[RUN].is_rerun:
+        return  # The sweep prints its own findings, not this report.
+    for world in item.stash[WORLDS].worlds.values():
+        section = (f"{TITLE}{world.url}", _describe(world))
+        if item.config.getoption("xmlpath", None) and hasattr(report.longrepr, "addsection"):
+            report.longrepr.addsection(*section)  # --junitxml leaves out a report's own sections.
+        else:
+            report.sections.append(section)
+
+
+def _describe(world: World) -> str:
+    try:
+        return story.tell(world)
+    except (Exception, pytest.fail.Exception) as error:  # The test's patches are active; raising would end the run.
+        return f"the world cannot be described: {error!r}"
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_exception_interact(node: Any, report: Any) -> None:
+    """The debugger asks before anything is reported: says now what happened."""
+    terminal = node.config.pluginmanager.get_plugin("terminalreporter")
+    if terminal and node.config.getoption("usepdb", False):
+        for title, words in report.sections:
+            if title.startswith(TITLE):
+                terminal.write_sep("-", title)
+                terminal.write_line(words)
