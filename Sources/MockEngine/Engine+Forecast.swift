@@ -26,7 +26,7 @@ extension Engine {
     ) throws -> [Upcoming] {
         var jobs: [Upcoming] = []
         var alike = Alike<[Instant]>()
-        var purses: [Int64: (purse: any RunBudget, jobs: [Int])] = [:]
+        var budgets: [Int64: (budget: any RunBudget, jobs: [Int])] = [:]
         for run in try source.planned(until: limit) {
             let instants = alike.value(of: run, source) {
                 var instants: [Instant] = []
@@ -37,24 +37,24 @@ extension Engine {
                 }
                 return instants
             }
-            if let purse = try source.purse(of: run.job) {
-                purses[purse.id, default: (purse, [])].jobs.append(jobs.count)
+            if let budget = try source.budget(of: run.job) {
+                budgets[budget.id, default: (budget, [])].jobs.append(jobs.count)
             }
             jobs.append(
                 Upcoming(job: try source.name(of: run.jobID), plan: source.plan(of: run.job), instants: instants))
         }
-        for (purse, paid) in purses.values { Self.spend(purse, on: paid, &jobs) }
+        for (budget, paid) in budgets.values { Self.spend(budget, on: paid, &jobs) }
         return jobs.filter { !$0.instants.isEmpty }
     }
 
-    /// Leaves only the runs that jobs with one purse can pay for.
-    private static func spend(_ purse: any RunBudget, on indices: [Int], _ jobs: inout [Upcoming]) {
-        var purse = purse
-        guard indices.reduce(0, { $0 + Int64(jobs[$1].instants.count) }) > purse.left else { return }
+    /// Leaves only the runs that jobs with one quota can pay for.
+    private static func spend(_ budget: any RunBudget, on indices: [Int], _ jobs: inout [Upcoming]) {
+        var budget = budget
+        guard indices.reduce(0, { $0 + Int64(jobs[$1].instants.count) }) > budget.left else { return }
         let runs = indices.flatMap { index in jobs[index].instants.map { (at: $0, index: index) } }
         for index in indices { jobs[index].instants = [] }
         for run in runs.sorted(by: { ($0.at, $0.index) < ($1.at, $1.index) }) {
-            guard purse.pay(at: run.at) else { return }
+            guard budget.pay(at: run.at) else { return }
             jobs[run.index].instants.append(run.at)
         }
     }

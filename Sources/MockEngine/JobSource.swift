@@ -32,7 +32,7 @@ package protocol JobSource: AnyObject {
     /// The webhook of runs that are carried out together.
     func delivery(_ id: Delivery.ID, of runs: [Run<Job>]) throws -> Delivery
     /// What runs of this job are paid from; nil when nobody counts.
-    func purse(of job: Job) throws -> (any RunBudget)?
+    func budget(of job: Job) throws -> (any RunBudget)?
     /// How long after the failed attempt of `run` the next one follows; nil when there is none. `runs` went together.
     func pause(after run: Run<Job>, of runs: [Run<Job>]) throws -> Span?
 

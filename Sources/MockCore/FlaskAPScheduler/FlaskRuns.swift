@@ -100,7 +100,7 @@ final class FlaskRuns: JobSource {
 
     // MARK: Deciding
 
-    func purse(of job: Job) -> (any RunBudget)? { nil }
+    func budget(of job: Job) -> (any RunBudget)? { nil }
 
     /// A run that is too late, or one too many at a time, is passed over; the job goes on.
     func begins(_ run: Run<Job>) throws -> Bool {

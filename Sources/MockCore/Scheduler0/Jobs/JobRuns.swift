@@ -153,9 +153,9 @@ final class JobRuns: JobSource {
     }
 
     /// Runs of local executors are paid for when they are reported.
-    func purse(of job: Job) throws -> (any RunBudget)? {
+    func budget(of job: Job) throws -> (any RunBudget)? {
         guard job.accountID != Accounts.systemID, job.executorType != .local else { return nil }
-        return try Quota(api: api, db: db).purse(account: job.accountID)
+        return try Quota(api: api, db: db).budget(account: job.accountID)
     }
 
     func plan(of job: Job) -> JobPlan { JobPlan(spec: job.spec, executorID: job.executorID) }

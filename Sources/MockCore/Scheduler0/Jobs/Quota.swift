@@ -12,11 +12,11 @@ struct Quota {
     }
 
     /// What is left, and what the next months bring.
-    func purse(account: Int64) throws -> Purse {
+    func budget(account: Int64) throws -> RemainingQuota {
         let reset =
             try db.first("SELECT next_reset_date FROM accounts WHERE id = ?", [account]) { $0[0] as Instant? } ?? nil
         let isRenewed = !api.quirks.contains(.executionsNeverRenewed)
-        return Purse(
+        return RemainingQuota(
             id: account, left: try remaining(account: account),
             renewal: isRenewed ? try reset.map { ($0, try monthly(account: account)) } : nil)
     }
@@ -101,7 +101,7 @@ struct FewerExecutions {
 }
 
 /// The runs that jobs have left together.
-struct Purse: RunBudget {
+struct RemainingQuota: RunBudget {
     let id: Int64
     var left: Int64
     /// When there will be as many again, each month from then on; nil: never.
