@@ -58,8 +58,8 @@ enum JobControl {
         case .ended(let outcome):
             return reply(outcome == .success, try request.access { db in try api.failureReason(of: job, db) }, [])
         case .calls(let delivery):
-            return Answer.call(
-                Errand(delivery: delivery) { engine, result in
+            return Answer.webhook(
+                PendingWebhook(delivery: delivery) { engine, result in
                     guard engine.generation == generation else { return ControlError.superseded.reply }
                     try engine.endSingle(job, of: source, result.succeeded ? .success : .failure)
                     return reply(result.succeeded, result.reason, [.int(result.id)])

@@ -5,8 +5,8 @@ public enum Answer: Sendable {
     case reply(Reply)
     /// It may have more to say later: ask again whenever the world has changed, until the bound is over.
     case wait(Wait)
-    /// A call has to be made first; then the errand has the reply.
-    case call(Errand)
+    /// A call has to be made first; then the webhook has the reply.
+    case webhook(PendingWebhook)
     /// The clock has to move first: step the world until it has the reply.
     case advance
 }
@@ -22,14 +22,14 @@ public struct Wait: Sendable {
 }
 
 /// A call to make before a request can be answered.
-public struct Errand: Sendable {
+public struct PendingWebhook: Sendable {
     public let delivery: Delivery
     /// Writes down what has to be, and answers.
-    let finish: @Sendable (Engine, CallResult) throws -> Reply
+    let finish: @Sendable (Engine, WebhookResult) throws -> Reply
 }
 
-/// How the call of an errand went.
-public struct CallResult: Sendable {
+/// How the call of a webhook went.
+public struct WebhookResult: Sendable {
     let succeeded: Bool
     /// Why it failed.
     let reason: String

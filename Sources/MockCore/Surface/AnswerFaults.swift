@@ -52,12 +52,12 @@ extension Engine {
         }
         switch ask() {
         case .reply(let reply): return .reply(changed(reply, subject, met: faults.met))
-        case .call(let errand):
+        case .webhook(let webhook):
             // Other faults may be on when the call has ended.
             let met = faults.met, began = generation, subject = call.faultSubject(document.operation(of: call))
-            return .call(
-                Errand(delivery: errand.delivery) { engine, result in
-                    let reply = try errand.finish(engine, result)
+            return .webhook(
+                PendingWebhook(delivery: webhook.delivery) { engine, result in
+                    let reply = try webhook.finish(engine, result)
                     return engine.generation == began ? engine.changed(reply, subject, met: met) : reply
                 })
         case let answer:

@@ -146,10 +146,10 @@ public final class World {
         engine.settle(id, succeeded ? .success : .failure)
     }
 
-    /// The call of an errand was made.
-    public func finish(_ errand: Errand, _ result: CallResult, wall: Instant) -> Reply {
+    /// The call of a webhook was made.
+    public func finish(_ webhook: PendingWebhook, _ result: WebhookResult, wall: Instant) -> Reply {
         engine.clock.observe(wall)
-        do { return try errand.finish(engine, result) } catch {
+        do { return try webhook.finish(engine, result) } catch {
             engine.failures.append("\(error)")
             return ControlError.ours(error).reply
         }

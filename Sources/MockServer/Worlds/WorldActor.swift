@@ -136,24 +136,24 @@ actor WorldActor {
         switch answer {
         case .reply(let reply): return reply
         case .wait(let wait): return afterWaiting(wait)
-        case .call(let errand): return await run(errand)
+        case .webhook(let webhook): return await run(webhook)
         // Begun out of turn, which no call does: see `moveClock`.
         case .advance: return world.endAdvance()
         }
     }
 
     /// Makes a call that a reply waits for.
-    private func run(_ errand: Errand) async -> Reply {
+    private func run(_ webhook: PendingWebhook) async -> Reply {
         let generation = world.generation
         let start = clock.uptime
-        let delivered = await deliver(errand.delivery)
+        let delivered = await deliver(webhook.delivery)
         let took = clock.uptime - start
-        let id = world.generation == generation ? note(errand.delivery, delivered, took: took) : 0
-        let result = CallResult(
+        let id = world.generation == generation ? note(webhook.delivery, delivered, took: took) : 0
+        let result = WebhookResult(
             succeeded: delivered.outcome.succeeded, reason: delivered.outcome.description,
             took: Span(milliseconds: Int64(took / .milliseconds(1))), id: id)
         defer { worldChanged() }
-        return world.finish(errand, result, wall: wall)
+        return world.finish(webhook, result, wall: wall)
     }
 
     /// Ends what waits: long polls answer at once, deliveries are broken off (after a restart they start anew).

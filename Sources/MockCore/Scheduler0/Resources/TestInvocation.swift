@@ -41,8 +41,8 @@ enum TestInvocation {
             WebhookCall(executor: executor, api: api)
                 .delivery(id: api.engine.flights.nextID(), body: invocation.payload))
         let started = request.now
-        return Answer.call(
-            Errand(delivery: delivery) { _, result in
+        return Answer.webhook(
+            PendingWebhook(delivery: delivery) { _, result in
                 invocation.reply(succeeded: result.succeeded, started: started, finished: started + result.took)
             })
     }
