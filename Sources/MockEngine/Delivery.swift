@@ -51,7 +51,7 @@ public struct Delivery: Sendable, Identifiable {
 }
 
 /// A delivery under way and the jobs that wait for it.
-struct Flight {
+struct ActiveDelivery {
     let delivery: Delivery
     /// Whose jobs they are: `JobSource.number`.
     let source: Int64
@@ -61,10 +61,10 @@ struct Flight {
 }
 
 /// The deliveries of a world, from the decision to the written outcome.
-package struct Flights {
+package struct ActiveDeliveries {
     /// Decided by the transaction under way: they leave once it is committed.
-    var decided: [Flight] = []
-    private var underWay: [Delivery.ID: Flight] = [:]
+    var decided: [ActiveDelivery] = []
+    private var underWay: [Delivery.ID: ActiveDelivery] = [:]
     /// Those whose outcome is not known.
     private var unsettled = 0
     private var outbox: [Delivery] = []
@@ -98,9 +98,9 @@ package struct Flights {
     /// What was decided leaves.
     mutating func release() {
         guard !decided.isEmpty else { return }
-        for flight in decided {
-            underWay[flight.delivery.id] = flight
-            outbox.append(flight.delivery)
+        for active in decided {
+            underWay[active.delivery.id] = active
+            outbox.append(active.delivery)
         }
         unsettled += decided.count
         decided = []
@@ -112,24 +112,24 @@ package struct Flights {
     }
 
     /// False when nobody waits for it any more.
-    mutating func land(_ id: Delivery.ID, _ outcome: Outcome) -> Bool {
-        guard let flight = underWay[id], flight.outcome == nil else { return false }
+    mutating func complete(_ id: Delivery.ID, _ outcome: Outcome) -> Bool {
+        guard let active = underWay[id], active.outcome == nil else { return false }
         underWay[id]?.outcome = outcome
         unsettled -= 1
         return true
     }
 
     /// Those that have ended, in the order of their launch; none while `all` have to end first and some have not.
-    func landed(all: Bool) -> [Flight] {
+    func completed(all: Bool) -> [ActiveDelivery] {
         guard !underWay.isEmpty, !all || unsettled == 0 else { return [] }
         return underWay.values.filter { $0.outcome != nil }.sorted { $0.delivery.id < $1.delivery.id }
     }
 
-    mutating func forget(_ flights: [Flight]) {
-        for flight in flights { underWay[flight.delivery.id] = nil }
+    mutating func forget(_ deliveries: [ActiveDelivery]) {
+        for active in deliveries { underWay[active.delivery.id] = nil }
     }
 
-    package mutating func forgetAll() { self = Flights(lastID: lastID) }
+    package mutating func forgetAll() { self = ActiveDeliveries(lastID: lastID) }
 
     package init() {}
 

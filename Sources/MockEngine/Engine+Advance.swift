@@ -33,10 +33,10 @@ extension Engine {
     /// Runs up to `atMost` events of the advance under way; `progress` counts them. When the store fails, the clock stands
     /// at the last instant that was completed.
     package func step(_ advance: Advance, atMost: Int) throws -> Step {
-        try recordLanded()
+        try recordCompleted()
         let ran = try runDue(upTo: advance.target, atMost: atMost)
         if self.advance?.isSuperseded == true { return .finished }
-        if !flights.isEmpty { return .deliveries }
+        if !deliveries.isEmpty { return .deliveries }
         if ran >= atMost { return .more }
         try store.access { db in
             try transaction(db) {

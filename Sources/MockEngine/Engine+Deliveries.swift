@@ -6,30 +6,30 @@ extension Engine {
     /// With a real clock it is written down at once. With a frozen one all deliveries of the instant are awaited and
     /// written down in the order of their launch, so that the log does not depend on which was faster.
     package func settle(_ id: Delivery.ID, _ outcome: Outcome) {
-        if flights.land(id, outcome) { catchUp() }
+        if deliveries.complete(id, outcome) { catchUp() }
     }
 
     /// Writes down the deliveries that have ended. When that fails they are kept, and written with the next.
-    func recordLanded() throws {
-        let landed = flights.landed(all: clock.isFrozen)
-        guard !landed.isEmpty else { return }
+    func recordCompleted() throws {
+        let completed = deliveries.completed(all: clock.isFrozen)
+        guard !completed.isEmpty else { return }
         try store.access { db in
             try transaction(db) {
-                for number in Set(landed.map(\.source)).sorted() {
+                for number in Set(completed.map(\.source)).sorted() {
                     guard let open = sources[number] else { continue }
-                    try end(landed.filter { $0.source == number }, open(db), db)
+                    try end(completed.filter { $0.source == number }, open(db), db)
                 }
                 try saveClock(db)
             }
         }
-        flights.forget(landed)
+        deliveries.forget(completed)
     }
 
-    private func end(_ landed: [Flight], _ source: some JobSource, _ db: Database) throws {
+    private func end(_ completed: [ActiveDelivery], _ source: some JobSource, _ db: Database) throws {
         let firing = Firing(engine: self, db: db, source: source)
-        for flight in landed {
+        for active in completed {
             // The job may have been changed or deleted meanwhile: what follows goes by the job as it is now.
-            try firing.end(try flight.jobs.compactMap(source.find), flight.outcome ?? .failure)
+            try firing.end(try active.jobs.compactMap(source.find), active.outcome ?? .failure)
         }
         try source.close()
     }

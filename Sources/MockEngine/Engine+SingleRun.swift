@@ -29,7 +29,7 @@ extension Engine {
             try source.ended(run, outcome, next: planned(job, Source.number, db))
             result = .ended(outcome)
         case .calls:
-            var delivery = try source.delivery(flights.nextID(), of: [run])
+            var delivery = try source.delivery(deliveries.nextID(), of: [run])
             delivery.cause.jobs = [try source.name(of: job)]
             delivery.cause.runAt = run.runAt
             result = .calls(spoilt(delivery))

@@ -36,7 +36,7 @@ extension Engine {
     package func catchUp() {
         if let trouble, !clock.isFrozen, clock.wall < trouble.retryAt { return }
         do {
-            try recordLanded()
+            try recordCompleted()
             _ = try runDue(upTo: clock.latest, atMost: .max)
             if faults.hasNews { try store.access(keepFaults) }
             if let trouble { failures.append("the database works again after \(clock.wall - trouble.since)") }
@@ -73,7 +73,7 @@ extension Engine {
         guard let due = try agenda.first(db), due.at <= limit else { return nil }
         // Only an advance goes past the clock. A restored backup may have set it back since `limit` was chosen.
         if advance?.isSuperseded ?? true, due.at > clock.latest { return nil }
-        return clock.isFrozen && due.at > clock.latest && !flights.isEmpty ? nil : due
+        return clock.isFrozen && due.at > clock.latest && !deliveries.isEmpty ? nil : due
     }
 
     /// The clock comes to the instant of what is carried out next.

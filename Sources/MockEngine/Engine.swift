@@ -8,7 +8,7 @@ package final class Engine {
     package let store: Store
     package var clock: WorldClock
     package var agenda = Agenda()
-    package var flights = Flights()
+    package var deliveries = ActiveDeliveries()
     package var progress = Progress()
     package var faults: Faults
     package var advance: Advance?
@@ -53,16 +53,17 @@ package final class Engine {
     package func transaction<T>(_ db: Database, _ body: () throws -> T) throws -> T {
         let isOutermost = !db.isInsideTransaction
         let before = (
-            clock: clock, progress: progress, flights: flights.mark, place: agenda.lastSequence, stopped: stopped.count
+            clock: clock, progress: progress, deliveries: deliveries.mark, place: agenda.lastSequence,
+            stopped: stopped.count
         )
         do {
             let result = try db.transaction(body)
-            if isOutermost { flights.release() }
+            if isOutermost { deliveries.release() }
             return result
         } catch {
             clock = before.clock
             progress = before.progress
-            flights.goBack(to: before.flights)
+            deliveries.goBack(to: before.deliveries)
             stopped.removeLast(stopped.count - before.stopped)
             agenda.goBack(to: before.place)
             throw error
@@ -135,7 +136,7 @@ package final class Engine {
         }
         generation += 1
         advance?.isSuperseded = true
-        flights.forgetAll()
+        deliveries.forgetAll()
         try agenda.reload(db)
     }
 }

@@ -73,14 +73,14 @@ struct Firing<Source: JobSource> {
 
     /// `jobs` wait for how it ends.
     private func send(_ runs: [Run<Source.Job>], for jobs: [Int64]) throws {
-        var delivery = try source.delivery(engine.flights.nextID(), of: runs)
+        var delivery = try source.delivery(engine.deliveries.nextID(), of: runs)
         delivery.cause.at = engine.clock.now
         delivery.cause.jobs = try runs.map { try source.name(of: $0.jobID) }
         delivery.cause.attempt = (runs.map(\.attempt).max() ?? 0) + 1
         delivery.cause.runAt = runs[0].runAt
         delivery.cause.faults = runs.compactMap(\.fault?.name)
-        engine.flights.decided.append(
-            Flight(delivery: engine.spoilt(delivery), source: Source.number, jobs: jobs))
+        engine.deliveries.decided.append(
+            ActiveDelivery(delivery: engine.spoilt(delivery), source: Source.number, jobs: jobs))
     }
 
     // MARK: Faults

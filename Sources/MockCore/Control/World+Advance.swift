@@ -132,7 +132,7 @@ extension World {
         }
     }
 
-    /// Ends the advance under way at the instant it has reached. Deliveries on their way are settled as they land.
+    /// Ends the advance under way at the instant it has reached. Deliveries on their way are settled as they complete.
     public func endAdvance() -> Reply {
         guard let advance = engine.advance else { return ControlReply.done }
         do { try engine.store.access { db in try engine.saveClock(db) } } catch { engine.failures.append("\(error)") }

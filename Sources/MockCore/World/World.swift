@@ -130,7 +130,7 @@ public final class World {
     }
 
     /// The deliveries launched since the last call; each must come back through `settle`.
-    public func takeDeliveries() -> [Delivery] { engine.flights.takeOutbox() }
+    public func takeDeliveries() -> [Delivery] { engine.deliveries.takeOutbox() }
 
     /// The same webhook, to be sent now.
     public func again(_ delivery: Delivery) -> Delivery {
@@ -156,10 +156,10 @@ public final class World {
     }
 
     /// Whether the outcome of the delivery still matters: a world that was reset has forgotten it.
-    public func awaits(_ id: Delivery.ID) -> Bool { engine.flights.awaits(id) }
+    public func awaits(_ id: Delivery.ID) -> Bool { engine.deliveries.awaits(id) }
 
     package var isClockFrozen: Bool { engine.clock.isFrozen }
 
-    /// Whether the clock stands still until deliveries have landed.
-    public var standsForDeliveries: Bool { engine.clock.isFrozen && engine.flights.awaitsOutcomes }
+    /// Whether the clock stands still until deliveries have completed.
+    public var standsForDeliveries: Bool { engine.clock.isFrozen && engine.deliveries.awaitsOutcomes }
 }

@@ -1,11 +1,11 @@
 import MockCore
 import NIOCore
 
-/// The deliveries of one world that were launched and have not landed. Lives inside the world's actor.
+/// The deliveries of one world that were launched and have not completed. Lives inside the world's actor.
 ///
 /// Each receiver has a line and a share of its own, so that one that hangs costs nobody but its own jobs.
 struct DeliveryQueue {
-    /// Deliveries on the wire at once to one receiver, while there are few; more wait for one of these to land.
+    /// Deliveries on the wire at once to one receiver, while there are few; more wait for one of these to complete.
     private static let largestShare = 32
     /// What all shares together come to when there are many receivers. Each has a share of one at least.
     private static let allShares = 1_024
@@ -45,7 +45,7 @@ struct DeliveryQueue {
         open[delivery.id] = Open(url: delivery.url, task: task)
     }
 
-    mutating func landed(_ delivery: Delivery) {
+    mutating func deliveryCompleted(_ delivery: Delivery) {
         if open.removeValue(forKey: delivery.id) != nil { makeRoom(at: delivery.url) }
     }
 

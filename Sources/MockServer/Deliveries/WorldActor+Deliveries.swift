@@ -24,9 +24,9 @@ extension WorldActor {
     private func start(_ delivery: Delivery) -> Task<Void, Never> {
         let start = clock.uptime
         if delivery.fault == nil, let handed = world.handToSink(delivery, wall: wall) {
-            return Task { landed(delivery, await exchange(delivery, handed: handed), since: start) }
+            return Task { deliveryCompleted(delivery, await exchange(delivery, handed: handed), since: start) }
         }
-        return Task { landed(delivery, await deliver(delivery), since: start) }
+        return Task { deliveryCompleted(delivery, await deliver(delivery), since: start) }
     }
 
     /// Calls the receiver, unless a fault ends it before.
@@ -43,8 +43,8 @@ extension WorldActor {
         }
     }
 
-    private func landed(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) {
-        deliveries.landed(delivery)
+    private func deliveryCompleted(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) {
+        deliveries.deliveryCompleted(delivery)
         // What was broken off has no outcome: a data file remembers it, and the next start delivers it anew.
         guard !isStopped else { return }
         // A reset has forgotten the job, and the record is that of the new world.

@@ -8,16 +8,16 @@ struct AdvanceQueue {
     fileprivate var count = 0
     fileprivate var current: Number?
     fileprivate var turns: [CheckedContinuation<Void, Never>] = []
-    fileprivate var landing: CheckedContinuation<Void, Never>?
+    fileprivate var completion: CheckedContinuation<Void, Never>?
     /// Those that are to end where they stand.
     fileprivate var ended: Set<Number> = []
     /// Who has ended the current one, and waits to hear how far it came.
     fileprivate var enders: [CheckedContinuation<Reply, Never>] = []
 
-    /// To be called when a delivery may have landed, and when nobody is to wait for it any longer.
-    mutating func landed() {
-        landing?.resume()
-        landing = nil
+    /// To be called when a delivery may have completed, and when nobody is to wait for it any longer.
+    mutating func deliveryCompleted() {
+        completion?.resume()
+        completion = nil
     }
 }
 
@@ -31,14 +31,14 @@ extension WorldActor {
             if case .advance = answer { return await world.finishAdvance(number) }
             let reply = await world.reply { answer }
             guard call.operation.id == "setClock", reply.status < 400 else { return reply }
-            // Set forward, the clock has passed runs: their webhooks land before the answer, as after an advance.
-            await world.allLanded(for: number)
+            // Set forward, the clock has passed runs: their webhooks complete before the answer, as after an advance.
+            await world.awaitDeliveries(for: number)
             return ControlReply.json(world.world.clockOverview)
         }
     }
 
     /// Ends the move of the clock under way between two instants; answers as it does, with how far it came. Deliveries on
-    /// their way land later, and the next move waits for them.
+    /// their way complete later, and the next move waits for them.
     func endAdvance() async -> Reply {
         guard let current = advances.current else { return AdminProblem.noAdvance.reply }
         return await withCheckedContinuation { ender in
@@ -49,10 +49,10 @@ extension WorldActor {
 
     private func end(_ number: AdvanceQueue.Number) {
         advances.ended.insert(number)
-        advances.landed()
+        advances.deliveryCompleted()
     }
 
-    /// Lets calls that move the clock follow each other, none before the deliveries of the instant have landed.
+    /// Lets calls that move the clock follow each other, none before the deliveries of the instant have completed.
     ///
     /// Other calls are answered meanwhile. The task is one of its own, apart from the threads that serve connections.
     private func inTurn(
@@ -76,7 +76,7 @@ extension WorldActor {
     ) async -> Reply {
         while advances.current != nil { await withCheckedContinuation { advances.turns.append($0) } }
         advances.current = number
-        await allLanded(for: number)
+        await awaitDeliveries(for: number)
         let reply = if let end { end.reply } else { await move(self, number) }
         finish(number, reply)
         return reply
@@ -90,9 +90,9 @@ extension WorldActor {
         if !advances.turns.isEmpty { advances.turns.removeFirst().resume() }
     }
 
-    private func allLanded(for number: AdvanceQueue.Number) async {
+    private func awaitDeliveries(for number: AdvanceQueue.Number) async {
         while world.standsForDeliveries, !isStopped, !advances.ended.contains(number) {
-            await withCheckedContinuation { advances.landing = $0 }
+            await withCheckedContinuation { advances.completion = $0 }
         }
     }
 
@@ -106,7 +106,7 @@ extension WorldActor {
             switch step {
             case .more: await Task.yield()
             case .pause(let pause): try? await Task.sleep(for: pause.duration)
-            case .deliveries: await allLanded(for: number)
+            case .deliveries: await awaitDeliveries(for: number)
             case .finished(let reply): return reply
             }
         }

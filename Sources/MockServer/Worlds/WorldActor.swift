@@ -166,13 +166,13 @@ actor WorldActor {
         polls.stop()
         alarm.cancel()
         deliveries.cancel()
-        advances.landed()
+        advances.deliveryCompleted()
     }
 
     /// To be called after whatever may have changed the world.
     func worldChanged() {
         polls.worldChanged()
-        advances.landed()
+        advances.deliveryCompleted()
         worldRead()
     }
 

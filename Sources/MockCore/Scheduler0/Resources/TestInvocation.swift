@@ -39,7 +39,7 @@ enum TestInvocation {
         }
         let delivery = api.engine.spoilt(
             WebhookCall(executor: executor, api: api)
-                .delivery(id: api.engine.flights.nextID(), body: invocation.payload))
+                .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload))
         let started = request.now
         return Answer.webhook(
             PendingWebhook(delivery: delivery) { _, result in
