@@ -17,7 +17,7 @@ struct Pace: Sendable {
     /// After so many requests in a row without an answer the server is taken to be gone.
     private static let unansweredLimit = 5
     /// How long a server may go on refusing everything without `Retry-After`.
-    private static let patience = Duration.seconds(8)
+    private static let timeout = Duration.seconds(8)
     /// The longest to wait for one request, however often the server sends `Retry-After`.
     private let maximumWait: Duration
 
@@ -71,7 +71,7 @@ struct Pace: Sendable {
                 "the server returns \(status) with Retry-After: \(retryAfter.components.seconds), and the total wait "
                     + "would exceed \(maximumWait.components.seconds) s (lower --rate or raise --max-wait)")
         }
-        if retryAfter == nil, now - since > min(Self.patience, maximumWait) {
+        if retryAfter == nil, now - since > min(Self.timeout, maximumWait) {
             return .stop("the gateway keeps returning \(status)")
         }
         refusals += 1

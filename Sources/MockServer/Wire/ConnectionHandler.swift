@@ -47,7 +47,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
     }
     private var isTimed = false
-    private lazy var patience = Patience(eventLoop) { [weak self] in self?.timeIsUp() }
+    private lazy var timeout = ConnectionTimeout(eventLoop) { [weak self] in self?.timeIsUp() }
     var context: ChannelHandlerContext?
     private var assembler: RequestAssembler
     private var waitingParts = CircularBuffer<HTTPServerRequestPart>()
@@ -113,7 +113,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
 
     private func end() {
         phase = .closed
-        patience.cancel()
+        timeout.cancel()
         task?.cancel()
         waitingParts.removeAll()
         context = nil
@@ -274,19 +274,19 @@ final class ConnectionHandler: ChannelDuplexHandler {
         guard !isTimed else { return }
         isTimed = true
         switch phase {
-        case .idle: patience.begin(limits.idle)
-        case .head: patience.begin(limits.head)
-        case .body: patience.begin(limits.body)
+        case .idle: timeout.begin(limits.idle)
+        case .head: timeout.begin(limits.head)
+        case .body: timeout.begin(limits.body)
         case .writing: awaitProgress()
-        case .lingering: patience.begin(limits.linger)
-        case .answering, .stalled, .closed: patience.end()
+        case .lingering: timeout.begin(limits.linger)
+        case .answering, .stalled, .closed: timeout.end()
         }
     }
 
     /// The limit is for the client's next step, not for the whole of an answer, which may be long or have no end.
     func awaitProgress() {
         unsentBytes = bufferedBytes
-        if unsentBytes > 0 { patience.begin(limits.write) } else { patience.end() }
+        if unsentBytes > 0 { timeout.begin(limits.write) } else { timeout.end() }
     }
 
     private var bufferedBytes: Int {

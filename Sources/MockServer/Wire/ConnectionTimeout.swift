@@ -4,7 +4,7 @@ import NIOCore
 ///
 /// Most waits are over long before their limit, so the timer is not taken down with them: when it rings it looks whether
 /// there still is a limit, and whether that has been moved. A connection that is idle costs nothing.
-final class Patience {
+final class ConnectionTimeout {
     private let eventLoop: any EventLoop
     private let timeIsUp: () -> Void
     private var deadline: NIODeadline?
