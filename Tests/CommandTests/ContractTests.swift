@@ -69,7 +69,7 @@ struct ContractTests {
         _ = try await server.result()
     }
 
-    @Test func oneStoryIsToldAndReportedEverywhere() async throws {
+    @Test func oneScenarioIsToldAndReportedEverywhere() async throws {
         let folder = temporaryPath("reports")
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: folder) }

@@ -55,7 +55,7 @@ struct CauseTests {
         let page = exchange("POST", status: 403, Self.html, body: "<h1>403 Forbidden</h1>")
         report.coverage.record(operationID: "listJobs", status: 200)
         for index in 0..<1_000 {
-            let check = Check(name: "number \(index)", story: "jobs", outcome: .passed)
+            let check = Check(name: "number \(index)", scenario: "jobs", outcome: .passed)
             let outcome = report.add(check, checker.check(page).answerFindings(page)).outcome
             #expect((outcome == .failed) == (index == 0))
         }

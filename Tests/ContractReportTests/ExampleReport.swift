@@ -16,9 +16,10 @@ enum ExampleReport {
             coverage: Coverage(of: document, source: ExampleDocument.json),
             startedAt: Instant(rfc3339: "2026-11-21T10:00:00Z"))
         report.checks = [
-            Check(name: "a page", story: "jobs", operationID: "listJobs", outcome: .passed, durationMilliseconds: 1.5),
-            Check(name: nasty, story: "jobs", operationID: "listJobs", outcome: .failed),
-            Check(name: "prompt", story: "ai", outcome: .skipped(reason: "no operator")),
+            Check(
+                name: "a page", scenario: "jobs", operationID: "listJobs", outcome: .passed, durationMilliseconds: 1.5),
+            Check(name: nasty, scenario: "jobs", operationID: "listJobs", outcome: .failed),
+            Check(name: "prompt", scenario: "ai", outcome: .skipped(reason: "no operator")),
         ]
         report.durationMilliseconds = 1_234
         return report

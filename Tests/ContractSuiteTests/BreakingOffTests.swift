@@ -15,10 +15,10 @@ struct BreakingOffTests {
 
     /// Runs the suite and cancels it after the first check whose name contains `words`.
     private func interrupted(
-        _ server: TestServer, _ story: String, at words: String
+        _ server: TestServer, _ scenario: String, at words: String
     ) async throws -> Report {
         var options = SuiteOptions()
-        options.only = [story]
+        options.only = [scenario]
         let suite = try Suite(server.target, options)
         let (signals, signal) = AsyncStream.makeStream(of: Void.self)
         let running = Task {
@@ -29,7 +29,7 @@ struct BreakingOffTests {
         for await _ in signals { break }
         running.cancel()
         let report = try await running.value
-        #expect(report.isInterrupted, "no check of \(story) says \(words)")
+        #expect(report.isInterrupted, "no check of \(scenario) says \(words)")
         return report
     }
 

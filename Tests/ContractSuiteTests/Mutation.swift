@@ -1,7 +1,7 @@
 import Scheduler0Client
 import WireJSON
 
-/// One way in which a server can break the contract, and the story that sees it.
+/// One way in which a server can break the contract, and the scenario that sees it.
 struct Mutation: Sendable, CustomStringConvertible {
     struct Call: Sendable {
         let request: TransportRequest
@@ -27,14 +27,14 @@ struct Mutation: Sendable, CustomStringConvertible {
     }
 
     let description: String
-    let story: String
+    let scenario: String
     /// Empty for all.
     let operations: Set<String>
     let kind: Kind
 
-    init(_ description: String, sees story: String, of operations: Set<String> = [], _ kind: Kind) {
+    init(_ description: String, sees scenario: String, of operations: Set<String> = [], _ kind: Kind) {
         self.description = description
-        self.story = story
+        self.scenario = scenario
         self.operations = operations
         self.kind = kind
     }

@@ -17,7 +17,7 @@ struct MutationTests {
             var target = server.target
             target.transport = transport
             var options = SuiteOptions()
-            options.only = [mutation.story]
+            options.only = [mutation.scenario]
             options.failsFast = true
             options.timeout = .seconds(5)
             options.taskTimeout = .seconds(1)

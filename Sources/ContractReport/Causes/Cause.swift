@@ -21,13 +21,13 @@ extension Finding {
     }
 
     static func cause(_ expectation: Expectation, _ checkName: String?) -> Cause {
-        let story = checkName.map { String($0.prefix { $0 != ":" }) + ": " } ?? ""
+        let scenario = checkName.map { String($0.prefix { $0 != ":" }) + ": " } ?? ""
         // Statuses are told by their numbers; all other numbers change from run to run.
         guard expectation.expected.hasPrefix("status ") else {
             let found = checkName == nil ? ", not \(Cause.lasting(expectation.found))" : ""
-            return Cause(id: story + Cause.lasting(expectation.expected) + found, place: checkName)
+            return Cause(id: scenario + Cause.lasting(expectation.expected) + found, place: checkName)
         }
-        return Cause(id: "\(story)\(expectation.expected), not \(expectation.found.prefix(40))", place: checkName)
+        return Cause(id: "\(scenario)\(expectation.expected), not \(expectation.found.prefix(40))", place: checkName)
     }
 }
 

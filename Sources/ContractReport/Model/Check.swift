@@ -7,25 +7,25 @@ public struct Check: Sendable, Hashable {
         case skipped(reason: String)
     }
 
-    /// Unique within its story: `a job without project is refused`.
+    /// Unique within its scenario: `a job without project is refused`.
     public var name: String
-    /// What belongs together and is told in one go: `jobs`, `credentials`.
-    public var story: String
+    /// Checks that belong together and run in order: `jobs`, `credentials`.
+    public var scenario: String
     /// The operation the check is about, when it is about one.
     public var operationID: String?
     public var outcome: Outcome
     public var durationMilliseconds: Double
 
     public init(
-        name: String, story: String, operationID: String? = nil, outcome: Outcome, durationMilliseconds: Double = 0
+        name: String, scenario: String, operationID: String? = nil, outcome: Outcome, durationMilliseconds: Double = 0
     ) {
         self.name = name
-        self.story = story
+        self.scenario = scenario
         self.operationID = operationID
         self.outcome = outcome
         self.durationMilliseconds = durationMilliseconds
     }
 
     /// `jobs: a job without project is refused`
-    public var fullName: String { "\(story): \(name)" }
+    public var fullName: String { "\(scenario): \(name)" }
 }

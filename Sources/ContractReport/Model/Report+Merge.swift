@@ -22,7 +22,7 @@ extension Report {
             omit(kind, severities[kind] ?? severity, count: try Self.count(row["count"]))
         }
         for check in json["checks"]?.arrayValue ?? [] where check["outcome"] == "failed" {
-            checks.append(Check(name: check.string("name"), story: check.string("story"), outcome: .failed))
+            checks.append(Check(name: check.string("name"), scenario: check.string("story"), outcome: .failed))
         }
         notes += json.strings("notes").filter { !notes.contains($0) }
         for row in json["coverage"]?["rows"]?.arrayValue ?? [] {

@@ -32,7 +32,7 @@ public struct HTMLReport: Sendable {
         \(header)
         <main>
         \(findings)
-        \(stories)
+        \(scenarios)
         \(coverage)
         </main>
         <script>

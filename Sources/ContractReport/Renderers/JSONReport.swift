@@ -100,7 +100,7 @@ public struct JSONReport: Sendable {
             case .skipped(let reason): ("skipped", .string(reason))
             }
         return [
-            "name": .string(check.name), "story": .string(check.story), "operationId": optional(check.operationID),
+            "name": .string(check.name), "story": .string(check.scenario), "operationId": optional(check.operationID),
             "outcome": outcome.word, "reason": outcome.reason,
             "durationMilliseconds": .double(rounded(check.durationMilliseconds)),
         ]

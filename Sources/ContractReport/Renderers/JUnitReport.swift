@@ -1,7 +1,7 @@
 /// The report as JUnit XML, in the form that CI servers read: by the schema that Jenkins holds such files against
 /// (junit-10.xsd), and with times that others read as well.
 ///
-/// Each story is a suite, each check a case. Findings without a check are cases of their own in the suite `contract`,
+/// Each scenario is a suite, each check a case. Findings without a check are cases of their own in the suite `contract`,
 /// and an operation that was seen without fault is a case that passed, so that traffic gives a readable list too.
 public struct JUnitReport: Sendable {
     private struct Case {
@@ -38,7 +38,7 @@ public struct JUnitReport: Sendable {
     private var cases: [Case] {
         var byCheck = Dictionary(grouping: report.findings.filter { $0.checkName != nil }) { $0.checkName ?? "" }
         var cases = report.checks.map { check -> Case in
-            var test = Case(suite: check.story, name: check.name, seconds: check.durationMilliseconds / 1_000)
+            var test = Case(suite: check.scenario, name: check.name, seconds: check.durationMilliseconds / 1_000)
             test.failures = byCheck.removeValue(forKey: check.fullName)?.filter { $0.severity == .breach } ?? []
             switch check.outcome {
             case .passed: break

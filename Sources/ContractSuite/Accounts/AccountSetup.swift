@@ -18,7 +18,8 @@ struct AccountSetup: Sendable {
 
     func callers(_ client: Scheduler0, isAdmin: Bool) async throws -> Callers {
         guard isAdmin else { return try await guest(client) }
-        let usesUpQuotas = try mayHarm && Stories.chosen(by: options).contains { $0.name == QuotaStory.story.name }
+        let usesUpQuotas =
+            try mayHarm && Scenarios.chosen(by: options).contains { $0.name == QuotaScenario.scenario.name }
         let (accounts, homeID) = try await homeAccount(client, usesUpQuotas: usesUpQuotas, tokens: Self.tokens)
         let home = try await caller(client, homeID, Self.workingScopes)
         var other: Caller?

@@ -37,7 +37,7 @@ struct Callers: Sendable {
     let login: (username: String, password: String)?
     /// Credentials of the home account with one scope each.
     let scoped: [Scope: Caller]
-    /// Accounts for stories that need one of their own; nil when the suite has to stay in the one given.
+    /// Accounts for scenarios that need one of their own; nil when the suite has to stay in the one given.
     let accounts: SuiteAccounts?
     /// Whether what harms a cluster in use may be done.
     let mayHarm: Bool

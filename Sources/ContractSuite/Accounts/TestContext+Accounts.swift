@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 
 extension TestContext {
-    /// A credential that may read, write and execute in `account`, for as long as the story lasts.
+    /// A credential that may read, write and execute in `account`, for as long as the scenario lasts.
     func caller(in account: Int64, by admin: Scheduler0) async throws -> Caller {
         try await .made(by: admin, in: account, [.read, .write, .execute], recorder)
     }

@@ -18,8 +18,8 @@ struct ExpectedQuirks {
 
     /// Probes the quirks that can show in these scenarios. Their responses are not validated, so they add nothing to
     /// the coverage or the missing routes.
-    mutating func verify(for stories: [Story], _ session: Session, _ callers: Callers) async {
-        let prefixes = stories.map { "\($0.name):" }
+    mutating func verify(for scenarios: [Scenario], _ session: Session, _ callers: Callers) async {
+        let prefixes = scenarios.map { "\($0.name):" }
         let probes = expected.filter { probe in
             probe.deviations.flatMap(\.signs).contains { prefixes.contains(where: $0.check.hasPrefix) }
         }

@@ -56,7 +56,7 @@ extension Probe {
             try server.needsMayHarm(Prober.spendsCredits)
             let path = "/accounts/\(server.test.home.account)/tokens"
             let before = try await server.test.raw("GET", path).data["tokens"]?.intValue
-            let data = try await server.prompt(["prompt": .string(PromptStory.sentence)]).required(200)
+            let data = try await server.prompt(["prompt": .string(PromptScenario.sentence)]).required(200)
             server.promptLevel = data.arrayValue != nil ? "1.0" : data["providers"] != nil ? "1.2" : nil
             guard let after = try await server.read(path)["tokens"]?.intValue, let before else {
                 return Result(.unrecognized, "the account's tokens cannot be read")
@@ -76,7 +76,7 @@ extension Probe {
             try server.needs(server.test.callers.ownsHome, SkipReason.noOwnAccount)
             let before = try await server.read("/ai/prompt-requests?limit=1")["total"]?.intValue
             let request: JSON = [
-                "prompt": .string(PromptStory.sentence), "createdBy": server.author,
+                "prompt": .string(PromptScenario.sentence), "createdBy": server.author,
                 "projectId": try await server.projectID(), "executorId": .int(Prober.unknownID),
             ]
             try await server.send("POST", "/ai/schedule", request).required(404)

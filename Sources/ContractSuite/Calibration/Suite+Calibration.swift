@@ -63,7 +63,7 @@ extension Session {
     func probe(
         _ probes: [Probe], _ callers: Callers, stopsAtOutage: Bool = false, progress: (Check) -> Void = { _ in }
     ) async -> Calibration {
-        await scenario("calibration", callers) { test in
+        await runScenario("calibration", callers) { test in
             var calibration = Calibration()
             let prober = Prober(test)
             // From these on, a gateway may have dropped the server because of a probe.
@@ -74,7 +74,7 @@ extension Session {
                 if stopsAtOutage, watched.contains(probe.quirk), [.unrecognized, .notProbed].contains(result.outcome) {
                     calibration.outage = await prober.outage()
                 }
-                progress(Check(name: probe.quirk, story: test.story, outcome: .passed))
+                progress(Check(name: probe.quirk, scenario: test.scenario, outcome: .passed))
             }
             calibration.settleAPILevel(promptLevel: prober.promptLevel)
             return calibration

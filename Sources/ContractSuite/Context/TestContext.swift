@@ -11,9 +11,9 @@ import WireJSON
     import Foundation
 #endif
 
-/// What a story works with: callers, accounts, and ways to say what must be so.
+/// What a scenario works with: callers, accounts, and ways to say what must be so.
 struct TestContext: Sendable {
-    let story: String
+    let scenario: String
     let recorder: Recorder
     let callers: Callers
     let cleanup: Cleanup
@@ -45,7 +45,8 @@ struct TestContext: Sendable {
         if failure != nil, Task.isCancelled { throw Stop() }
         let seen = recorder.endCheck()
         if let reason = seen.skipReason {
-            let check = Check(name: name, story: story, operationID: operationID, outcome: .skipped(reason: reason))
+            let check = Check(
+                name: name, scenario: scenario, operationID: operationID, outcome: .skipped(reason: reason))
             progress(recorder.add(check, seen.findings))
             return nil
         }
@@ -55,7 +56,7 @@ struct TestContext: Sendable {
         }
         let check = recorder.add(
             Check(
-                name: name, story: story, operationID: operationID, outcome: .passed,
+                name: name, scenario: scenario, operationID: operationID, outcome: .passed,
                 durationMilliseconds: (ContinuousClock.now - started) / .milliseconds(1)),
             failure.map { Self.findings(seen, after: $0, operationID, recorder) } ?? seen.findings)
         progress(check)
@@ -65,7 +66,7 @@ struct TestContext: Sendable {
 
     /// Notes that something cannot be tried here.
     func skip(_ name: String, _ operationID: String? = nil, because reason: String) {
-        let check = Check(name: name, story: story, operationID: operationID, outcome: .skipped(reason: reason))
+        let check = Check(name: name, scenario: scenario, operationID: operationID, outcome: .skipped(reason: reason))
         progress(recorder.add(check, []))
     }
 
@@ -98,7 +99,7 @@ struct TestContext: Sendable {
     /// A text no other row has, those included that earlier runs have left: `jobs-19b2c3d4e5f-4f2a91c0`.
     func unique(_ prefix: String? = nil) -> String {
         let number = random.withLock { $0.next() & 0xFFFF_FFFF }
-        return "\(prefix ?? story)-\(recorder.runMark)-\(String(number, radix: 16))"
+        return "\(prefix ?? scenario)-\(recorder.runMark)-\(String(number, radix: 16))"
     }
 
     /// Creates jobs and waits for them, no longer than this run allows.

@@ -28,10 +28,10 @@ struct Session: Sendable {
     }
 
     /// Runs one scenario and removes what it created, so that no scenario depends on another.
-    func scenario<Value>(_ name: String, _ callers: Callers, _ work: (TestContext) async -> Value) async -> Value {
+    func runScenario<Value>(_ name: String, _ callers: Callers, _ work: (TestContext) async -> Value) async -> Value {
         let first = recorder.state.withLock { $0.created.count }
         let test = TestContext(
-            story: name, recorder: recorder, callers: callers, cleanup: Cleanup(), options: options,
+            scenario: name, recorder: recorder, callers: callers, cleanup: Cleanup(), options: options,
             progress: progress, random: Mutexed(SeededGenerator(seed: options.seed, for: name)))
         let value = await work(test)
         let left = await test.cleanup.run()

@@ -5,7 +5,7 @@ import Scheduler0Client
 import Synchronization
 public import WireJSON
 
-/// The contract of Scheduler0 as a series of stories told to a server.
+/// The contract of Scheduler0 as a series of scenarios run against a server.
 ///
 /// A suite works in accounts of its own, makes credentials and rows there and takes away what can be taken away, also when
 /// its task is cancelled. The accounts stay, since the API cannot delete them; the next run uses them again.
@@ -30,20 +30,20 @@ public struct Suite: Sendable {
         self.source = source
     }
 
-    /// Name and summary of every story.
-    public static var stories: [(name: String, summary: String)] { Stories.all.map { ($0.name, $0.summary) } }
+    /// Name and summary of every scenario.
+    public static var scenarios: [(name: String, summary: String)] { Scenarios.all.map { ($0.name, $0.summary) } }
 
-    /// Tells the stories and reports.
+    /// Tells the scenarios and reports.
     ///
     /// - Parameter progress: Called after each check.
     /// - Throws: ``CouldNotRun`` when there is nothing to report.
     public func run(progress: @escaping @Sendable (Check) -> Void = { _ in }) async throws(CouldNotRun) -> Report {
-        let stories = try Stories.chosen(by: options)
+        let scenarios = try Scenarios.chosen(by: options)
         let started = ContinuousClock.now
         let session = session(progress)
         let recorder = session.recorder
         let isWhole = try await session.run { server, client async throws(CouldNotRun) in
-            try await tell(stories, session, server, client)
+            try await runScenarios(scenarios, session, server, client)
         }
         let took = (ContinuousClock.now - started) / .milliseconds(1)
         let leftovers = session.leftovers
@@ -75,18 +75,18 @@ public struct Suite: Sendable {
     }
 
     /// - Returns: Whether every scenario of the suite ran.
-    private func tell(
-        _ stories: [Story], _ session: Session, _ server: ServerCheck, _ client: Scheduler0
+    private func runScenarios(
+        _ scenarios: [Scenario], _ session: Session, _ server: ServerCheck, _ client: Scheduler0
     ) async throws(CouldNotRun) -> Bool {
         let isAdmin = try await server.isAdmin(client)
         let setup = AccountSetup(
             target: target, recorder: session.recorder, options: options, mayHarm: await server.mayHarm(client))
         guard let callers = try await callers(setup, client, isAdmin, session.progress) else { return false }
         var quirks = ExpectedQuirks(options)
-        await quirks.verify(for: stories, session, callers)
+        await quirks.verify(for: scenarios, session, callers)
         var isWhole = options.isWhole
-        for story in stories {
-            let goesOn = await session.scenario(story.name, callers) { (try? await story.tell($0)) != nil }
+        for scenario in scenarios {
+            let goesOn = await session.runScenario(scenario.name, callers) { (try? await scenario.run($0)) != nil }
             guard goesOn else {
                 isWhole = false
                 break
@@ -97,7 +97,7 @@ public struct Suite: Sendable {
         return isWhole
     }
 
-    /// The check that comes before all stories: accounts and credentials can be made. Nil when it failed; then nothing else
+    /// The check that comes before all scenarios: accounts and credentials can be made. Nil when it failed; then nothing else
     /// can be tried.
     private func callers(
         _ setup: AccountSetup, _ client: Scheduler0, _ isAdmin: Bool, _ progress: @escaping @Sendable (Check) -> Void
@@ -116,7 +116,7 @@ public struct Suite: Sendable {
             findings = TestContext.findings(recorder.endCheck(), after: error, nil, recorder)
         }
         let check = recorder.add(
-            Check(name: "accounts and credentials can be made", story: "setup", outcome: .passed), findings)
+            Check(name: "accounts and credentials can be made", scenario: "setup", outcome: .passed), findings)
         progress(check)
         return check.outcome == .failed && options.failsFast ? nil : callers
     }

@@ -7,9 +7,9 @@ public struct SuiteOptions: Sendable {
         case documented, server
     }
 
-    /// Names of stories, or beginnings of them; empty runs all.
+    /// Names of scenarios, or beginnings of them; empty runs all.
     public var only: [String] = []
-    /// Names of stories, or beginnings of them, that are left out.
+    /// Names of scenarios, or beginnings of them, that are left out.
     public var except: [String] = []
     /// Ends after the first check that fails.
     public var failsFast = false

@@ -83,7 +83,7 @@ struct Contract: ParsableCommand {
     @OptionGroup var reports: ReportFlags
 
     func run() throws {
-        if list { return Self.printStories() }
+        if list { return Self.printScenarios() }
         let environment = Environment.ofProcess
         let destinations = try reports.destinations(environment)
         if let path = try environment.value(har.first, "har") {
@@ -108,11 +108,11 @@ struct Contract: ParsableCommand {
         try conclude(report, destinations, environment, isInterrupted: isInterrupted)
     }
 
-    private static func printStories() {
-        let width = Suite.stories.map(\.name.count).max() ?? 0
-        for story in Suite.stories {
-            let gap = String(repeating: " ", count: width - story.name.count + 2)
-            Standard.output.write("\(story.name)\(gap)\(story.summary)\n")
+    private static func printScenarios() {
+        let width = Suite.scenarios.map(\.name.count).max() ?? 0
+        for scenario in Suite.scenarios {
+            let gap = String(repeating: " ", count: width - scenario.name.count + 2)
+            Standard.output.write("\(scenario.name)\(gap)\(scenario.summary)\n")
         }
     }
 

@@ -69,7 +69,7 @@ struct Exec: ParsableCommand {
 
         report = server.statistics.audit.report ?? report
         if exitCode != 0 {
-            report.checks.append(Check(name: "exited with code \(exitCode)", story: "command", outcome: .failed))
+            report.checks.append(Check(name: "exited with code \(exitCode)", scenario: "command", outcome: .failed))
         }
         Standard.error.write(
             RunSummary(report).text(

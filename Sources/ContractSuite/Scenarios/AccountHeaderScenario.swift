@@ -1,0 +1,36 @@
+import OpenAPIContract
+import Scheduler0Client
+import WireJSON
+
+/// Where `X-Account-ID` is needed, and where it is not. Observed: server-behaviour 2.7.
+enum AccountHeaderScenario {
+    static let scenario = Scenario("account-header", "missing, non-numeric and unknown X-Account-ID") {
+        test async throws(Stop) in
+        guard let login = test.callers.login else {
+            return test.skip("the account header is needed", because: SkipReason.noLogin)
+        }
+        let headers = Authentication.operator(username: login.username, password: login.password).headers
+        for operation in test.document.operations where operation.needsAccount {
+            for (name, value, word) in [
+                ("no account", nil, "x-account-id header is required"), ("account abc", "abc", "x-account-id"),
+                ("account 0", "0", "x-account-id"), ("an unknown account", "999999999", "x-account-id"),
+            ] {
+                // The middleware is the same for all: one way to fail for each operation, all of them for some.
+                guard value == nil || operation.method == "GET" && !operation.hasIntegerID else { continue }
+                try await test.check("\(operation.id) with \(name) is refused", operation.id) {
+                    let caller = RawCaller.headers(
+                        headers + [value.map { HeaderField("X-Account-ID", $0) }].compactMap(\.self))
+                    let answer = try await test.raw(
+                        operation.method, operation.path(), operation.takesBody ? [:] : nil, as: caller)
+                    try test.expect(answer, status: 400, word)
+                }
+            }
+        }
+        for operation in test.document.operations where !operation.needsAccount && operation.method == "GET" {
+            guard !operation.hasIntegerID else { continue }
+            try await test.check("\(operation.id) needs no account", operation.id) {
+                try test.expect(try await test.raw("GET", operation.path(), as: .headers(headers)), status: 200)
+            }
+        }
+    }
+}

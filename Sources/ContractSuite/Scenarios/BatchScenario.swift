@@ -1,0 +1,56 @@
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Many jobs at once: all or none. Observed: server-behaviour 4.4, 14 (rows 18, 19).
+enum BatchScenario {
+    static let scenario = Scenario("batches", "many jobs at once: all or none") { test async throws(Stop) in
+        let client = test.client
+        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) })
+        else {
+            return
+        }
+        try await test.check("100 jobs are made, in the order given", "createJobs") {
+            let asked = (0..<100).map { fixture.job(data: "number \($0)") }
+            let made = try await test.made(by: client, asked)
+            try test.expectEqual(made.map(\.data), asked.map(\.data), "the jobs in their order:")
+            try test.expectEqual(Set(made.map(\.id)).count, 100, "different ids:")
+            let listed = try await client.listJobs(
+                .init(limit: 100, orderBy: .id, direction: .ascending), projectID: fixture.project)
+            try test.expectEqual(listed.total, 100, "jobs in the project:")
+            try test.expectEqual(listed.items.map(\.data), asked.map(\.data), "the jobs that were written:")
+        }
+        for (title, jobs, word) in [
+            ("no job", [], "0"), ("101 jobs", (0..<101).map { _ in fixture.job() }, "101"),
+        ] {
+            try await test.check("\(title) are refused", "createJobs") {
+                try await test.refused(400, word) { () throws(Scheduler0Error) in try await client.createJobs(jobs) }
+            }
+        }
+        try await test.check("one bad job, and none is made", "createJobs") {
+            let before = try await client.listJobs(.init(limit: 1), projectID: fixture.project).total
+            var jobs = (0..<5).map { _ in fixture.job() }
+            jobs[4].spec = "every now and then"
+            try await test.refused(400, "every now and then") { () throws(Scheduler0Error) in
+                try await client.createJobs(jobs)
+            }
+            jobs[4] = fixture.job()
+            jobs[2].projectID = 999_999_999
+            try await test.refused(400, "999999999") { () throws(Scheduler0Error) in try await client.createJobs(jobs)
+            }
+            let after = try await client.listJobs(.init(limit: 1), projectID: fixture.project).total
+            try test.expectEqual(after, before, "as many jobs as before:")
+        }
+        try await test.check("a job that is no list is refused", "createJobs") {
+            try test.expect(try await test.raw("POST", "/jobs", ["projectId": 1]), status: 422, "unmarshal object")
+        }
+        try await test.check("another account's task is not to be seen", "getAsyncTask") {
+            let requestID = try await client.createJobs([fixture.job()])
+            _ = try await client.waitForTask(requestID, atMost: test.options.taskTimeout)
+            guard let other = test.callers.other else { return }
+            try await test.refused(404, "task") { () throws(Scheduler0Error) in
+                try await other.client.getAsyncTask(requestID)
+            }
+        }
+    }
+}

@@ -1,0 +1,70 @@
+import OpenAPIContract
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Bodies that are missing, no JSON, or of the wrong kind. Observed: server-behaviour 4 (general).
+enum BodyScenario {
+    static let scenario = Scenario("bodies", "missing, malformed and wrongly typed request bodies") {
+        test async throws(Stop) in
+        for operation in test.document.operations {
+            guard let body = operation.requestBody else { continue }
+            guard operation.scope != .admin || test.callers.admin != nil else {
+                test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.noAdmin)
+                continue
+            }
+            guard mayTry(operation, test) else {
+                test.skip("\(operation.id) with a broken body", operation.id, because: SkipReason.harmful)
+                continue
+            }
+            let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
+            // An account or executor that exists, so that the body is looked at.
+            let id = operation.pathTemplate.hasPrefix("/accounts") ? "\(test.home.account)" : "999999999"
+            if body.isRequired {
+                try await test.check("\(operation.id) needs a body", operation.id) {
+                    let answer = try await test.raw(operation.method, operation.path(id: id), as: caller)
+                    try test.expect(answer, status: 400)
+                }
+            }
+            for text in ["{", "{\"a\":1}}", "nonsense", "\"text\"", "[1]"] {
+                try await test.check("\(operation.id) refuses the body \(text)", operation.id) {
+                    let answer = try await test.raw(operation.method, operation.path(id: id), text: text, as: caller)
+                    let expected = [400, 404, 422].filter { operation.documents($0) }
+                    let isUnknown = operation.hasIntegerID && id == "999999999"
+                    try test.expect(
+                        expected.contains(answer.status) && (answer.status != 404 || isUnknown),
+                        "status \(operation.documents(422) ? 422 : 400)", found: answer.status)
+                }
+            }
+        }
+        try await syntax(test)
+    }
+
+    private static func mayTry(_ operation: Operation, _ test: TestContext) -> Bool {
+        test.callers.mayHarm || !operation.isHarmful
+    }
+
+    /// The words of the real server's parser.
+    private static func syntax(_ test: TestContext) async throws(Stop) {
+        for (text, word) in [
+            ("{\"name\":", "unexpected end of JSON input"), ("{\"name\":1}", "cannot unmarshal number"),
+            ("[]", "cannot unmarshal array"),
+        ] {
+            try await test.check("createProject says what is wrong with \(text)", "createProject") {
+                try test.expect(try await test.raw("POST", "/projects", text: text), status: 422, word)
+            }
+        }
+        try await test.check("unknown fields are ignored", "createProject") {
+            let answer = try await test.raw(
+                "POST", "/projects",
+                [
+                    "name": .string(test.unique()), "description": "with more than it needs",
+                    "createdBy": "contract suite", "colour": "green", "nested": [1, 2, ["a": nil]],
+                ])
+            try test.expect(answer, status: 201)
+            let id = try test.require(answer.data["id"]?.intValue, "an id")
+            try test.expect(answer.data["colour"] == nil, "no field the document does not know")
+            try await test.client.deleteProject(id, deletedBy: "contract suite")
+        }
+    }
+}

@@ -1,0 +1,46 @@
+import ContractReport
+import Scheduler0Client
+
+/// What a page of another origin needs to call the API. Observed: server-behaviour 2.8; documented: Fetch standard, CORS.
+enum BrowserScenario {
+    static let scenario = Scenario("browsers", "CORS headers") { test async throws(Stop) in
+        let origin = HeaderField("Origin", "https://app.example")
+        for (name, path, caller) in [
+            ("a page may read an answer", "/projects", RawCaller.client(test.client)),
+            ("a page may read a refusal", "/projects", .nobody),
+        ] {
+            try await test.check(name, "listProjects") {
+                let answer = try await test.raw("GET", path, as: .headers(caller.headers + [origin]))
+                try allows(origin, answer, test)
+            }
+        }
+        let asked = ["x-api-key", "x-secret-key", "x-account-id", "content-type"]
+        try await test.check("a preflight is answered in full, or not at all") {
+            let preflight = [
+                origin, HeaderField("Access-Control-Request-Method", "POST"),
+                HeaderField("Access-Control-Request-Headers", asked.joined(separator: ",")),
+            ]
+            let answer = try await test.raw("OPTIONS", "/projects", as: .headers(preflight), isDocumented: false)
+            guard (200..<300).contains(answer.status) else {
+                return test.recorder.change {
+                    $0.notes.append("CORS preflights fail, so pages on other origins cannot send a key")
+                }
+            }
+            try allows(origin, answer, test)
+            let methods = answer.header("Access-Control-Allow-Methods") ?? "none"
+            try test.expect(
+                methods.contains("POST") || methods == "*", "POST in Access-Control-Allow-Methods", found: methods)
+            let headers = answer.header("Access-Control-Allow-Headers")?.lowercased() ?? "none"
+            for name in asked where headers != "*" {
+                try test.expect(headers.contains(name), "\(name) in Access-Control-Allow-Headers", found: headers)
+            }
+        }
+    }
+
+    private static func allows(_ origin: HeaderField, _ answer: RawAnswer, _ test: TestContext) throws {
+        let values = answer.headers.filter { $0.name.lowercased() == "access-control-allow-origin" }.map(\.value)
+        try test.expect(
+            values == ["*"] || values == [origin.value], "Access-Control-Allow-Origin once, * or the page's origin",
+            found: values.isEmpty ? "none" : values.joined(separator: " and "))
+    }
+}

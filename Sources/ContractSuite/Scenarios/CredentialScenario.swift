@@ -1,0 +1,141 @@
+import CivilTime
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Credentials from birth to death; the secret is shown once. Observed: server-behaviour 4.2.
+enum CredentialScenario {
+    static let scenario = Scenario("credentials", "create, read, change, archive and delete credentials") {
+        test async throws(Stop) in
+        try await life(test)
+        try await rules(test)
+    }
+
+    private static func create(_ test: TestContext, _ scopes: [Scope], seconds: Int64? = nil) async throws -> Credential
+    {
+        let made = try await test.client.createCredential(
+            CredentialCreate(createdBy: test.author, scopes: scopes, expiresInSeconds: seconds))
+        if let secret = made.secret { test.recorder.keepSecret(secret, "the secret of a credential, shown again") }
+        return made
+    }
+
+    private static func life(_ test: TestContext) async throws(Stop) {
+        let client = test.client
+        let made = try await test.check("a new credential comes with its secret", "createCredential") {
+            let before = try await client.listCredentials(.init(limit: 1)).total
+            let made = try await create(test, [.read, .execute])
+            try test.expectEqual(try await client.listCredentials(.init(limit: 1)).total, before + 1, "a total of")
+            _ = try test.require(made.plaintextSecret, "plaintextSecret")
+            try test.expectEqual(made.scopes, [.read, .execute], "scopes in the order given:")
+            try test.expectEqual(made.accountID, test.home.account, "the account")
+            try test.expectEqual(made.createdBy, test.author, "createdBy")
+            let created = try test.require(made.dateCreated?.instant, "dateCreated")
+            let expires = try test.require(made.expiresAt?.instant, "expiresAt")
+            try test.expectEqual((expires - created).milliseconds, 90 * 86_400_000, "a life of 90 days in ms:")
+            return made
+        }
+        guard let made else { return }
+        try await test.check("it can be read back, without its secret", "getCredential") {
+            let read = try await client.getCredential(made.id)
+            try test.expectEqual(read.apiKey, made.apiKey, "the key")
+            try test.expectEqual(read.scopes, made.scopes, "the scopes")
+            try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
+            try test.expectEqual(read.expiresAt, made.expiresAt, "expiresAt")
+            try test.expect(read.secret == nil, "no secret")
+        }
+        try await test.check("it is in the list, without its secret", "listCredentials") {
+            let page = try await client.listCredentials(.init(limit: 100, orderBy: .id, direction: .descending))
+            let row = try test.require(page.items.first { $0.id == made.id }, "credential \(made.id) in the list")
+            try test.expect(row.secret == nil, "no secret")
+        }
+        try await test.check("it opens what its scopes allow", "listProjects") {
+            let caller = client.authenticated(by: .key(made.apiKey, secret: made.secret ?? ""))
+            _ = try await caller.listProjects()
+            try await test.refused(403, "write") { () throws(Scheduler0Error) in
+                try await caller.deleteProject(999_999_999, deletedBy: "nobody")
+            }
+        }
+        try await test.check("archiving takes it from the list, un-archiving brings it back", "updateCredential") {
+            let archived = try await client.updateCredential(
+                made.id, .init(modifiedBy: "contract suite", archived: true))
+            try test.expectEqual(archived.archived, true, "archived")
+            try test.expectEqual(archived.modifiedBy, "contract suite", "modifiedBy")
+            try test.expect(try await !listed(made.id, test), "credential \(made.id) not in the list")
+            let back = try await client.updateCredential(made.id, .init(modifiedBy: "contract suite"))
+            try test.expectEqual(back.archived, false, "archived")
+            try test.expect(try await listed(made.id, test), "credential \(made.id) in the list")
+        }
+        try await test.check("archive says who did it", "archiveCredential") {
+            try await client.archiveCredential(made.id, archivedBy: "archivist")
+            let read = try await client.getCredential(made.id)
+            try test.expectEqual(read.archived, true, "archived")
+            try test.expectEqual(read.archivedBy, "archivist", "archivedBy")
+        }
+        try await test.check("deleted, it is gone", "deleteCredential") {
+            try await client.deleteCredential(made.id, deletedBy: "contract suite")
+            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getCredential(made.id) }
+            try await test.refused(404) { () throws(Scheduler0Error) in
+                try await client.deleteCredential(made.id, deletedBy: "contract suite")
+            }
+            try test.expect(try await !listed(made.id, test), "credential \(made.id) not in the list")
+        }
+    }
+
+    private static func listed(_ id: Int64, _ test: TestContext) async throws -> Bool {
+        try await test.client.listCredentials(.init(limit: 100)).items.contains { $0.id == id }
+    }
+
+    private static func rules(_ test: TestContext) async throws(Stop) {
+        for (name, body, word) in [
+            ("without createdBy", ["scopes": ["read"]], "createdBy"),
+            ("with an empty createdBy", ["createdBy": "", "scopes": ["read"]], "createdBy"),
+            ("with an unknown scope", ["createdBy": .string(test.author), "scopes": ["fly"]], "fly"),
+            ("with a scope twice", ["createdBy": .string(test.author), "scopes": ["read", "read"]], "duplicate"),
+        ] as [(String, JSON, String)] {
+            try await test.check("a credential \(name) is refused", "createCredential") {
+                try test.expect(try await test.raw("POST", "/credentials", body), status: 400, word)
+            }
+        }
+        try await test.check("scopes that are no list are refused", "createCredential") {
+            let body: JSON = ["createdBy": .string(test.author), "scopes": "read"]
+            try test.expect(try await test.raw("POST", "/credentials", body), status: 422, "scopes")
+        }
+        for (asked, given) in [(1, 300), (3600, 3600), (99_999_999, 90 * 86_400)] as [(Int64, Int64)] {
+            try await test.check("a life of \(asked) s is one of \(given) s", "createCredential") {
+                let made = try await create(test, [.read], seconds: asked)
+                let created = try test.require(made.dateCreated?.instant, "dateCreated")
+                let expires = try test.require(made.expiresAt?.instant, "expiresAt")
+                try test.expectEqual((expires - created).milliseconds, given * 1000, "a life in ms of")
+            }
+        }
+        try await changes(test)
+    }
+
+    private static func changes(_ test: TestContext) async throws(Stop) {
+        guard
+            let made = try await test.check(
+                "a credential to change", "createCredential", { try await create(test, [.read]) })
+        else { return }
+        for (name, body, word) in [
+            ("without modifiedBy", ["archived": true], "modifiedBy"),
+            ("with another key", ["modifiedBy": "suite", "apiKey": "another"], "api key"),
+        ] as [(String, JSON, String)] {
+            try await test.check("a change \(name) is refused", "updateCredential") {
+                try test.expect(try await test.raw("PUT", "/credentials/\(made.id)", body), status: 400, word)
+            }
+        }
+        for (method, path, operation, word) in [
+            ("DELETE", "/credentials/\(made.id)", "deleteCredential", "deletedBy"),
+            ("POST", "/credentials/\(made.id)/archive", "archiveCredential", "archivedBy"),
+        ] {
+            try await test.check("\(operation) without \(word) is refused", operation) {
+                try test.expect(try await test.raw(method, path, [:]), status: 400, word)
+            }
+        }
+        try await test.check("refusals have changed nothing", "getCredential") {
+            let read = try await test.client.getCredential(made.id)
+            try test.expectEqual(read.archived, false, "archived")
+            try test.expectEqual(read.apiKey, made.apiKey, "the key")
+        }
+    }
+}

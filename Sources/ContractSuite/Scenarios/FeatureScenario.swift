@@ -1,0 +1,96 @@
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Features, and what they change. Observed: server-behaviour 9.2.
+enum FeatureScenario {
+    static let scenario = Scenario("features", "list, grant and revoke features, and their effects") {
+        test async throws(Stop) in
+        try await test.check("all features are known by number and name", "listFeatures") {
+            let features = try await test.client.listFeatures()
+            try test.expectEqual(features.map(\.id), Feature.allCases.map(\.rawValue), "ids")
+            try test.expectEqual(features.map(\.name), Feature.allCases.map(\.name), "names")
+        }
+        guard let admin = test.callers.admin else {
+            return test.skip("features are given and taken", because: SkipReason.noAdmin)
+        }
+        guard let accounts = test.callers.accounts else {
+            return test.skip("features are given and taken", because: SkipReason.noOwnAccount)
+        }
+        let made = try await test.check("an account without features", "removeAllFeaturesFromAccount") {
+            let id = try await accounts.account(for: .features)
+            _ = try await admin.removeAllFeaturesFromAccount(id)
+            return id
+        }
+        guard let id = made else { return }
+        try await giveAndTake(id, admin, test)
+        try await effects(id, admin, test)
+    }
+
+    private static func held(_ id: Int64, _ admin: Scheduler0) async throws -> [Int64] {
+        try await admin.getAccount(id).features.map(\.featureID).sorted()
+    }
+
+    private static func giveAndTake(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
+        try await test.check("a feature is given, twice does no harm", "addFeatureToAccount") {
+            for _ in 0..<2 {
+                try test.expectEqual(try await admin.addFeatureToAccount(id, featureID: 5).featureID, 5, "featureId")
+            }
+            let features = try await admin.getAccount(id).features
+            try test.expectEqual(features.map(\.featureID), [5], "features")
+            try test.expectEqual(features.first?.feature, Feature.teamMembers.name, "the name of the feature")
+            try test.expectEqual(features.first?.accountID, id, "the account of the feature")
+        }
+        try await test.check("a feature is taken", "removeFeatureFromAccount") {
+            try await admin.removeFeatureFromAccount(id, featureID: 5)
+            try test.expectEqual(try await held(id, admin), [], "features")
+        }
+        try await test.check("all are given and taken", "addAllFeaturesToAccount") {
+            _ = try await admin.addAllFeaturesToAccount(id)
+            try test.expectEqual(try await held(id, admin), Feature.allCases.map(\.rawValue), "features")
+            _ = try await admin.removeAllFeaturesFromAccount(id)
+            try test.expectEqual(try await held(id, admin), [], "features")
+        }
+        for (method, operation) in [("PUT", "addFeatureToAccount"), ("DELETE", "removeFeatureFromAccount")] {
+            for (body, status) in [
+                ([:], 400), (["featureId": 0], 400), (["featureId": "x"], 400), (["featureId": 99], 404),
+            ]
+                as [(JSON, Int)]
+            {
+                try await test.check("\(operation) with \(body.text) is refused", operation) {
+                    let answer = try await test.raw(method, "/accounts/\(id)/feature", body, as: .client(admin))
+                    try test.expect(answer, status: status)
+                }
+            }
+        }
+    }
+
+    private static func effects(_ id: Int64, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
+        try await test.check("feature 3 brings 100000 executions", "addFeatureToAccount") {
+            let before = try await admin.getExecutionCount(id).executionCount
+            _ = try await admin.addFeatureToAccount(id, featureID: 3)
+            let after = try await admin.getExecutionCount(id).executionCount
+            try test.expectEqual(after, before + 100_000, "executions")
+        }
+        try await test.check("features 6 and 7 raise the AI limits", "getAIUsage") {
+            _ = try await admin.addFeatureToAccount(id, featureID: 6)
+            _ = try await admin.addFeatureToAccount(id, featureID: 7)
+            let usage = try await admin.getAIUsage(id)
+            try test.expectEqual(usage.classify?.limit, 100_000, "the classify limit")
+            try test.expectEqual(usage.prompt?.limit, 100_000, "the prompt limit")
+        }
+        try await test.check("feature 2 allows data of 1 MB", "createJobs") {
+            let home = test.home.account
+            guard test.callers.ownsHome else { return }
+            let fixture = try await JobFixture(test)
+            let large = fixture.job(data: String(repeating: "x", count: 100_000))
+            _ = try await admin.addFeatureToAccount(home, featureID: 2)
+            let made = try await test.made(by: test.client, [large])
+            try test.expectEqual(made.first?.data?.utf8.count, 100_000, "bytes of data:")
+            try await admin.removeFeatureFromAccount(home, featureID: 2)
+            try await test.refused(400, "100000") { () throws(Scheduler0Error) in
+                try await test.client.createJobs([large])
+            }
+        }
+    }
+}

@@ -1,0 +1,55 @@
+import ContractReport
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// What was written is read at once. Told before all others: behind a cache none of them means anything.
+enum FreshnessScenario {
+    static let scenario = Scenario("freshness", "reads show the latest write, not a cached response") {
+        test async throws(Stop) in
+        let made = try await test.check("a project to read", "createProject") { try await project(test) }
+        guard let made else { return }
+        try await test.check("a change is read at once", "getProject") {
+            for _ in 1...2 {
+                let text = test.unique()
+                _ = try await test.client.updateProject(
+                    made.id, ProjectUpdate(description: text, modifiedBy: "contract suite"))
+                try await read("/projects/\(made.id)", "the description just written", test) {
+                    $0["description"]?.stringValue == text
+                }
+            }
+        }
+        try await test.check("a new row is listed at once", "listProjects") {
+            for _ in 1...2 {
+                let made = try await project(test)
+                try await read("/projects?limit=1&orderBy=id&orderByDirection=DESC", "the project just made", test) {
+                    $0["projects"]?[0]?["id"]?.intValue == made.id
+                }
+            }
+        }
+    }
+
+    private static func project(_ test: TestContext) async throws -> Project {
+        try await test.client.createProject(
+            ProjectCreate(name: test.unique(), description: "first", createdBy: "contract suite"))
+    }
+
+    /// Most caches say that they answered; one that does not is known by a URL it has not met.
+    private static func read(
+        _ path: String, _ expected: String, _ test: TestContext, _ isFresh: (JSON) -> Bool
+    ) async throws {
+        let answer = try test.expect(try await test.raw("GET", path), status: 200)
+        if isFresh(answer.data) { return }
+        if let fault = test.recorder.last.flatMap({ GatewayFault($0.exchange) }), case .cached = fault {
+            test.recorder.suspect(fault)
+            throw Mismatch(expected: expected, found: "what a cache remembers")
+        }
+        let detour = path + (path.contains("?") ? "&" : "?") + "fresh=\(test.unique())"
+        if isFresh(try await test.raw("GET", detour).data) {
+            test.recorder.suspect(.cached(sign: "a URL asked for the first time is answered with what is new"))
+            // For the report: an answer out of the cache.
+            _ = try await test.raw("GET", path)
+        }
+        throw Mismatch(expected: expected, found: String(answer.data.text.prefix(200)))
+    }
+}

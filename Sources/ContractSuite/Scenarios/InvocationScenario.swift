@@ -1,0 +1,56 @@
+import CivilTime
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Trying an executor. Observed: server-behaviour 4.5, test-invoke.
+enum InvocationScenario {
+    static let scenario = Scenario("test-invoke", "test invocations of executors") { test async throws(Stop) in
+        let client = test.client
+        let made = try await test.check("an executor to try", "createExecutor") {
+            let made = try await client.createExecutor(
+                ExecutorCreate(
+                    // Port 9 of this machine: nobody listens there.
+                    name: test.unique(), type: .webhookURL, createdBy: "contract suite",
+                    webhookURL: "http://127.0.0.1:9/hook", webhookMethod: "POST"))
+            return made
+        }
+        guard let made else { return }
+        try await test.check("a target that does not answer is a result, not an error", "testInvokeExecutor") {
+            let result = try await client.testInvokeExecutor(made.id)
+            try test.expectEqual(result.test, true, "test")
+            try test.expectEqual(result.executorID, made.id, "executorId")
+            try test.expectEqual(result.executorType, .webhookURL, "executorType")
+            try test.expectEqual(result.success, false, "success")
+            _ = try test.require(result.error, "an error")
+            let start = try test.require(result.startedAt?.instant, "startedAt")
+            let end = try test.require(result.finishedAt?.instant, "finishedAt")
+            try test.expect(start <= end, "an end after the start", found: (start, end))
+        }
+        try await test.check("the job given is the job sent", "testInvokeExecutor") {
+            let job = InvocationJob(spec: "@daily", data: "payload", timezone: "Europe/Berlin")
+            let result = try await client.testInvokeExecutor(made.id, TestInvocation(job: job, age: "24h"))
+            try test.expectEqual(result.payload?.job?.data, "payload", "the data of the job")
+            try test.expectEqual(result.payload?.job?.timezone, "Europe/Berlin", "the timezone of the job")
+        }
+        for (age, word) in [("soon", "soon"), ("-1h", "positive")] {
+            try await test.check("an age of \(age) is refused", "testInvokeExecutor") {
+                try await test.refused(400, word) { () throws(Scheduler0Error) in
+                    try await client.testInvokeExecutor(made.id, TestInvocation(age: age))
+                }
+            }
+        }
+        try await test.check("an unknown executor cannot be tried", "testInvokeExecutor") {
+            try await test.refused(404, "999999999") { () throws(Scheduler0Error) in
+                try await client.testInvokeExecutor(999_999_999)
+            }
+        }
+        try await test.check("a local executor cannot be tried", "testInvokeExecutor") {
+            let local = try await client.registerLocalExecutor(
+                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+            try await test.refused(400, "local") { () throws(Scheduler0Error) in
+                try await client.testInvokeExecutor(local.id)
+            }
+        }
+    }
+}

@@ -1,0 +1,122 @@
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Accounts never see each other. Documented: README, Account ID Handling.
+enum IsolationScenario {
+    static let scenario = Scenario("isolation", "accounts cannot access each other's rows") { test async throws(Stop) in
+        guard let other = test.callers.other else {
+            return test.skip("accounts do not see each other", because: SkipReason.noOwnAccount)
+        }
+        guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) }),
+            let job = try await test.check(
+                "a job", "createJobs",
+                {
+                    try await test.made(by: test.client, [fixture.job(data: "mine")]).first?.id ?? 0
+                })
+        else { return }
+        guard try await test.check("rows of the other account", nil, { try await settle(other, test) }) != nil else {
+            return
+        }
+        let rows: [(String, Int64, String, JSON)] = [
+            ("projects", fixture.project, "Project", ["description": "stolen", "modifiedBy": "thief"]),
+            (
+                "executors", fixture.executor, "Executor",
+                ["name": "stolen", "type": "local", "command": "true", "modifiedBy": "thief"]
+            ),
+            ("jobs", job, "Job", ["data": "stolen", "modifiedBy": "thief"]),
+            ("credentials", test.home.credentialID, "Credential", ["archived": true, "modifiedBy": "thief"]),
+        ]
+        for (plural, id, kind, change) in rows {
+            for (method, done, operation, body) in [
+                ("GET", "read", "get", nil), ("PUT", "changed", "update", change),
+                ("DELETE", "deleted", "delete", ["deletedBy": "thief"]),
+            ] as [(String, String, String, JSON?)] {
+                try await test.check("\(plural) of another account cannot be \(done)", operation + kind) {
+                    let before = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
+                    let answer = try await test.raw(method, "/\(plural)/\(id)", body, as: .client(other.client))
+                    let after = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
+                    try test.expectEqual(after.data.text, before.data.text, "the row as it was:")
+                    try test.expect(answer, status: 404)
+                }
+            }
+            try await test.check("\(plural) of another account are not listed", "list\(kind)s") {
+                let answer = try await test.raw("GET", "/\(plural)?limit=100", as: .client(other.client))
+                let listed = answer.data[plural]?.arrayValue ?? []
+                try test.expect(!listed.isEmpty, "rows of its own")
+                try test.expect(
+                    listed.allSatisfy { $0["accountId"]?.intValue == other.account },
+                    "rows of account \(other.account) only")
+            }
+        }
+        try await crossings(fixture, job, other, test)
+    }
+
+    /// Gives the other account a row of each kind.
+    private static func settle(_ other: Caller, _ test: TestContext) async throws {
+        let client = other.client
+        let project = try await client.createProject(
+            ProjectCreate(name: test.unique(), description: "the other account's", createdBy: "contract suite"))
+        let executor = try await client.registerLocalExecutor(
+            LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+        _ = try await test.made(
+            by: client,
+            [
+                JobCreate(
+                    projectID: project.id, timezone: "UTC", executorID: executor.id, spec: "@yearly",
+                    startDate: "2099-01-01T00:00:00Z", createdBy: "contract suite")
+            ])
+    }
+
+    private static func crossings(_ fixture: JobFixture, _ job: Int64, _ other: Caller, _ test: TestContext)
+        async throws(Stop)
+    {
+        try await test.check("a job cannot be put into another account's project", "createJobs") {
+            let executor = try await test.localExecutor(of: other.client)
+            try await test.refused(400, "project") { () throws(Scheduler0Error) in
+                try await other.client.createJobs([
+                    JobCreate(
+                        projectID: fixture.project, timezone: "UTC", executorID: executor, spec: "@daily",
+                        createdBy: "thief")
+                ])
+            }
+        }
+        try await test.check("a job cannot use another account's executor", "createJobs") {
+            let project = try await other.client.createProject(
+                ProjectCreate(name: test.unique(), description: "own", createdBy: "contract suite"))
+            try await test.refused(400, "executor") { () throws(Scheduler0Error) in
+                try await other.client.createJobs([
+                    JobCreate(
+                        projectID: project.id, timezone: "UTC", executorID: fixture.executor, spec: "@daily",
+                        createdBy: "thief")
+                ])
+            }
+        }
+        try await test.check(
+            "another account's local executor can neither be pulled nor reported to", "pullLocalExecutorJobs"
+        ) {
+            try await test.refused(404) { () throws(Scheduler0Error) in
+                try await other.client.pullLocalExecutorJobs(fixture.executor)
+            }
+            try await test.refused(404) { () throws(Scheduler0Error) in
+                try await other.client.reportLocalExecutions(fixture.executor, [])
+            }
+        }
+        try await test.check("names are taken only in one's own account", "createProject") {
+            let mine = try await test.client.getProject(fixture.project)
+            _ = try await other.client.createProject(
+                ProjectCreate(name: mine.name, description: "the same name", createdBy: "contract suite"))
+        }
+        try await test.check("the execution log is one's own", "listExecutions") {
+            let log = try await other.client.listExecutions(.init(limit: 100))
+            try test.expect(
+                log.items.allSatisfy { $0.accountID == other.account }, "rows of account \(other.account) only")
+            try test.expectEqual(
+                try await other.client.listExecutions(.init(limit: 1, jobID: job)).total, 0, "rows of the other's job:")
+        }
+        try await test.check("a key opens its own account only", "listProjects") {
+            let foreign = test.client.authenticated(by: test.client.authentication, account: other.account)
+            try await test.refused(401) { () throws(Scheduler0Error) in try await foreign.listProjects() }
+        }
+    }
+}

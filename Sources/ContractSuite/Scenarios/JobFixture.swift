@@ -1,0 +1,25 @@
+import Scheduler0API
+import Scheduler0Client
+
+/// A project and a local executor, for scenarios about jobs. Nothing of it is ever called.
+struct JobFixture: Sendable {
+    let project: Int64
+    /// Nil on a server without local executors.
+    let executorID: Int64?
+    var executor: Int64 { executorID ?? 0 }
+
+    init(_ test: TestContext) async throws {
+        let client = test.client
+        let project = try await client.createProject(
+            ProjectCreate(name: test.unique(), description: "jobs of the contract suite", createdBy: "contract suite"))
+        self.project = project.id
+        executorID = try await test.recorder.ifRouted { try await test.localExecutor(of: client) }
+    }
+
+    /// A job that is never due while a suite runs.
+    func job(data: String? = nil) -> JobCreate {
+        JobCreate(
+            projectID: project, timezone: "UTC", executorID: executorID, spec: "@yearly", data: data,
+            startDate: "2099-01-01T00:00:00Z", createdBy: "contract suite")
+    }
+}

@@ -1,0 +1,52 @@
+import OpenAPIContract
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Ids in paths: no number, unknown.
+enum PathIDScenario {
+    static let scenario = Scenario("path-ids", "non-numeric and unknown IDs in paths") { test async throws(Stop) in
+        for operation in test.document.operations where operation.hasIntegerID {
+            guard operation.scope != .admin || test.callers.admin != nil else {
+                test.skip("\(operation.id) with an id that does not exist", operation.id, because: SkipReason.noAdmin)
+                continue
+            }
+            let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
+            let body = operation.takesBody ? Self.body(operation.id) : nil
+            if operation.documents(400) {
+                for id in ["abc", "1.5", "99999999999999999999"] {
+                    try await test.check("\(operation.id) refuses the id \(id)", operation.id) {
+                        let answer = try await test.raw(
+                            operation.method, operation.path(id: id), body, as: caller)
+                        try test.expect(answer, status: 400)
+                    }
+                }
+            }
+            if operation.documents(404) {
+                try await test.check("\(operation.id) knows no id 999999999", operation.id) {
+                    let answer = try await test.raw(operation.method, operation.path(), body, as: caller)
+                    try test.expect(answer, status: 404)
+                }
+            }
+        }
+        try await test.check("getAsyncTask knows no task of this name", "getAsyncTask") {
+            try test.expect(try await test.raw("GET", "/async-tasks/nosuchtask"), status: 404, "task")
+        }
+    }
+
+    /// A body that is right, so that only the id is wrong.
+    private static func body(_ operationID: String) -> JSON {
+        switch operationID {
+        case "updateCredential", "updateExecutor", "updateJob": ["modifiedBy": "contract suite"]
+        case "updateProject": ["description": "changed", "modifiedBy": "contract suite"]
+        case "archiveCredential": ["archivedBy": "contract suite"]
+        case "updateAccount": ["name": "renamed"]
+        case "addFeatureToAccount", "removeFeatureFromAccount": ["featureId": 1]
+        case "increaseExecutionCount": ["count": 1]
+        case "addAccountTokens": ["amount": 1]
+        case "reportLocalExecutions": []
+        case "testInvokeExecutor": [:]
+        default: ["deletedBy": "contract suite"]
+        }
+    }
+}

@@ -1,0 +1,115 @@
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Projects from birth to death. Observed: server-behaviour 4.3.
+enum ProjectScenario {
+    static let scenario = Scenario("projects", "create, read, change and delete projects") { test async throws(Stop) in
+        let client = test.client
+        let name = test.unique()
+        let made = try await test.check("a project can be made", "createProject") {
+            let before = try await client.listProjects(.init(limit: 1)).total
+            let made = try await client.createProject(
+                ProjectCreate(name: name, description: "<first> & \"ünïcode\" 漢字 🙂", createdBy: "contract suite"))
+            try test.expectEqual(made.name, name, "name")
+            try test.expectEqual(made.description, "<first> & \"ünïcode\" 漢字 🙂", "description")
+            try test.expectEqual(made.accountID, test.home.account, "the account")
+            try test.expectEqual(made.createdBy, "contract suite", "createdBy")
+            try test.expect(made.dateModified == nil, "no dateModified of a new row", found: made.dateModified)
+            try test.expectEqual(try await client.listProjects(.init(limit: 1)).total, before + 1, "a total of")
+            return made
+        }
+        guard let made else { return }
+        try await test.check("it can be read back", "getProject") {
+            let read = try await client.getProject(made.id)
+            try test.expectEqual(read.name, name, "name")
+            try test.expectEqual(read.description, made.description, "description")
+            try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated")
+            try test.expectEqual(read.createdBy, "contract suite", "createdBy")
+        }
+        try await test.check("it is in the list", "listProjects") {
+            let page = try await client.listProjects(.init(limit: 100, orderBy: .id, direction: .descending))
+            let row = try test.require(page.items.first { $0.id == made.id }, "project \(made.id) in the list")
+            try test.expectEqual(row.name, name, "name")
+        }
+        try await test.check("its description changes, and nothing else", "updateProject") {
+            let answer = try await test.raw(
+                "PUT", "/projects/\(made.id)",
+                ["description": "second", "modifiedBy": "changer", "name": "another name"])
+            try test.expect(answer, status: 200)
+            try test.expectEqual(answer.data["description"]?.stringValue, "second", "description")
+            let read = try await client.getProject(made.id)
+            try test.expectEqual(read.description, "second", "the description that was written:")
+            try test.expectEqual(read.name, name, "the name as it was:")
+            try test.expectEqual(read.dateCreated, made.dateCreated, "dateCreated as it was:")
+            try test.expectEqual(read.modifiedBy, "changer", "modifiedBy")
+            _ = try test.require(read.dateModified, "dateModified")
+        }
+        try await rules(made, name, test)
+        try await death(made, name, test)
+    }
+
+    private static func rules(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
+        for (title, body, word) in [
+            ("without name", ["description": "d", "createdBy": "c"], "name"),
+            ("with a blank name", ["name": "  ", "description": "d", "createdBy": "c"], "name"),
+            ("without description", ["name": .string(test.unique()), "createdBy": "c"], "description"),
+            ("without createdBy", ["name": .string(test.unique()), "description": "d"], "createdBy"),
+            ("of a name that is taken", ["name": .string(name), "description": "d", "createdBy": "c"], "\(made.id)"),
+        ] as [(String, JSON, String)] {
+            try await test.check("a project \(title) is refused", "createProject") {
+                try test.expect(try await test.raw("POST", "/projects", body), status: 400, word)
+            }
+        }
+        for (title, body, word) in [
+            ("without modifiedBy", ["description": "third"], "modifiedBy"),
+            ("without description", ["modifiedBy": "m"], "description"),
+            ("with a blank description", ["modifiedBy": "m", "description": " "], "description"),
+        ] as [(String, JSON, String)] {
+            try await test.check("a change \(title) is refused", "updateProject") {
+                try test.expect(try await test.raw("PUT", "/projects/\(made.id)", body), status: 400, word)
+            }
+        }
+        try await test.check("a deletion without deletedBy is refused", "deleteProject") {
+            try test.expect(try await test.raw("DELETE", "/projects/\(made.id)", [:]), status: 400, "deletedBy")
+        }
+        try await test.check("refusals have changed nothing", "getProject") {
+            try test.expectEqual(try await test.client.getProject(made.id).description, "second", "description")
+        }
+    }
+
+    /// Documented: README, Managing Projects (deleting a project deletes its jobs).
+    private static func death(_ made: Project, _ name: String, _ test: TestContext) async throws(Stop) {
+        let client = test.client
+        let death: Void? = try await test.check(
+            "deleted, it is gone, and its jobs with it", "deleteProject"
+        ) {
+            let executor = try await test.recorder.ifRouted { try await test.localExecutor(of: client) }
+            let jobs = try await test.made(
+                by: client,
+                [
+                    JobCreate(
+                        projectID: made.id, timezone: "UTC", executorID: executor,
+                        spec: "@daily", createdBy: "contract suite")
+                ])
+            let job = try test.require(jobs.first, "a job")
+            let before = try await client.listProjects(.init(limit: 1)).total
+            try await client.deleteProject(made.id, deletedBy: "contract suite")
+            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getProject(made.id) }
+            try await test.refused(404) { () throws(Scheduler0Error) in try await client.getJob(job.id) }
+            try await test.refused(404) { () throws(Scheduler0Error) in
+                try await client.deleteProject(made.id, deletedBy: "contract suite")
+            }
+            try test.expectEqual(try await client.listProjects(.init(limit: 1)).total, before - 1, "a total of")
+            let jobsLeft = try await client.listJobs(.init(limit: 100)).items
+            try test.expect(!jobsLeft.contains { $0.projectID == made.id }, "no job of the project in the list")
+        }
+        guard death != nil else { return }
+        try await test.check("its name is free again", "createProject") {
+            let again = try await client.createProject(
+                ProjectCreate(name: name, description: "reborn", createdBy: "contract suite"))
+            try test.expect(again.id != made.id, "a new id", found: again.id)
+            try await client.deleteProject(again.id, deletedBy: "contract suite")
+        }
+    }
+}

@@ -1,0 +1,65 @@
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// The log of prompts. Observed: server-behaviour 10.6.
+enum PromptLogScenario {
+    static let scenario = Scenario("prompt-log", "prompts are logged") { test async throws(Stop) in
+        guard test.callers.ownsHome else { return test.skip("prompts are logged", because: SkipReason.noOwnAccount) }
+        let client = test.client
+        let mark = test.unique("log")
+        try await test.check("an answered and a refused prompt are logged", "listPromptRequests") {
+            _ = try await client.prompt(PromptRequest(prompt: PromptScenario.sentence))
+            _ = try await client.prompt(PromptRequest(prompt: "Remind me to read \(mark) every day at 7am"))
+            try await test.refused(422) { () throws(Scheduler0Error) in
+                try await client.prompt(PromptRequest(prompt: "What is \(mark)?"))
+            }
+            let log = try await client.listPromptRequests(.init(search: mark))
+            try test.expectEqual(log.total, 2, "entries")
+            try test.expectEqual(
+                log.items.map(\.status), ["skipped_intent", "success"], "their states, the newest first:")
+            try test.expect(log.items.allSatisfy { $0.accountID == test.home.account }, "entries of the account only")
+            let answered = try test.require(log.items.last, "an entry")
+            try test.expectEqual(answered.prompt, "Remind me to read \(mark) every day at 7am", "the prompt")
+            try test.expect(answered.output.contains("0 7 * * *"), "the answer in the output", found: answered.output)
+            try test.expectEqual(
+                answered.totalTokens, answered.inputTokens + answered.outputTokens, "total_tokens")
+        }
+        try await test.check("the log is filtered, ordered and paged", "listPromptRequests") {
+            let up = try await client.listPromptRequests(.init(search: mark, direction: .ascending))
+            try test.expectEqual(up.items.map(\.status), ["success", "skipped_intent"], "the oldest first:")
+            let some = try await client.listPromptRequests(.init(status: "success", search: mark))
+            try test.expectEqual(some.items.map(\.status), ["success"], "one of the states:")
+            let entry = try test.require(some.items.first, "an entry")
+            for query in [
+                PromptLogQuery(provider: entry.provider, search: mark), .init(model: entry.model, search: mark),
+                .init(search: mark, start: "2000-01-01T00:00:00Z"),
+            ] {
+                let same = try await client.listPromptRequests(query)
+                try test.expect(same.items.contains { $0.id == entry.id }, "entry \(entry.id) for \(query)")
+            }
+            for query in [
+                PromptLogQuery(provider: "nobody", search: mark), .init(model: "abacus", search: mark),
+                .init(search: mark, start: "2999-01-01T00:00:00Z"), .init(search: mark, end: "2000-01-01T00:00:00Z"),
+            ] {
+                try test.expectEqual(try await client.listPromptRequests(query).total, 0, "entries for \(query):")
+            }
+            let page = try await client.listPromptRequests(.init(limit: 1, offset: 1, search: mark))
+            try test.expectEqual(
+                page.items.map(\.id), [try test.require(up.items.first?.id, "an entry")], "the second page:")
+            try test.expectEqual(page.total, 2, "total")
+            try test.expectEqual(page.limit, 1, "limit")
+            try test.expectEqual(page.offset, 1, "offset")
+        }
+        for (query, limit) in [("", 25), ("?limit=0", 25), ("?limit=abc", 25), ("?limit=1000", 100), ("?limit=7", 7)] {
+            try await test.check("/ai/prompt-requests\(query) is a page of \(limit)", "listPromptRequests") {
+                let data = try test.expect(try await test.raw("GET", "/ai/prompt-requests\(query)"), status: 200).data
+                try test.expectEqual(data["limit"]?.intValue, Int64(limit), "limit")
+            }
+        }
+        try await test.check("the old path tells the same", "listAccountPromptRequests") {
+            let new = try await client.listPromptRequests(.init(search: mark))
+            try test.expectEqual(try await client.listAccountPromptRequests(.init(search: mark)), new, "the same log:")
+        }
+    }
+}

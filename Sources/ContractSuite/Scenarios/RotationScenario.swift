@@ -1,0 +1,36 @@
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Secrets at rest are encrypted anew; keys and secrets of clients stay valid. Observed: server-behaviour 12.
+enum RotationScenario {
+    static let scenario = Scenario("rotation", "re-encryption of stored secrets") { test async throws(Stop) in
+        guard let admin = test.callers.admin else {
+            return test.skip("secrets are rotated", because: SkipReason.noAdmin)
+        }
+        // Invalid requests too: a server that wrongly accepts one would rotate its secrets.
+        guard test.callers.mayHarm else {
+            return test.skip("secrets are rotated", "rotateSecret", because: SkipReason.harmful)
+        }
+        for (title, body, word) in [
+            ("without the old key", [:], "oldSecretKey"), ("with an empty key", ["oldSecretKey": ""], "oldSecretKey"),
+            ("with a key that is no hex", ["oldSecretKey": "nonsense"], "hex"),
+            ("with a key of the wrong length", ["oldSecretKey": "00ff"], "16, 24 or 32"),
+        ] as [(String, JSON, String)] {
+            try await test.check("rotation \(title) is refused", "rotateSecret") {
+                let answer = try await test.raw("POST", "/account/rotate-secret", body, as: .client(admin))
+                try test.expect(answer, status: 400, word)
+            }
+        }
+        try await test.check("every secret is encrypted anew, and opens as before", "rotateSecret") {
+            let counts = try await admin.rotateSecret(oldSecretKey: String(repeating: "0f", count: 32))
+            try test.expect(counts.credentialsRotated > 0, "credentials", found: counts.credentialsRotated)
+            _ = try await test.client.listProjects()
+        }
+        try await test.check("the older call does the same", "rotateCredentialSecret") {
+            let counts = try await admin.rotateCredentialSecret()
+            try test.expect(counts.rotated > 0, "credentials", found: counts.rotated)
+            _ = try await test.client.listProjects()
+        }
+    }
+}

@@ -1,0 +1,51 @@
+import OpenAPIContract
+import Scheduler0API
+import Scheduler0Client
+
+/// What is no path, or no method of a path. Documented: the document, Outside the operations.
+enum RoutingScenario {
+    static let scenario = Scenario("routing", "unknown paths, wrong methods, HEAD") { test async throws(Stop) in
+        for path in ["/nosuchthing", "/projects/1/nosuchthing", "/jobs/"] {
+            try await test.check("\(path) is not found") {
+                let answer = try await test.raw("GET", path, isDocumented: false)
+                try test.expect(answer, status: 404, "404 page not found")
+                let type = answer.header("Content-Type") ?? "none"
+                try test.expect(type.hasPrefix("text/plain"), "content type text/plain", found: type)
+            }
+        }
+        try await test.check("an unknown path is not found before anyone is asked who he is") {
+            try test.expect(try await test.raw("GET", "/nosuchthing", as: .nobody, isDocumented: false), status: 404)
+        }
+        for (path, method) in [
+            ("/projects", "PATCH"), ("/jobs", "DELETE"), ("/healthcheck", "POST"), ("/accounts", "GET"),
+        ] {
+            try await test.check("\(method) \(path) is not allowed") {
+                let answer = try await test.raw(method, path, isDocumented: false)
+                // Skips this check if the path is missing altogether. Nothing is created without credentials.
+                if answer.status == 404, let documented = Self.methods(of: path, test.document).first {
+                    _ = try await test.raw(documented, path, as: .nobody)
+                }
+                try test.expect(answer, status: 405)
+                let allowed = answer.header("Allow") ?? ""
+                for documented in Self.methods(of: path, test.document) {
+                    try test.expect(allowed.contains(documented), "\(documented) in Allow", found: allowed)
+                }
+            }
+        }
+        for operation in test.document.operations where operation.method == "GET" && !operation.hasIntegerID {
+            guard operation.scope == .read, !operation.pathTemplate.contains("{") else { continue }
+            try await test.check("HEAD \(operation.pathTemplate) answers as GET, without body", operation.id) {
+                let get = try await test.raw("GET", operation.path())
+                let head = try await test.raw("HEAD", operation.path())
+                try test.expect(head, status: get.status)
+                try test.expect(head.body.isEmpty, "no body")
+                try test.expectEqual(
+                    head.header("Content-Type"), get.header("Content-Type"), "the content type of GET:")
+            }
+        }
+    }
+
+    private static func methods(of path: String, _ document: OpenAPIDocument) -> [String] {
+        document.operations.filter { $0.pathTemplate == path }.map(\.method)
+    }
+}

@@ -1,0 +1,40 @@
+/// All scenarios, in the order in which they run by default.
+enum Scenarios {
+    static let all: [Scenario] =
+        [
+            FreshnessScenario.scenario,
+            HealthScenario.scenario, RoutingScenario.scenario, AuthenticationScenario.scenario,
+            ActingAsScenario.scenario, ScopeScenario.scenario,
+            AccountHeaderScenario.scenario, PathIDScenario.scenario, BodyScenario.scenario, BrowserScenario.scenario,
+            WireLimitScenario.scenario,
+            PagingScenario.scenario, CredentialScenario.scenario, ProjectScenario.scenario, ExecutorScenario.scenario,
+            InvocationScenario.scenario,
+            JobScenario.scenario, ConsistencyScenario.scenario, JobRuleScenario.scenario, BatchScenario.scenario,
+            LocalExecutorScenario.scenario,
+            ExecutionScenario.scenario,
+            AccountScenario.scenario, FeatureScenario.scenario, AISettingsScenario.scenario, PromptScenario.scenario,
+            PromptLogScenario.scenario,
+            ScheduleScenario.scenario, SuggestionScenario.scenario, SendTimeScenario.scenario,
+            IsolationScenario.scenario,
+            DeterminismScenario.scenario, ClusterScenario.scenario, BackupScenario.scenario, RotationScenario.scenario,
+            ClusterStateScenario.scenario,
+            QuotaScenario.scenario,
+        ]
+
+    /// The scenarios asked for. The first one stays first whatever the seed: the others build on what it tells.
+    static func chosen(by options: SuiteOptions) throws(CouldNotRun) -> [Scenario] {
+        for wanted in options.only + options.except where !all.contains(where: { $0.name.hasPrefix(wanted) }) {
+            throw CouldNotRun("unknown scenario \"\(wanted)\"; --list names them all")
+        }
+        var scenarios = all.filter { scenario in
+            (options.only.isEmpty || options.only.contains { scenario.name.hasPrefix($0) })
+                && !options.except.contains { scenario.name.hasPrefix($0) }
+        }
+        guard !scenarios.isEmpty else { throw CouldNotRun("--only and --except select no scenario") }
+        guard options.seed != 0 else { return scenarios }
+        let first = scenarios.removeFirst()
+        var generator = SeededGenerator(seed: options.seed, for: "order")
+        scenarios.shuffle(using: &generator)
+        return [first] + scenarios
+    }
+}

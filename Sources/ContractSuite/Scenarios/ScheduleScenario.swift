@@ -1,0 +1,93 @@
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// Jobs from a sentence in one go. Observed: server-behaviour 10.3.
+enum ScheduleScenario {
+    static let scenario = Scenario("schedule", "create jobs from a prompt in one request") { test async throws(Stop) in
+        guard test.callers.accounts != nil else {
+            return test.skip("a sentence becomes jobs", "scheduleFromPrompt", because: SkipReason.noOwnAccount)
+        }
+        guard let party = try await test.emptyAccount(for: .schedules, tokens: 100) else { return }
+        try await test.check("without executors there is a conflict", "scheduleFromPrompt") {
+            try await test.refused(409, "executor") { () throws(Scheduler0Error) in
+                try await party.client.scheduleFromPrompt(request(test))
+            }
+        }
+        try await success(party, test)
+        try await refusals(party, test)
+    }
+
+    private static func request(_ test: TestContext) -> ScheduleRequest {
+        ScheduleRequest(
+            prompt: PromptScenario.sentence, createdBy: "contract suite", timezone: "Europe/Berlin",
+            project: ScheduleProject(name: test.unique(), description: "from a sentence"))
+    }
+
+    private static func success(_ party: Caller, _ test: TestContext) async throws(Stop) {
+        let client = party.client
+        try await test.check("the only executor is taken, the project made, the job there", "scheduleFromPrompt") {
+            let executor = try await client.registerLocalExecutor(
+                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+            let asked = request(test)
+            let result = try await client.scheduleFromPrompt(asked)
+            try test.expectEqual(result.executorMatchedBy, "only", "executorMatchedBy")
+            try test.expectEqual(result.executor?.id, executor.id, "the executor")
+            try test.expectEqual(result.projectCreated, true, "projectCreated")
+            try test.expectEqual(result.project?.name, asked.project?.name, "the name of the project")
+            let job = try test.require(result.jobs.first, "a job")
+            let read = try await client.getJob(job.id)
+            try test.expectEqual(read.spec, "0 7 * * *", "the spec")
+            try test.expectEqual(read.projectID, result.project?.id ?? 0, "the project of the job")
+            try test.expectEqual(read.executorID, executor.id, "the executor of the job")
+            let again = try await client.scheduleFromPrompt(asked)
+            try test.expectEqual(again.projectCreated, false, "projectCreated the second time:")
+            try test.expectEqual(again.project?.id, result.project?.id, "the same project:")
+        }
+        try await test.check("a pinned executor is taken, unless it is unknown", "scheduleFromPrompt") {
+            let second = try await client.registerLocalExecutor(
+                LocalExecutorCreate(name: test.unique(), command: "true", createdBy: "contract suite"))
+            var asked = request(test)
+            asked.executorID = second.id
+            let result = try await client.scheduleFromPrompt(asked)
+            try test.expectEqual(result.executorMatchedBy, "pinned", "executorMatchedBy")
+            try test.expectEqual(result.executor?.id, second.id, "the executor")
+            asked.executorID = 999_999_999
+            try await test.refused(404, "999999999") { () throws(Scheduler0Error) in
+                try await client.scheduleFromPrompt(asked)
+            }
+        }
+    }
+
+    private static func refusals(_ party: Caller, _ test: TestContext) async throws(Stop) {
+        guard
+            let executor = try await test.check(
+                "an executor to schedule on", "registerLocalExecutor",
+                {
+                    try await test.localExecutor(of: party.client)
+                })
+        else { return }
+        for (title, status, body, word) in [
+            ("without createdBy", 400, ["prompt": .string(PromptScenario.sentence)], "createdBy"),
+            ("without prompt", 400, ["createdBy": "c"], "prompt"),
+            ("in an unknown timezone", 400, ["prompt": "daily", "createdBy": "c", "timezone": "Mars/Olympus"], "Mars"),
+            ("from a question", 422, ["prompt": .string(PromptScenario.question), "createdBy": "c"], ""),
+            ("from a number", 422, ["prompt": 7, "createdBy": "c"], "prompt"),
+        ] as [(String, Int, JSON, String)] {
+            try await test.check("a schedule \(title) is refused", "scheduleFromPrompt") {
+                // With its executor pinned, so that nothing else is wrong.
+                var body = body.objectValue ?? [:]
+                body["executorId"] = .int(executor)
+                let answer = try await test.raw("POST", "/ai/schedule", .object(body), as: .client(party.client))
+                try test.expect(answer, status: status, word)
+            }
+        }
+        guard let poor = try await test.emptyAccount(for: .poor) else { return }
+        try await test.check("without tokens nothing is scheduled", "scheduleFromPrompt") {
+            _ = try await test.localExecutor(of: poor.client)
+            try await test.refused(402, "credits") { () throws(Scheduler0Error) in
+                try await poor.client.scheduleFromPrompt(request(test))
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+import OpenAPIContract
+import Scheduler0API
+import Scheduler0Client
+import WireJSON
+
+/// 403: every operation asks for its scope, and for no other. Observed: server-behaviour 2.5.
+enum ScopeScenario {
+    static let scenario = Scenario("scopes", "403 for every operation without its scope") { test async throws(Stop) in
+        for operation in test.refusableOperations {
+            guard let scope = operation.scope, operation.documents(403) else { continue }
+            for wrong in [Scope.read, .write, .execute] where wrong != scope {
+                guard let party = test.callers.scoped[wrong] else {
+                    test.skip("\(operation.id) with scope \(wrong)", operation.id, because: SkipReason.noAdmin)
+                    continue
+                }
+                try await test.check("\(operation.id) needs \(scope), and \(wrong) is not enough", operation.id) {
+                    let answer = try await test.raw(
+                        operation.method, operation.path(), operation.takesBody ? [:] : nil, as: .client(party.client))
+                    try test.expect(answer, status: 403, "scope: \(scope)")
+                }
+            }
+            try await enough(scope, operation, test)
+        }
+        try await grants(test)
+    }
+
+    /// The scope itself, and admin, let the request through to the rules of the resource.
+    private static func enough(_ scope: Scope, _ operation: Operation, _ test: TestContext) async throws(Stop) {
+        for right in Set([scope, .admin]).sorted(by: { $0.rawValue < $1.rawValue }) {
+            guard !operation.isHarmful, !operation.takesBody || operation.hasIntegerID,
+                let party = test.callers.scoped[right]
+            else { continue }
+            try await test.check("\(operation.id) is allowed with \(right)", operation.id) {
+                let answer = try await test.raw(
+                    operation.method, operation.path(), operation.takesBody ? [:] : nil, as: .client(party.client))
+                try test.expect(![401, 403].contains(answer.status), "neither 401 nor 403", found: answer.status)
+            }
+        }
+    }
+
+    private static func grants(_ test: TestContext) async throws(Stop) {
+        try await test.check("scope admin is not for everyone to grant", "createCredential") {
+            try await test.refused(403, "admin") { () throws(Scheduler0Error) in
+                try await test.home.client.createCredential(
+                    CredentialCreate(createdBy: test.author, scopes: [.read, .admin]))
+            }
+        }
+        guard let admin = test.callers.admin else {
+            return test.skip("an operator grants scope admin", "createCredential", because: SkipReason.noAdmin)
+        }
+        try await test.check("an operator or admin grants scope admin", "createCredential") {
+            let made = try await admin.createCredential(
+                CredentialCreate(createdBy: test.author, scopes: [.admin]))
+            if let secret = made.secret { test.recorder.keepSecret(secret, "the secret of a credential, shown again") }
+            try test.expectEqual(made.scopes, [.admin], "scopes")
+            try await admin.deleteCredential(made.id, deletedBy: "contract suite")
+        }
+    }
+}

@@ -1,0 +1,34 @@
+import Scheduler0Client
+import WireJSON
+
+/// Heads and bodies beyond every measure. They are judged apart: a gateway has limits of its own, which are no breach,
+/// and the limits are the same for all operations.
+enum WireLimitScenario {
+    static let scenario = Scenario("wire-limits", "413 for bodies beyond 8 MiB, 431 for headers of 100 kB") {
+        test async throws(Stop) in
+        try await limit(413, "a body beyond 8 MiB is refused", test) {
+            try await test.oversized("POST", "/projects", bodyBytes: (8 << 20) + 1)
+        }
+        let padding = HeaderField("X-Padding", String(repeating: "a", count: 100_000))
+        try await limit(431, "a head of 100 kB is refused", test) {
+            try await test.oversized("GET", "/projects", headers: [padding])
+        }
+    }
+
+    private static func limit(
+        _ status: Int, _ name: String, _ test: TestContext, _ send: () async throws -> RawAnswer
+    ) async throws(Stop) {
+        let answer: RawAnswer
+        do {
+            answer = try await send()
+        } catch {
+            return test.skip(
+                name, because: "the connection closed without a response, probably at a gateway's size limit")
+        }
+        guard answer.json?["success"] != nil else {
+            return test.skip(
+                name, because: "a gateway rejects the request before it reaches the server: \(answer.status)")
+        }
+        try await test.check(name) { try test.expect(answer, status: status) }
+    }
+}
