@@ -35,7 +35,7 @@ struct HealthyServerTests {
         options.profile = .server
         let report = try await Suite(server.target, options).run()
         for finding in report.findings where finding.severity == .breach { Issue.record("\(Self.words(finding))") }
-        #expect(report.counts.habits >= 15)
+        #expect(report.counts.knownDeviations >= 15)
         let mutation = Mutation(
             "a project loses its name", sees: "projects", of: ["getProject"], .set(200, "/data/name", "another"))
         var target = server.target

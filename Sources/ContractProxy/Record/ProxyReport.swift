@@ -15,7 +15,7 @@ final class ProxyReport: Sendable {
             findingLimit: options.findingLimit)
         report.minimumCoverage = options.minimumCoverage
         if options.failsOnIgnored { report.severities[.ignored] = .breach }
-        report.habits = options.knownDeviations
+        report.knownDeviations = options.knownDeviations
         self.report = Mutex(report)
     }
 

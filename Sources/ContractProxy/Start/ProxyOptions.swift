@@ -26,7 +26,7 @@ public struct ProxyOptions: Sendable {
     /// Whether input that the server ignores is a breach.
     package var failsOnIgnored = false
     /// Deviations of the real server that are listed in the report without failing it.
-    package var knownDeviations: [Habit] = []
+    package var knownDeviations: [KnownDeviation] = []
     /// Findings kept with their exchange; more are only counted.
     public var findingLimit = 200
     /// Of each body of a finding that is kept.

@@ -1,79 +1,52 @@
 import OpenAPIContract
-import WireJSON
 
-/// The quirks of the real server that violate the OpenAPI document, each recognisable from a single exchange.
-///
-/// The document allows the responses of all other quirks. Raw values are rows of server-behaviour 13.2.
-enum KnownDeviation: Int, CaseIterable {
-    case followersAnswerTwice = 33
-    case doubleBody = 54
-    case nullBreaksOff = 57
-    case negativeLimitBreaksOff = 65
+/// A way in which the real server departs from its documentation: listed as such, and no breach.
+public struct KnownDeviation: Sendable, Hashable {
+    /// The row of server-behaviour 13.2.
+    public let row: Int
+    /// What the server does, in one sentence.
+    public let sentence: String
+    /// By what checks see it; kept narrow, so that nothing else passes for a known deviation.
+    public let signs: [Sign]
 
-    fileprivate var facts: (quirk: String, summary: String) {
-        switch self {
-        case .followersAnswerTwice: ("followers-answer-twice", "a follower's redirect contains two JSON documents")
-        case .doubleBody: ("double-body", "an empty request body gets a response with two JSON documents")
-        case .nullBreaksOff: ("null-breaks-off", "a request body of null closes the connection")
-        case .negativeLimitBreaksOff: ("negative-limit-breaks-off", "a negative limit closes the connection")
+    public struct Sign: Sendable, Hashable {
+        /// The check's full name; `*` stands for anything.
+        public let check: String
+        /// Part of `expected status 404, found 400`.
+        public let words: String
+
+        public init(_ check: String, _ words: String) {
+            self.check = check
+            self.words = words
         }
     }
 
-    /// Whether both the request and the failure are exactly those of this quirk.
-    func explains(_ finding: Finding) -> Bool {
-        guard let exchange = finding.exchange, let operation = finding.operationID else { return false }
-        let isBodyAtFault =
-            !finding.violations.isEmpty && finding.violations.allSatisfy { $0.location == .responseBody }
-        let isClosed = exchange.status == nil && exchange.responseBody == .connectionClosed
-        switch self {
-        case .followersAnswerTwice:
-            return isBodyAtFault && exchange.status == 302 && exchange.method != "GET"
-                && Self.isTwoEnvelopes(exchange.responseBody.bytes)
-        case .doubleBody:
-            return isBodyAtFault && exchange.status == 400 && exchange.requestBody == .whole([])
-                && Self.doubleBodyOperations.contains(operation) && Self.isTwoEnvelopes(exchange.responseBody.bytes)
-        case .nullBreaksOff:
-            return isClosed && ["createProject", "updateProject", "updateJob"].contains(operation)
-                && (try? JSON.parse(exchange.requestBody.bytes))?.isNull == true
-        case .negativeLimitBreaksOff:
-            let limit = exchange.query.first { $0.name == "limit" }.flatMap { Int64($0.value) } ?? 0
-            return isClosed && operation == "listExecutions" && limit < 0
+    public init(row: Int, _ sentence: String, _ signs: [Sign]) {
+        self.row = row
+        self.sentence = sentence
+        self.signs = signs
+    }
+
+    public func explains(_ finding: Finding) -> Bool {
+        if ExchangeDeviation(rawValue: row)?.explains(finding) == true { return true }
+        guard let check = finding.checkName, finding.fault == nil else { return false }
+        let found =
+            finding.expectation.map { ($0.expected, $0.found) }
+            ?? finding.violations.first.map { ($0.expected, $0.found) }
+        guard let found else { return false }
+        let text = "expected \(found.0), found \(found.1)"
+        return signs.contains { text.contains($0.words) && Self.fits(check, $0.check) }
+    }
+
+    private static func fits(_ name: String, _ pattern: String) -> Bool {
+        let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
+        guard parts.count > 1, let first = parts.first, let last = parts.last else { return name == pattern }
+        guard name.hasPrefix(first), name.hasSuffix(last) else { return false }
+        var rest = name.dropFirst(first.count)
+        for part in parts.dropFirst().dropLast() where !part.isEmpty {
+            guard let place = rest.firstRange(of: part) else { return false }
+            rest = rest[place.upperBound...]
         }
+        return rest.count >= last.count
     }
-
-    /// Read in source: server-behaviour 0.3.
-    private static let doubleBodyOperations: Set = [
-        "updateJob", "createExecutor", "updateExecutor", "registerLocalExecutor", "reportLocalExecutions",
-        "cleanupOldExecutionLogs", "backupDatabaseToFile", "restoreDatabase",
-    ]
-
-    private static func isTwoEnvelopes(_ bytes: [UInt8]) -> Bool {
-        do throws(JSONError) {
-            _ = try JSON.parse(bytes)
-            return false
-        } catch {
-            // The parser stops at the first byte of the second document.
-            let length = max(0, error.offset - 1)
-            return isEnvelope(bytes.prefix(length)) && isEnvelope(bytes.dropFirst(length))
-        }
-    }
-
-    private static func isEnvelope(_ bytes: ArraySlice<UInt8>) -> Bool {
-        guard let object = (try? JSON.parse(Array(bytes)))?.objectValue else { return false }
-        return object["success"]?.boolValue != nil && object.members.contains { $0.key == "data" }
-    }
-}
-
-extension Habit {
-    /// The known deviations that need no scenario to be recognised, for the quirk names that `isEnabled` accepts.
-    package static func ofExchanges(where isEnabled: (String) -> Bool) -> [Habit] {
-        KnownDeviation.allCases.filter { isEnabled($0.facts.quirk) }.map {
-            Habit(row: $0.rawValue, "\($0.facts.summary) (\($0.facts.quirk))", [])
-        }
-    }
-}
-
-extension RecordedBody {
-    /// The server closed the connection before the response was complete.
-    package static let connectionClosed = RecordedBody.unread(reason: "broken off")
 }

@@ -17,7 +17,7 @@ public struct HARCheck: Sendable {
         /// Only entries at or under this path are checked. It has no trailing slash.
         package var basePath = ""
         /// Known deviations that are listed and do not fail the run.
-        package var habits: [Habit] = []
+        package var knownDeviations: [KnownDeviation] = []
 
         public init(hosts: [String] = [], strictRequests: Bool = false, minimumCoverage: Double? = nil) {
             self.hosts = hosts
@@ -55,7 +55,7 @@ public struct HARCheck: Sendable {
         report.minimumCoverage = options.minimumCoverage
         if options.failsOnIgnored { report.severities[.ignored] = .breach }
         report.baseline = options.baseline
-        report.habits = options.habits
+        report.knownDeviations = options.knownDeviations
         let countBefore = report.exchangeCount
         var isAnyChosen = false
         var leftOut: [String: Int] = [:]

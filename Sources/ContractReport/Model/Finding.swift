@@ -12,7 +12,7 @@ public struct Finding: Sendable, Hashable {
         /// A breach that the baseline knows.
         case accepted
         /// A breach that the real server is known for.
-        case habit
+        case deviation = "habit"
     }
 
     /// What was expected beyond the document, in words.
@@ -43,8 +43,8 @@ public struct Finding: Sendable, Hashable {
     /// How the exchange breaks the document: faults of one cause.
     public var violations: [Violation]
     public var expectation: Expectation?
-    /// The habit that explains it.
-    public internal(set) var habit: Habit?
+    /// The known deviation that explains it.
+    public internal(set) var deviation: KnownDeviation?
 
     /// How often it was met.
     public internal(set) var count = 1

@@ -10,7 +10,7 @@ extension Report {
         /// Breaches that the baseline knows.
         public var accepted = 0
         /// Breaches that the real server is known for.
-        public var habits = 0
+        public var knownDeviations = 0
         /// Single faults of all findings.
         public var faults = 0
     }
@@ -28,7 +28,7 @@ extension Report {
         counts.breaches = number(of: .breach)
         counts.warnings = number(of: .warning)
         counts.accepted = number(of: .accepted)
-        counts.habits = number(of: .habit)
+        counts.knownDeviations = number(of: .deviation)
         counts.faults = faultCounts.values.reduce(0, +)
         return counts
     }

@@ -23,7 +23,7 @@ public struct Report: Sendable {
     /// Breaches that are accepted.
     public var baseline: Baseline?
     /// What the server checked is known for.
-    public var habits: [Habit] = []
+    public var knownDeviations: [KnownDeviation] = []
     /// Findings that were counted but not kept, see ``findingLimit``.
     public var omitted: [Finding.Severity: Int] {
         omittedByKind.values.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
@@ -85,7 +85,7 @@ public struct Report: Sendable {
             switch finding.severity {
             case .warning: continue
             case .breach where isNews: check.outcome = .failed
-            case .breach, .accepted, .habit:
+            case .breach, .accepted, .deviation:
                 guard check.outcome == .passed else { continue }
                 check.outcome = .skipped(reason: "\(finding.severity.again): \(FindingText(finding).label)")
             }
@@ -97,7 +97,7 @@ public struct Report: Sendable {
     /// Keeps or counts a finding; true for the first of its cause.
     private mutating func isNews(_ finding: Finding) -> Bool {
         faultCounts[finding.severity, default: 0] += finding.faultCount
-        let cause = finding.habit.map { "habit \($0.row) \($0.sentence)" } ?? finding.cause.id
+        let cause = finding.deviation.map { "habit \($0.row) \($0.sentence)" } ?? finding.cause.id
         let key = FindingKey(cause: cause, kind: finding.kind, severity: finding.severity)
         if finding.severity == .breach { failedOperations.formUnion(finding.operationIDs) }
         if let place = placeByCause[key] {
@@ -123,9 +123,9 @@ public struct Report: Sendable {
         var finding = finding.settled
         finding.severity = severities[finding.kind] ?? finding.severity
         guard finding.severity == .breach else { return finding }
-        if let habit = habits.first(where: { $0.explains(finding) }) {
-            finding.habit = habit
-            finding.severity = .habit
+        if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
+            finding.deviation = deviation
+            finding.severity = .deviation
         } else if baseline?.accepts(finding) == true {
             finding.severity = .accepted
         }
@@ -170,7 +170,7 @@ extension Finding.Severity {
         switch self {
         case .breach, .warning: "already reported"
         case .accepted: "accepted"
-        case .habit: "known deviation"
+        case .deviation: "known deviation"
         }
     }
 }

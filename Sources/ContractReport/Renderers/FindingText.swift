@@ -18,7 +18,7 @@ struct FindingText {
 
     /// The cause in one line, as one example shows it.
     var label: String {
-        if let habit = finding.habit { return habit.sentence }
+        if let deviation = finding.deviation { return deviation.sentence }
         if let summary = finding.summary { return PlainText.oneLine(summary.message) }
         if let fault = finding.fault {
             return PlainText.short(GatewayText(fault, finding, coverage).label, Self.lineLimit)
@@ -28,7 +28,7 @@ struct FindingText {
 
     /// The cause in one sentence, as all findings of it show it.
     var sentence: String {
-        guard let fault = finding.fault, finding.habit == nil else { return label }
+        guard let fault = finding.fault, finding.deviation == nil else { return label }
         return PlainText.short(GatewayText(fault, finding, coverage).sentence, Self.lineLimit)
     }
 

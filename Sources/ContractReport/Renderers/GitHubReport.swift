@@ -70,7 +70,7 @@ public struct GitHubReport: Sendable {
             switch finding.severity {
             case .breach: "❌"
             case .warning: "⚠️"
-            case .accepted, .habit: "➖"
+            case .accepted, .deviation: "➖"
             }
         var lines = ["<details><summary>\(mark) \(MarkupText.escaped(text.sentence))</summary>", ""]
         if let extent = text.extent { lines += [Self.inline(extent), ""] }

@@ -26,7 +26,7 @@ public struct JSONReport: Sendable {
                 "failed": .int(Int64(counts.failed)), "skipped": .int(Int64(counts.skipped)),
                 "exchanges": .int(Int64(counts.exchanges)), "breaches": .int(Int64(counts.breaches)),
                 "warnings": .int(Int64(counts.warnings)), "accepted": .int(Int64(counts.accepted)),
-                "habits": .int(Int64(counts.habits)), "violations": .int(Int64(counts.faults)),
+                "habits": .int(Int64(counts.knownDeviations)), "violations": .int(Int64(counts.faults)),
                 "omittedFindings": .int(Int64(report.omitted.values.reduce(0, +))),
                 "ignored": .int(Int64(report.total(of: [.ignored]))),
                 "differences": .int(Int64(report.total(of: [.difference]))),

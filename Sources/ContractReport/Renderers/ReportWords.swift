@@ -40,7 +40,8 @@ struct ReportWords {
         let counts = report.counts
         let parts = [
             counts.accepted > 0 ? "\(counts.accepted) accepted" : nil,
-            counts.habits > 0 ? PlainText.count(counts.habits, "known deviation", "known deviations") : nil,
+            counts.knownDeviations > 0
+                ? PlainText.count(counts.knownDeviations, "known deviation", "known deviations") : nil,
         ].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }

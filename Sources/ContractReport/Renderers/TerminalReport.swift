@@ -92,10 +92,10 @@ public struct TerminalReport: Sendable {
 
     /// What is accepted, and what the server is known for, one line each.
     private var known: [String] {
-        let groups = [(Finding.Severity.habit, "Known deviations of the real server:"), (.accepted, "Accepted:")]
+        let groups = [(Finding.Severity.deviation, "Known deviations of the real server:"), (.accepted, "Accepted:")]
         return groups.flatMap { severity, title -> [String] in
             let lines = report.findings.filter { $0.severity == severity }.map { finding in
-                let number = finding.habit.map { "\($0.row). " } ?? ""
+                let number = finding.deviation.map { "\($0.row). " } ?? ""
                 return "  \(number)\(FindingText(finding, in: report.coverage).sentence) (\(finding.count) ×)"
             }
             return lines.isEmpty ? [] : [title] + lines + [""]

@@ -12,7 +12,7 @@ struct ExpectedQuirks {
         expected = Probe.all.filter { options.quirks[$0.quirk] ?? (options.profile == .server) }
     }
 
-    var deviations: [Habit] {
+    var deviations: [KnownDeviation] {
         expected.filter { calibration.result(for: $0.quirk).outcome != .absent }.flatMap(\.deviations)
     }
 
@@ -29,7 +29,7 @@ struct ExpectedQuirks {
         if callers.login != nil, let admin = callers.admin { callers.home.client = admin }
         calibration = await session.probe(probes, callers)
         session.recorder.state.withLock { state in
-            (state.report.coverage, state.routes, state.report.habits) = (coverage, routes, deviations)
+            (state.report.coverage, state.routes, state.report.knownDeviations) = (coverage, routes, deviations)
         }
     }
 

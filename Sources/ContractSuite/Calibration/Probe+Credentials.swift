@@ -39,7 +39,7 @@ extension Probe {
         }
         .explains(
             row: 17, "an admin key is rejected for every account but its own",
-            ["*Account*", "*ExecutionCount*", "getAIUsage"].flatMap { operation -> [Habit.Sign] in
+            ["*Account*", "*ExecutionCount*", "getAIUsage"].flatMap { operation -> [KnownDeviation.Sign] in
                 [
                     .init("scopes: \(operation) is allowed with admin", "neither 401 nor 403, found 403"),
                     .init("path-ids: \(operation) knows no id *", "status 404, found 403"),

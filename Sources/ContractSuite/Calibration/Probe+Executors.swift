@@ -77,7 +77,9 @@ extension Probe {
             row: 23, "updating an executor returns a different one",
             // Executor 1, or an empty one where that belongs to another account.
             ["executors: it changes, and keeps its address when none is given", "consistency: updateExecutor *"]
-                .flatMap { [Habit.Sign($0, "found row 0 instead"), Habit.Sign($0, "found row 1 instead")] }),
+                .flatMap {
+                    [KnownDeviation.Sign($0, "found row 0 instead"), KnownDeviation.Sign($0, "found row 1 instead")]
+                }),
         Probe("any-executor-type") { server in
             try await server.postExecutor(["type": "my-local-type"])
                 .decides("an executor of type my-local-type", present: 201, absent: .error(400, "type"))

@@ -15,7 +15,7 @@ struct Probe: Sendable {
 
     let quirk: String
     /// The failures in scenarios that are listed as known deviations if the server has the quirk.
-    private(set) var deviations: [Habit] = []
+    private(set) var deviations: [KnownDeviation] = []
     /// Throws a `Result` to end early as undecided.
     private let run: @Sendable (Prober) async throws -> Result
 
@@ -27,9 +27,9 @@ struct Probe: Sendable {
     /// Adds failures that the quirk causes in scenarios.
     ///
     /// - Parameter row: The row of server-behaviour 13.2.
-    func explains(row: Int, _ summary: String, _ signs: [Habit.Sign]) -> Probe {
+    func explains(row: Int, _ summary: String, _ signs: [KnownDeviation.Sign]) -> Probe {
         var probe = self
-        probe.deviations.append(Habit(row: row, summary, signs))
+        probe.deviations.append(KnownDeviation(row: row, summary, signs))
         return probe
     }
 

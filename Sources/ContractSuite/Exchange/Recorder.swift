@@ -85,7 +85,7 @@ final class Recorder: Transport {
             coverage: Coverage(of: document, source: source), startedAt: startedAt)
         report.minimumCoverage = options.minimumCoverage
         report.baseline = options.baseline
-        report.habits = ExpectedQuirks(options).deviations
+        report.knownDeviations = ExpectedQuirks(options).deviations
         state = Mutex(State(report: report, pace: Pace(rate: options.rate, maximumWait: options.maximumWait)))
     }
 

@@ -166,7 +166,7 @@ struct Contract: ParsableCommand {
             let url = try BaseURL(text, option: "--base-url")
             (options.hosts, options.basePath) = ([RequestURL(url.origin).authority], url.path)
         }
-        options.habits = Habit.ofExchanges { expected.quirks[$0] ?? (expected.profile == .server) }
+        options.knownDeviations = KnownDeviation.ofExchanges { expected.quirks[$0] ?? (expected.profile == .server) }
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
         options.failsOnIgnored = try ignored.fails(environment)
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number

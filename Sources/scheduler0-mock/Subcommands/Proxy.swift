@@ -113,7 +113,7 @@ struct Proxy: ParsableCommand {
         options.failsOnIgnored = try ignored.fails(environment)
         let file = try profileFile.read(environment)
         let profile = try environment.value(profile, "profile") ?? file?.profile
-        options.knownDeviations = Habit.ofExchanges { file?.quirks[$0] ?? (profile == .server) }
+        options.knownDeviations = KnownDeviation.ofExchanges { file?.quirks[$0] ?? (profile == .server) }
         return options
     }
 }

@@ -1,0 +1,79 @@
+import OpenAPIContract
+import WireJSON
+
+/// The quirks of the real server that violate the OpenAPI document, each recognisable from a single exchange.
+///
+/// The document allows the responses of all other quirks. Raw values are rows of server-behaviour 13.2.
+enum ExchangeDeviation: Int, CaseIterable {
+    case followersAnswerTwice = 33
+    case doubleBody = 54
+    case nullBreaksOff = 57
+    case negativeLimitBreaksOff = 65
+
+    fileprivate var facts: (quirk: String, summary: String) {
+        switch self {
+        case .followersAnswerTwice: ("followers-answer-twice", "a follower's redirect contains two JSON documents")
+        case .doubleBody: ("double-body", "an empty request body gets a response with two JSON documents")
+        case .nullBreaksOff: ("null-breaks-off", "a request body of null closes the connection")
+        case .negativeLimitBreaksOff: ("negative-limit-breaks-off", "a negative limit closes the connection")
+        }
+    }
+
+    /// Whether both the request and the failure are exactly those of this quirk.
+    func explains(_ finding: Finding) -> Bool {
+        guard let exchange = finding.exchange, let operation = finding.operationID else { return false }
+        let isBodyAtFault =
+            !finding.violations.isEmpty && finding.violations.allSatisfy { $0.location == .responseBody }
+        let isClosed = exchange.status == nil && exchange.responseBody == .connectionClosed
+        switch self {
+        case .followersAnswerTwice:
+            return isBodyAtFault && exchange.status == 302 && exchange.method != "GET"
+                && Self.isTwoEnvelopes(exchange.responseBody.bytes)
+        case .doubleBody:
+            return isBodyAtFault && exchange.status == 400 && exchange.requestBody == .whole([])
+                && Self.doubleBodyOperations.contains(operation) && Self.isTwoEnvelopes(exchange.responseBody.bytes)
+        case .nullBreaksOff:
+            return isClosed && ["createProject", "updateProject", "updateJob"].contains(operation)
+                && (try? JSON.parse(exchange.requestBody.bytes))?.isNull == true
+        case .negativeLimitBreaksOff:
+            let limit = exchange.query.first { $0.name == "limit" }.flatMap { Int64($0.value) } ?? 0
+            return isClosed && operation == "listExecutions" && limit < 0
+        }
+    }
+
+    /// Read in source: server-behaviour 0.3.
+    private static let doubleBodyOperations: Set = [
+        "updateJob", "createExecutor", "updateExecutor", "registerLocalExecutor", "reportLocalExecutions",
+        "cleanupOldExecutionLogs", "backupDatabaseToFile", "restoreDatabase",
+    ]
+
+    private static func isTwoEnvelopes(_ bytes: [UInt8]) -> Bool {
+        do throws(JSONError) {
+            _ = try JSON.parse(bytes)
+            return false
+        } catch {
+            // The parser stops at the first byte of the second document.
+            let length = max(0, error.offset - 1)
+            return isEnvelope(bytes.prefix(length)) && isEnvelope(bytes.dropFirst(length))
+        }
+    }
+
+    private static func isEnvelope(_ bytes: ArraySlice<UInt8>) -> Bool {
+        guard let object = (try? JSON.parse(Array(bytes)))?.objectValue else { return false }
+        return object["success"]?.boolValue != nil && object.members.contains { $0.key == "data" }
+    }
+}
+
+extension KnownDeviation {
+    /// The known deviations that need no scenario to be recognised, for the quirk names that `isEnabled` accepts.
+    package static func ofExchanges(where isEnabled: (String) -> Bool) -> [KnownDeviation] {
+        ExchangeDeviation.allCases.filter { isEnabled($0.facts.quirk) }.map {
+            KnownDeviation(row: $0.rawValue, "\($0.facts.summary) (\($0.facts.quirk))", [])
+        }
+    }
+}
+
+extension RecordedBody {
+    /// The server closed the connection before the response was complete.
+    package static let connectionClosed = RecordedBody.unread(reason: "broken off")
+}
