@@ -14,7 +14,7 @@ public final class Statistics: Sendable {
     /// Requests answered, those to the control API and to sinks included.
     public var requestsServed: Int { requests.load(ordering: .relaxed) }
 
-    /// Breaches of the OpenAPI document in answers of the API.
+    /// Contract violations of the OpenAPI document in answers of the API.
     public var contractViolations: Int { violations.load(ordering: .relaxed) }
 
     /// Where the real server would have done otherwise, over all worlds, in the order in which they were met.

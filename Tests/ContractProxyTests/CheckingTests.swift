@@ -14,7 +14,7 @@ struct CheckingTests {
             let finding = try #require(proxy.report.findings.first)
             #expect(finding.operationID == "listJobs")
             #expect(finding.violations.first?.pointer == "/data")
-            #expect(proxy.report.isBreach)
+            #expect(proxy.report.hasFailed)
         }
     }
 
@@ -24,11 +24,11 @@ struct CheckingTests {
                 let text = try await proxy.exchange("\(call) HTTP/1.1\r\nHost: proxy\r\n\r\n")
                 #expect(text.contains("X-Contract-Violations: 1\r\n"), "\(call)")
             }
-            #expect(proxy.report.counts.breaches == 3)
+            #expect(proxy.report.counts.contractViolations == 3)
         }
     }
 
-    @Test func aWrongRequestIsCountedAndNoBreachUnlessAskedFor() async throws {
+    @Test func aWrongRequestIsCountedAndNoViolationUnlessAskedFor() async throws {
         let request =
             "POST /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\nContent-Type: application/json\r\n"
             + "Content-Length: 2\r\n\r\n{}"
@@ -37,8 +37,8 @@ struct CheckingTests {
                 proxy, _ in
                 let text = try await proxy.exchange(request, until: "\r\n\r\n")
                 #expect(text.contains("X-Contract-Violations: 1\r\n"))
-                #expect(proxy.report.isBreach == isStrict)
-                #expect(proxy.report.findings.first?.severity == (isStrict ? .breach : .warning))
+                #expect(proxy.report.hasFailed == isStrict)
+                #expect(proxy.report.findings.first?.severity == (isStrict ? .violation : .warning))
             }
         }
     }
@@ -49,7 +49,7 @@ struct CheckingTests {
                 let text = try await proxy.exchange("GET \(path) HTTP/1.1\r\nHost: proxy\r\n\r\n")
                 #expect(text.contains("X-Contract-Violations: 0\r\n"))
             }
-            #expect(proxy.report.isBreach == false)
+            #expect(proxy.report.hasFailed == false)
         }
     }
 
@@ -97,11 +97,11 @@ struct CheckingTests {
             let text = try await client.receivedUntilClose(within: .seconds(30))
             #expect(text.utf8.count > body.utf8.count && text.hasSuffix(String(body.suffix(100))))
             #expect(proxy.report.unchecked == ["response body: longer than 8388608 bytes": 1])
-            #expect(proxy.report.isBreach == false)
+            #expect(proxy.report.hasFailed == false)
         }
     }
 
-    @Test func errorsAreAnsweredInPlaceOfABreach() async throws {
+    @Test func errorsAreAnsweredInPlaceOfAViolation() async throws {
         try await withProxy([[.send(spoiledPage)], [.send(soundPage)]], { $0.answersErrors = true }) { proxy, _ in
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 502 Bad Gateway\r\n"))
@@ -117,7 +117,7 @@ struct CheckingTests {
                 _ = try await proxy.exchange("GET /api/v1/\(path) HTTP/1.1\r\nHost: proxy\r\n\r\n")
             }
             #expect(proxy.report.findings.count == 2)
-            #expect(proxy.report.counts.breaches == 3)
+            #expect(proxy.report.counts.contractViolations == 3)
         }
     }
 

@@ -24,7 +24,7 @@ struct FaultTests {
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 504 Gateway Timeout\r\n"))
             #expect(text.contains("within 0.2 s"))
-            #expect(proxy.report.isBreach)
+            #expect(proxy.report.hasFailed)
         }
     }
 

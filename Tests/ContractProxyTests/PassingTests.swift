@@ -136,7 +136,7 @@ struct PassingTests {
                 try await client.received(atLeast: count * 100)
                 _ = try await client.received(until: "}")
             }
-            #expect(proxy.report.isBreach == false)
+            #expect(proxy.report.hasFailed == false)
             #expect(upstream.connectionCount == 3)
         }
     }

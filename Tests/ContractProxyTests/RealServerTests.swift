@@ -28,7 +28,7 @@ struct RealServerTests {
             }
             let refused = try await proxy.exchange("GET /api/v1/jobs HTTP/1.1\r\nHost: h\r\n\r\n")
             #expect(refused.hasPrefix("HTTP/1.1 4"))
-            #expect(!proxy.report.isBreach, "\(proxy.report.findings.map(\.violations))")
+            #expect(!proxy.report.hasFailed, "\(proxy.report.findings.map(\.violations))")
             #expect(proxy.report.coverage.seenOperationCount == 3)
         }
     }

@@ -70,7 +70,7 @@ struct CauseTests {
         #expect(text.contains("RED: 1 breach\n"))
     }
 
-    @Test func aDoubledHeaderIsABreach() throws {
+    @Test func aDoubledHeaderIsAViolation() throws {
         let checker = ExchangeChecker(document: try ExampleDocument.make())
         let body = #"{"data":[],"success":true}"#
         let json = ("Content-Type", "application/json")
@@ -99,7 +99,7 @@ struct CauseTests {
         }
         var first = try report()
         for finding in [finding(422, "a"), finding(422, "b"), mismatch(3)] { first.add(finding) }
-        #expect(first.counts.breaches == 2)
+        #expect(first.counts.contractViolations == 2)
         let baseline = try Baseline(parsing: Array(Baseline(of: first).text.utf8))
         #expect(baseline == Baseline(of: first))
 
@@ -107,9 +107,9 @@ struct CauseTests {
         second.baseline = baseline
         second.add(finding(422, "b"))
         second.add(mismatch(17))
-        #expect(!second.isBreach && second.counts.accepted == 2)
+        #expect(!second.hasFailed && second.counts.accepted == 2)
         second.add(finding(422, "c"))
-        #expect(second.isBreach, "the same at a check that was fine is news")
+        #expect(second.hasFailed, "the same at a check that was fine is news")
 
         var third = try report()
         third.baseline = baseline

@@ -29,22 +29,22 @@ struct HARTests {
 
     @Test func soundTrafficIsGreen() throws {
         let report = try check(har(entry(), entry("GET", "https://other/base/worlds/a/api/v1/jobs?limit=2")))
-        #expect(!report.isBreach)
+        #expect(!report.hasFailed)
         #expect(report.exchangeCount == 2)
         #expect(report.coverage.rows[0].seen == [200: 2])
         #expect(report.durationMilliseconds == 25)
     }
 
-    @Test func whatIsNotDocumentedIsABreach() throws {
+    @Test func whatIsNotDocumentedIsAViolation() throws {
         let report = try check(
             har(
                 entry("PATCH"), entry("GET", "http://h/api/v1/teapots"), entry("GET", "http://h/favicon.ico"),
                 entry(status: 418)))
-        #expect(report.counts.breaches == 4)
+        #expect(report.counts.contractViolations == 4)
         #expect(report.findings.map(\.source) == (0...3).map { "t.har, /log/entries/\($0)" })
     }
 
-    @Test func aBrokenBodyIsABreachWithItsPlace() throws {
+    @Test func aBrokenBodyIsAViolationWithItsPlace() throws {
         let content = #"{"mimeType":"application/json","text":"{\"data\":[{\"id\":\"x\"}],\"success\":true}"}"#
         let report = try check(har(entry(content: content)))
         #expect(report.findings.first?.violations.first?.pointer == "/data/0/id")
@@ -58,20 +58,20 @@ struct HARTests {
         #expect(throws: HARError.self) { try check(har(entry(content: wrong))) }
     }
 
-    @Test func aWrongRequestIsABreachOnlyWhenAskedFor() throws {
+    @Test func aWrongRequestIsAViolationOnlyWhenAskedFor() throws {
         let bytes = har(
             entry(
                 "POST", request: #","postData":{"mimeType":"application/json","text":"{}"}"#, status: 202,
                 content: #"{"size":0}"#))
         let lenient = try check(bytes)
-        #expect(!lenient.isBreach)
+        #expect(!lenient.hasFailed)
         #expect(lenient.counts.warnings == 1)
-        #expect(try check(bytes, .init(strictRequests: true)).isBreach)
+        #expect(try check(bytes, .init(strictRequests: true)).hasFailed)
     }
 
     @Test func bodiesThatWereNotRecordedAreUnchecked() throws {
         let report = try check(har(entry(content: #"{"size":500,"mimeType":"application/json"}"#)))
-        #expect(!report.isBreach)
+        #expect(!report.hasFailed)
         #expect(report.unchecked == ["response body: not in the file": 1])
     }
 
@@ -106,7 +106,7 @@ struct HARTests {
         let report = try HARCheck(document: try ExampleDocument.make())
             .report(
                 of: Array(#"{"log":{"entries":[\#(entries.joined(separator: ","))]}}"#.utf8), fileName: "t.har")
-        #expect(!report.isBreach && report.exchangeCount == 1)
+        #expect(!report.hasFailed && report.exchangeCount == 1)
         #expect(Set(report.unchecked.keys) == ["no HTTP: wss", "no HTTP: data", "no HTTP: chrome-extension"])
     }
 

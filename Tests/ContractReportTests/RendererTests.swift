@@ -33,7 +33,7 @@ struct RendererTests {
         report.checks.removeAll { $0.outcome == .failed }
         #expect(TerminalReport(report).text.hasSuffix("GREEN: the contract is kept\n"))
         report.minimumCoverage = 50
-        #expect(report.isBreach)
+        #expect(report.hasFailed)
         #expect(TerminalReport(report).text.hasSuffix("RED: coverage 0.0 % is below 50.0 %\n"))
     }
 

@@ -61,7 +61,7 @@ struct BreakingOffTests {
         var target = server.target
         target.transport = VanishingTransport(after: 300)
         let report = try await Suite(target).run()
-        #expect(report.isBreach)
+        #expect(report.hasFailed)
         #expect(report.counts.failed <= 6)
         #expect(report.notes.contains("the server stopped responding: not all scenarios ran"))
         #expect(report.notes.contains { $0.hasSuffix("rows could not be deleted") })

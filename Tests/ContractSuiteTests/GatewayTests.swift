@@ -28,13 +28,13 @@ struct GatewayTests {
 
     @Test func aStockNginxIsGreen() async throws {
         let report = try await report { try await .nginx(before: $0) }
-        #expect(!report.isBreach && report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
+        #expect(!report.hasFailed && report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
         #expect(report.coverage.provocablePercentage >= 95)
     }
 
     @Test func aStockHAProxyIsGreen() async throws {
         let report = try await report { try await .haproxy(before: $0) }
-        #expect(!report.isBreach && report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
+        #expect(!report.hasFailed && report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
     }
 
     @Test func aDeniedMethodIsOneFinding() async throws {
@@ -108,7 +108,7 @@ struct GatewayTests {
         for await _ in signals { break }
         try await server.stop()
         let report = try await running.value
-        #expect(report.isBreach && report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
+        #expect(report.hasFailed && report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
         #expect(report.notes.contains("the gateway keeps returning 502: not all scenarios ran"))
     }
 

@@ -5,7 +5,7 @@ import Scheduler0API
 import Scheduler0Client
 import Testing
 
-/// Callers who may not do everything: what they cannot try is left out with its reason, and is no breach.
+/// Callers who may not do everything: what they cannot try is left out with its reason, and is no contract violation.
 @Suite(.serialized)
 struct GuestTests {
     private func report(_ scopes: [Scope], _ options: SuiteOptions = .init()) async throws -> Report {
@@ -23,9 +23,9 @@ struct GuestTests {
     }
 
     @Test(arguments: [[.read], [.write], [.execute], [.read, .write], [.read, .write, .execute]] as [[Scope]])
-    func aKeyOfFewScopesMakesNoBreach(scopes: [Scope]) async throws {
+    func aKeyOfFewScopesMakesNoViolation(scopes: [Scope]) async throws {
         let report = try await report(scopes)
-        #expect(!report.isBreach, "\(report.findings.map { "\($0.checkName ?? ""): \($0.expectation as Any)" })")
+        #expect(!report.hasFailed, "\(report.findings.map { "\($0.checkName ?? ""): \($0.expectation as Any)" })")
         #expect(report.counts.passed > 100)
         for scope in [Scope.read, .write, .execute] {
             let note = "skipped everything that needs a key with scope \(scope)"

@@ -22,26 +22,26 @@ struct HealthyServerTests {
         let report = try await Suite(server.target).run()
         try await server.stop()
         for finding in report.findings { Issue.record("\(Self.words(finding))") }
-        #expect(!report.isBreach)
+        #expect(!report.hasFailed)
         #expect(report.counts.skipped == 0)
         #expect(report.coverage.provocablePercentage >= 95)
         for pair in report.coverage.unseenPairs { #expect(report.coverage.reasons[pair] != nil, "\(pair)") }
     }
 
-    /// What the real server is known for is listed, and is no breach; anything else is one.
+    /// What the real server is known for is listed, and is no contract violation; anything else is one.
     @Test func theRealServersWaysAreKnown() async throws {
         let server = try await TestServer.start { $0.world.profile = .server }
         var options = SuiteOptions()
         options.profile = .server
         let report = try await Suite(server.target, options).run()
-        for finding in report.findings where finding.severity == .breach { Issue.record("\(Self.words(finding))") }
+        for finding in report.findings where finding.severity == .violation { Issue.record("\(Self.words(finding))") }
         #expect(report.counts.knownDeviations >= 15)
         let mutation = Mutation(
             "a project loses its name", sees: "projects", of: ["getProject"], .set(200, "/data/name", "another"))
         var target = server.target
         target.transport = SpoilingTransport(mutation, document: try APIDocument.builtIn.get().contract)
         options.only = ["projects"]
-        #expect(try await Suite(target, options).run().isBreach)
+        #expect(try await Suite(target, options).run().hasFailed)
         try await server.stop()
     }
 

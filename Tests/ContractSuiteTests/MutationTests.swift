@@ -23,7 +23,7 @@ struct MutationTests {
             options.taskTimeout = .seconds(1)
             // A server so spoilt that nothing can be tried is found out as well.
             let suite = try Suite(target, options)
-            let isRed = (try? await suite.run())?.isBreach ?? true
+            let isRed = (try? await suite.run())?.hasFailed ?? true
             if !isRed { missed.append("\(mutation) (\(transport.spoiltCount) answers spoilt)") }
         }
         try await server.stop()

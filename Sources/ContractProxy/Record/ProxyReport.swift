@@ -14,7 +14,7 @@ final class ProxyReport: Sendable {
             coverage: Coverage(of: options.document, source: options.documentSource), startedAt: options.wall(),
             findingLimit: options.findingLimit)
         report.minimumCoverage = options.minimumCoverage
-        if options.failsOnIgnored { report.severities[.ignored] = .breach }
+        if options.failsOnIgnored { report.severities[.ignored] = .violation }
         report.knownDeviations = options.knownDeviations
         self.report = Mutex(report)
     }

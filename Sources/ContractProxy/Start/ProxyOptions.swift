@@ -19,11 +19,11 @@ public struct ProxyOptions: Sendable {
     public var timeout = Duration.seconds(60)
     /// The longest JSON body that is held to be checked; longer ones stream.
     public var heldBodyLimitBytes = 8 << 20
-    /// Whether a breach is answered 502 in place of what the target answered.
+    /// Whether a contract violation is answered 502 in place of what the target answered.
     public var answersErrors = false
-    /// Whether a request that breaks the document is a breach.
+    /// Whether a request that breaks the document is a contract violation.
     public var strictRequests = false
-    /// Whether input that the server ignores is a breach.
+    /// Whether input that the server ignores is a contract violation.
     package var failsOnIgnored = false
     /// Deviations of the real server that are listed in the report without failing it.
     package var knownDeviations: [KnownDeviation] = []

@@ -62,7 +62,7 @@ extension ClientConnection {
         let recorded = exchange.recorded(head, .whole(Array(body.readableBytesView)))
         check(recorded) { connection, checked in
             guard case .checkingWhole = connection.stage else { return }
-            if connection.replaces(checked) { return connection.answer(.breach(checked, recorded)) }
+            if connection.replaces(checked) { return connection.answer(.violation(checked, recorded)) }
             connection.writeHead(head, checked.faultCount)
             if body.readableBytes > 0 { connection.write(.body(.byteBuffer(body))) }
             connection.writeEnd(trailers)
@@ -78,7 +78,7 @@ extension ClientConnection {
             guard case .checkingHead(let parts) = connection.stage else { return }
             if connection.replaces(checked) {
                 connection.dropUpstream()
-                return connection.answer(.breach(checked, recorded))
+                return connection.answer(.violation(checked, recorded))
             }
             connection.stage = .streaming(head)
             connection.writeHead(head, checked.faultCount)

@@ -34,7 +34,7 @@ struct LocalAnswer {
     }
 
     /// In place of an answer that breaks the contract.
-    static func breach(_ checked: CheckedExchange, _ exchange: RecordedExchange) -> LocalAnswer {
+    static func violation(_ checked: CheckedExchange, _ exchange: RecordedExchange) -> LocalAnswer {
         var faults = (checked.response + checked.request).map(\.description)
         if let undocumented = checked.undocumented {
             faults.append("expected \(undocumented.expected), found \(undocumented.found)")

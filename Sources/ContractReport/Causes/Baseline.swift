@@ -1,7 +1,7 @@
 package import UserInput
 import WireJSON
 
-/// Breaches that are known and accepted, by their causes: only what is new makes a report red.
+/// Contract violations that are known and accepted, by their causes: only what is new makes a report red.
 ///
 /// A file of JSON that people may edit: `{"accepted": [{"what": …, "cause": …, "where": […]}]}`.
 public struct Baseline: Sendable, Hashable {
@@ -15,9 +15,9 @@ public struct Baseline: Sendable, Hashable {
     /// What a cause looks like, for whoever reads the file.
     private var words: [String: String] = [:]
 
-    /// All breaches of a report, those included that were accepted before.
+    /// All contract violations of a report, those included that were accepted before.
     public init(of report: Report) {
-        for finding in report.findings where finding.severity == .breach || finding.severity == .accepted {
+        for finding in report.findings where finding.severity == .violation || finding.severity == .accepted {
             let sentence = FindingText(finding, in: report.coverage).sentence
             for cause in finding.causes {
                 places[cause.id, default: []].formUnion([cause.place].compactMap(\.self))
@@ -66,7 +66,7 @@ public struct Baseline: Sendable, Hashable {
             || ["x-", "_", "$"].contains { key.hasPrefix($0) }
     }
 
-    /// The file's text: the same for the same breaches, one place a line, so that a change is easy to review.
+    /// The file's text: the same for the same contract violations, one place a line, so that a change is easy to review.
     public var text: String {
         let entries = places.sorted { $0.key < $1.key }.map { id, places -> JSON in
             [

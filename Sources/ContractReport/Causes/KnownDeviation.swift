@@ -1,6 +1,6 @@
 import OpenAPIContract
 
-/// A way in which the real server departs from its documentation: listed as such, and no breach.
+/// A way in which the real server departs from its documentation: listed as such, and no contract violation.
 public struct KnownDeviation: Sendable, Hashable {
     /// The row of server-behaviour 13.2.
     public let row: Int

@@ -23,7 +23,7 @@ public struct CheckedExchange: Sendable {
     /// The number of faults, those of the request included.
     public var faultCount: Int { request.count + response.count + (undocumented == nil ? 0 : 1) }
 
-    /// The findings, one for each cause: breaches of the server, and what is wrong with the request, which is a breach
+    /// The findings, one for each cause: contract violations of the server, and what is wrong with the request, which is a contract violation
     /// only if asked for.
     public func findings(
         _ exchange: RecordedExchange, strictRequests: Bool = false, source: String? = nil
@@ -31,7 +31,7 @@ public struct CheckedExchange: Sendable {
         var findings = answerFindings(exchange, source)
         for violations in Self.byCause(request) {
             let finding = Finding(
-                severity: strictRequests ? .breach : .warning, operationID: operation?.id, source: source,
+                severity: strictRequests ? .violation : .warning, operationID: operation?.id, source: source,
                 exchange: exchange, violations: violations)
             findings.append(finding.of(.request))
         }

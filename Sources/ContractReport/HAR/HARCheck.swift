@@ -7,12 +7,12 @@ public struct HARCheck: Sendable {
     public struct Options: Sendable {
         /// Only entries for these hosts are checked, each as `host` or `host:port`; empty for all.
         public var hosts: [String] = []
-        /// Whether a request that breaks the document is a breach.
+        /// Whether a request that breaks the document is a contract violation.
         public var strictRequests = false
-        /// Whether input that the server ignores is a breach.
+        /// Whether input that the server ignores is a contract violation.
         package var failsOnIgnored = false
         public var minimumCoverage: Double?
-        /// Breaches that are accepted.
+        /// Contract violations that are accepted.
         public var baseline: Baseline?
         /// Only entries at or under this path are checked. It has no trailing slash.
         package var basePath = ""
@@ -53,7 +53,7 @@ public struct HARCheck: Sendable {
                 coverage: Coverage(of: checker.document, source: source), startedAt: nil)
         if earlier != nil { report.target += ", \(file.name)" }
         report.minimumCoverage = options.minimumCoverage
-        if options.failsOnIgnored { report.severities[.ignored] = .breach }
+        if options.failsOnIgnored { report.severities[.ignored] = .violation }
         report.baseline = options.baseline
         report.knownDeviations = options.knownDeviations
         let countBefore = report.exchangeCount

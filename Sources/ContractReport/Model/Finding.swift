@@ -6,12 +6,12 @@ public import OpenAPIContract
 public struct Finding: Sendable, Hashable {
     public enum Severity: String, Sendable, Hashable, CaseIterable {
         /// The server, or what stands before it, broke the contract: the report is red.
-        case breach
+        case violation = "breach"
         /// Worth a look; the report stays as it is. A request that breaks the document, for one.
         case warning
-        /// A breach that the baseline knows.
+        /// A contract violation that the baseline knows.
         case accepted
-        /// A breach that the real server is known for.
+        /// A contract violation that the real server is known for.
         case deviation = "habit"
     }
 
@@ -60,7 +60,7 @@ public struct Finding: Sendable, Hashable {
     private var consequences: [Expectation] = []
 
     public init(
-        severity: Severity = .breach, checkName: String? = nil, operationID: String? = nil, source: String? = nil,
+        severity: Severity = .violation, checkName: String? = nil, operationID: String? = nil, source: String? = nil,
         exchange: RecordedExchange?, fault: GatewayFault? = nil, violations: [Violation] = [],
         expectation: Expectation? = nil
     ) {

@@ -4,12 +4,12 @@ extension Report {
         public var failed = 0
         public var skipped = 0
         public var exchanges = 0
-        /// Breaches by their causes, the omitted ones included.
-        public var breaches = 0
+        /// Contract violations by their causes, the omitted ones included.
+        public var contractViolations = 0
         public var warnings = 0
-        /// Breaches that the baseline knows.
+        /// Contract violations that the baseline knows.
         public var accepted = 0
-        /// Breaches that the real server is known for.
+        /// Contract violations that the real server is known for.
         public var knownDeviations = 0
         /// Single faults of all findings.
         public var faults = 0
@@ -25,7 +25,7 @@ extension Report {
             }
         }
         counts.exchanges = exchangeCount
-        counts.breaches = number(of: .breach)
+        counts.contractViolations = number(of: .violation)
         counts.warnings = number(of: .warning)
         counts.accepted = number(of: .accepted)
         counts.knownDeviations = number(of: .deviation)

@@ -20,7 +20,7 @@ public struct Report: Sendable {
     /// One for each cause, in the order met.
     public private(set) var findings: [Finding]
     private var placeByCause: [FindingKey: Int] = [:]
-    /// Breaches that are accepted.
+    /// Contract violations that are accepted.
     public var baseline: Baseline?
     /// What the server checked is known for.
     public var knownDeviations: [KnownDeviation] = []
@@ -29,7 +29,7 @@ public struct Report: Sendable {
         omittedByKind.values.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
     }
     private(set) var omittedByKind: [Finding.Kind: [Finding.Severity: Int]] = [:]
-    /// The operations with a breach, including breaches that were not kept.
+    /// The operations with a contract violation, including contract violations that were not kept.
     private(set) var failedOperations: Set<String> = []
     /// Overrides the severity of a kind of finding, as `--fail-on-ignored` does. Set it before adding findings.
     package var severities: [Finding.Kind: Finding.Severity] = [:]
@@ -72,7 +72,7 @@ public struct Report: Sendable {
 
     /// Adds a check with what it found.
     ///
-    /// It has failed when it is the first to meet a breach. One that meets what is known already is left out: the same
+    /// It has failed when it is the first to meet a contract violation. One that meets what is known already is left out: the same
     /// fault again tells nothing of what the check is about.
     ///
     /// - Returns: The check with its outcome.
@@ -84,8 +84,8 @@ public struct Report: Sendable {
             let isNews = isNews(finding)
             switch finding.severity {
             case .warning: continue
-            case .breach where isNews: check.outcome = .failed
-            case .breach, .accepted, .deviation:
+            case .violation where isNews: check.outcome = .failed
+            case .violation, .accepted, .deviation:
                 guard check.outcome == .passed else { continue }
                 check.outcome = .skipped(reason: "\(finding.severity.again): \(FindingText(finding).label)")
             }
@@ -99,7 +99,7 @@ public struct Report: Sendable {
         faultCounts[finding.severity, default: 0] += finding.faultCount
         let cause = finding.deviation.map { "habit \($0.row) \($0.sentence)" } ?? finding.cause.id
         let key = FindingKey(cause: cause, kind: finding.kind, severity: finding.severity)
-        if finding.severity == .breach { failedOperations.formUnion(finding.operationIDs) }
+        if finding.severity == .violation { failedOperations.formUnion(finding.operationIDs) }
         if let place = placeByCause[key] {
             // A report with a limit belongs to a process that may run for days.
             findings[place].add(finding, occurrenceLimit: findingLimit == .max ? .max : 1_000)
@@ -122,7 +122,7 @@ public struct Report: Sendable {
     private func judged(_ finding: Finding) -> Finding {
         var finding = finding.settled
         finding.severity = severities[finding.kind] ?? finding.severity
-        guard finding.severity == .breach else { return finding }
+        guard finding.severity == .violation else { return finding }
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation
             finding.severity = .deviation
@@ -150,8 +150,8 @@ public struct Report: Sendable {
     }
 
     /// Whether the contract is broken: exit code 1.
-    public var isBreach: Bool {
-        counts.failed > 0 || counts.breaches > 0 || !isCoveredEnough
+    public var hasFailed: Bool {
+        counts.failed > 0 || counts.contractViolations > 0 || !isCoveredEnough
     }
 
     public var isCoveredEnough: Bool { minimumCoverage.map { coverage.provocablePercentage >= $0 } ?? true }
@@ -168,7 +168,7 @@ extension Finding.Severity {
     /// Why a check that meets it tells nothing.
     fileprivate var again: String {
         switch self {
-        case .breach, .warning: "already reported"
+        case .violation, .warning: "already reported"
         case .accepted: "accepted"
         case .deviation: "known deviation"
         }

@@ -17,11 +17,11 @@ public struct GitHubReport: Sendable {
 
     /// Workflow commands, one a line: `::error title=…::…`.
     public var annotations: String {
-        let breaches = report.findings.filter { $0.severity == .breach }
+        let contractViolations = report.findings.filter { $0.severity == .violation }
         let warnings = report.findings.filter { $0.severity == .warning }
-        var lines = annotations("error", breaches) + annotations("warning", warnings)
+        var lines = annotations("error", contractViolations) + annotations("warning", warnings)
         let words = ReportWords(report)
-        let level = report.isBreach ? "error" : report.isInterrupted ? "warning" : "notice"
+        let level = report.hasFailed ? "error" : report.isInterrupted ? "warning" : "notice"
         lines.append(Self.command(level, title: words.verdict, words.summary + "; " + words.coverage))
         return lines.joined(separator: "\n") + "\n"
     }
@@ -51,7 +51,7 @@ public struct GitHubReport: Sendable {
     public var stepSummary: String {
         let words = ReportWords(report)
         var lines = [
-            "## \(report.isBreach ? "❌" : report.isInterrupted ? "⚠️" : "✅") \(Self.inline(words.verdict))", "",
+            "## \(report.hasFailed ? "❌" : report.isInterrupted ? "⚠️" : "✅") \(Self.inline(words.verdict))", "",
         ]
         lines += [Self.inline(words.title), "", Self.inline(words.summary), "", Self.inline(words.coverage), ""]
         lines += words.remarks.map { "- \(Self.inline($0))" } + [""]
@@ -68,7 +68,7 @@ public struct GitHubReport: Sendable {
         let text = FindingText(finding, in: report.coverage)
         let mark =
             switch finding.severity {
-            case .breach: "❌"
+            case .violation: "❌"
             case .warning: "⚠️"
             case .accepted, .deviation: "➖"
             }

@@ -48,7 +48,7 @@ public struct HTMLReport: Sendable {
 
     private var verdict: (word: Substring, reason: Substring, kind: String) {
         let parts = words.verdict.split(separator: ": ", maxSplits: 1)
-        let kind = report.isBreach ? "red" : report.isInterrupted ? "amber" : "green"
+        let kind = report.hasFailed ? "red" : report.isInterrupted ? "amber" : "green"
         return (parts[0], parts.count > 1 ? parts[1] : "", kind)
     }
 
@@ -82,8 +82,8 @@ public struct HTMLReport: Sendable {
         }
         figures.append(
             Self.figure(
-                "\(counts.breaches)", counts.breaches == 1 ? "breach" : "breaches",
-                PlainText.count(counts.warnings, "warning", "warnings"), isBad: counts.breaches > 0))
+                "\(counts.contractViolations)", counts.contractViolations == 1 ? "breach" : "breaches",
+                PlainText.count(counts.warnings, "warning", "warnings"), isBad: counts.contractViolations > 0))
         figures.append(
             Self.figure(
                 words.percent(coverage.percentage),

@@ -39,7 +39,7 @@ public struct JUnitReport: Sendable {
         var byCheck = Dictionary(grouping: report.findings.filter { $0.checkName != nil }) { $0.checkName ?? "" }
         var cases = report.checks.map { check -> Case in
             var test = Case(suite: check.scenario, name: check.name, seconds: check.durationMilliseconds / 1_000)
-            test.failures = byCheck.removeValue(forKey: check.fullName)?.filter { $0.severity == .breach } ?? []
+            test.failures = byCheck.removeValue(forKey: check.fullName)?.filter { $0.severity == .violation } ?? []
             switch check.outcome {
             case .passed: break
             case .failed: test.hasFailed = true
@@ -47,11 +47,11 @@ public struct JUnitReport: Sendable {
             }
             return test
         }
-        let breaches = report.findings.filter { $0.checkName.map { byCheck[$0] != nil } ?? true }
-            .filter { $0.severity == .breach }
-        cases += breaches.flatMap(casesByOperation)
+        let contractViolations = report.findings.filter { $0.checkName.map { byCheck[$0] != nil } ?? true }
+            .filter { $0.severity == .violation }
+        cases += contractViolations.flatMap(casesByOperation)
         if report.checks.isEmpty || report.kind == .tests { cases += otherOperations }
-        if let omitted = ReportWords(report).omitted, report.omitted[.breach, default: 0] > 0 {
+        if let omitted = ReportWords(report).omitted, report.omitted[.violation, default: 0] > 0 {
             cases.append(Case(suite: "contract", name: omitted, seconds: 0, hasFailed: true))
         }
         if !report.isCoveredEnough {
@@ -78,9 +78,9 @@ public struct JUnitReport: Sendable {
         }
     }
 
-    /// The operations that were called and have no case yet. One whose breach was not kept fails too.
+    /// The operations that were called and have no case yet. One whose contract violation was not kept fails too.
     private var otherOperations: [Case] {
-        let listed = Set(report.findings.filter { $0.severity == .breach }.flatMap(\.operationIDs))
+        let listed = Set(report.findings.filter { $0.severity == .violation }.flatMap(\.operationIDs))
         return report.coverage.rows.filter { !$0.seen.isEmpty && !listed.contains($0.operationID) }.map {
             Case(
                 suite: "contract", name: "\($0.operationID): \($0.method) \($0.path)", seconds: 0,

@@ -58,7 +58,7 @@ package enum PlainText {
         }
     }
 
-    /// `1 breach`, `2 breaches`.
+    /// `1 contract violation`, `2 contract violations`.
     package static func count(_ number: Int, _ one: String, _ many: String) -> String {
         "\(number) \(number == 1 ? one : many)"
     }

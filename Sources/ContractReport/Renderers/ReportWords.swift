@@ -14,7 +14,7 @@ struct ReportWords {
     /// `GREEN`, or `RED` with the reason; what was broken off is `RED` or `INTERRUPTED`.
     var verdict: String {
         let counts = report.counts
-        guard report.isBreach else {
+        guard report.hasFailed else {
             if report.isInterrupted { return "INTERRUPTED: no breach so far" }
             if report.exchangeCount == 0, report.checks.isEmpty, report.findings.isEmpty {
                 return "GREEN: no requests, so nothing was checked"
@@ -25,8 +25,10 @@ struct ReportWords {
             return "GREEN: " + (known.map { "nothing new; \($0)" } ?? "the contract is kept")
         }
         var reasons: [String] = []
-        if counts.breaches > 0 { reasons.append(PlainText.count(counts.breaches, "breach", "breaches")) }
-        if counts.breaches == 0, counts.failed > 0 {
+        if counts.contractViolations > 0 {
+            reasons.append(PlainText.count(counts.contractViolations, "breach", "breaches"))
+        }
+        if counts.contractViolations == 0, counts.failed > 0 {
             reasons.append(PlainText.count(counts.failed, "check failed", "checks failed"))
         }
         if !report.isCoveredEnough, let least = report.minimumCoverage {
@@ -46,7 +48,7 @@ struct ReportWords {
         return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }
 
-    /// `12 checks passed, 1 failed, 2 skipped; 340 exchanges; 1 breach, 0 warnings; 1.2 s`
+    /// `12 checks passed, 1 failed, 2 skipped; 340 exchanges; 1 contract violation, 0 warnings; 1.2 s`
     var summary: String {
         let counts = report.counts
         var parts: [String] = []
@@ -57,7 +59,7 @@ struct ReportWords {
         }
         parts.append(PlainText.count(counts.exchanges, "exchange", "exchanges"))
         parts.append(
-            "\(PlainText.count(counts.breaches, "breach", "breaches")), "
+            "\(PlainText.count(counts.contractViolations, "breach", "breaches")), "
                 + PlainText.count(counts.warnings, "warning", "warnings") + (known.map { ", \($0)" } ?? ""))
         parts += caveats
         if report.durationMilliseconds > 0 {

@@ -22,7 +22,7 @@ package struct RunSummary: Sendable {
         lines += section(prefix + "differences from the real server:", [.difference])
         if let omitted = words.omitted { lines.append(prefix + omitted) }
         if showsCoverage { lines.append(prefix + words.coverage) }
-        if report.counts.breaches > 0 || !report.isCoveredEnough { lines.append(prefix + words.verdict) }
+        if report.counts.contractViolations > 0 || !report.isCoveredEnough { lines.append(prefix + words.verdict) }
         if report.exchangeCount == 0, report.counts.failed == 0 {
             lines.append(prefix + "warning: no requests reached the mocked API, so nothing was checked")
         }

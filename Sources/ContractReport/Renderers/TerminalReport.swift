@@ -28,12 +28,12 @@ public struct TerminalReport: Sendable {
             if words.remarks.count > 8 { lines.append("and \(words.remarks.count - 8) more remarks") }
         }
         lines += [
-            words.summary, colored(words.verdict, report.isBreach ? .red : report.isInterrupted ? .yellow : .green),
+            words.summary, colored(words.verdict, report.hasFailed ? .red : report.isInterrupted ? .yellow : .green),
         ]
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// The outcome in one line: `RED: 2 breaches (…)`.
+    /// The outcome in one line: `RED: 2 contract violations (…)`.
     public var verdict: String { "\(words.verdict) (\(words.summary); \(words.coverage))" }
 
     private enum Color: String {
@@ -53,7 +53,7 @@ public struct TerminalReport: Sendable {
 
     private var findings: [String] {
         let news =
-            report.findings.filter { $0.severity == .breach } + report.findings.filter { $0.severity == .warning }
+            report.findings.filter { $0.severity == .violation } + report.findings.filter { $0.severity == .warning }
         let atLength = length == .whole ? news.count : Self.screenfuls.atLength
         var lines = news.prefix(atLength).enumerated().flatMap { self.lines($1, number: $0 + 1) + [""] }
         let others = news.dropFirst(atLength)
@@ -71,7 +71,7 @@ public struct TerminalReport: Sendable {
     }
 
     private func mark(_ finding: Finding) -> String {
-        finding.severity == .breach ? colored("BREACH", .red) : colored("WARNING", .yellow)
+        finding.severity == .violation ? colored("BREACH", .red) : colored("WARNING", .yellow)
     }
 
     private func lines(_ finding: Finding, number: Int) -> [String] {

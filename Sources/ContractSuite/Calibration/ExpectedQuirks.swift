@@ -46,6 +46,6 @@ struct ExpectedQuirks {
 extension Probe {
     /// Whether a violation has the symptoms of this quirk.
     func resembles(_ finding: Finding) -> Bool {
-        finding.severity == .breach && deviations.contains { $0.explains(finding) }
+        finding.severity == .violation && deviations.contains { $0.explains(finding) }
     }
 }

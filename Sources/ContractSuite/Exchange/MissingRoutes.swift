@@ -29,7 +29,8 @@ struct MissingRoutes: Sendable {
         var finding = Finding(
             .response, cause: "missing route",
             message: "no route for \(operations.count) of the documented operations: probably an older version",
-            advice: "upgrade the server or fix the gateway's routes, or accept this with --baseline", severity: .breach)
+            advice: "upgrade the server or fix the gateway's routes, or accept this with --baseline",
+            severity: .violation)
         for operation in operations {
             finding.operationID = operation.id
             finding.exchange = missing[operation.id]

@@ -4,7 +4,7 @@ import WireJSON
 
 /// Whose rows an answer may hold: those of the account that asked, and the row that was asked for. No schema can say so.
 enum Ownership {
-    static func breach(
+    static func violation(
         of exchange: RecordedExchange, _ operation: Operation, _ answer: JSON?
     ) -> Finding.Expectation? {
         guard let status = exchange.status, status < 300, let data = answer?["data"] else { return nil }

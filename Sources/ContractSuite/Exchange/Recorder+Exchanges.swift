@@ -143,14 +143,14 @@ extension Recorder {
                 state.refusals.append(
                     Finding(
                         // Clients that are told when to come back lose nothing.
-                        severity: retryAfter == nil ? .breach : .warning,
+                        severity: retryAfter == nil ? .violation : .warning,
                         operationID: checker.operationID(of: exchange), exchange: exchange, fault: fault))
             case .take, .rest: flushRefusals(&state, hasRecovered: fault == nil)
             case .stop(let reason):
                 // A run that ends early must not pass.
                 state.refusals.append(
                     Finding(operationID: checker.operationID(of: exchange), exchange: exchange, fault: fault))
-                for index in state.refusals.indices { state.refusals[index].severity = .breach }
+                for index in state.refusals.indices { state.refusals[index].severity = .violation }
                 flushRefusals(&state, hasRecovered: false)
                 state.end = state.end ?? reason
             }
@@ -217,7 +217,7 @@ extension Recorder {
             // Requests of the suite may break the document on purpose: only answers count.
             state.seen.findings += checked.answerFindings(exchange)
             for expectation in [
-                checked.operation.flatMap { Ownership.breach(of: exchange, $0, json) },
+                checked.operation.flatMap { Ownership.violation(of: exchange, $0, json) },
                 Self.shown(state.secrets, in: exchange.responseBody.bytes),
             ].compactMap(\.self) {
                 state.seen.findings.append(

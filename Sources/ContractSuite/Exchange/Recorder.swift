@@ -128,7 +128,7 @@ final class Recorder: Transport {
         state.withLock { $0.secrets.append(Secret(value: value, name: name)) }
     }
 
-    /// From now on it is no breach that `key` is refused what these scopes are for.
+    /// From now on it is no contract violation that `key` is refused what these scopes are for.
     func excuse(_ scopes: Set<Scope>, of key: String) { state.withLock { $0.excused = (scopes, key) } }
 
     /// From now on a check that fails is taken to have met this cache: behind one, nothing that fails means anything.

@@ -26,7 +26,7 @@ enum RequiredPaging {
         var finding = Finding(
             .response, cause: "lists require limit and offset",
             message: "lists require limit and offset, which are documented as optional",
-            advice: "send both with every list request, or upgrade the server", severity: .breach)
+            advice: "send both with every list request, or upgrade the server", severity: .violation)
         finding.operationID = operationID
         finding.exchange = exchange
         return finding

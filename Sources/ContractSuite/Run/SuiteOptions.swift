@@ -23,7 +23,7 @@ public struct SuiteOptions: Sendable {
     public var seed: UInt64 = 0
     /// The least share of the answers that a request can provoke, in percent.
     public var minimumCoverage: Double?
-    /// Breaches that are accepted.
+    /// Contract violations that are accepted.
     public var baseline: Baseline?
     /// With `server`, the real server's known ways are listed as such.
     public var profile = Profile.documented

@@ -1,7 +1,7 @@
 import Scheduler0Client
 import WireJSON
 
-/// Heads and bodies beyond every measure. They are judged apart: a gateway has limits of its own, which are no breach,
+/// Heads and bodies beyond every measure. They are judged apart: a gateway has limits of its own, which are no contract violation,
 /// and the limits are the same for all operations.
 enum WireLimitScenario {
     static let scenario = Scenario("wire-limits", "413 for bodies beyond 8 MiB, 431 for headers of 100 kB") {

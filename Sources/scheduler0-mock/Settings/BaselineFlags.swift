@@ -8,7 +8,7 @@ import UserInput
     import Foundation
 #endif
 
-/// The options about breaches that are accepted.
+/// The options about contract violations that are accepted.
 struct BaselineFlags: ParsableArguments {
     @Option(
         name: .customLong("baseline"),

@@ -16,12 +16,14 @@ struct VerdictFlags: ParsableArguments {
     var minCoverage: Percentage?
 
     func apply(to report: inout Report, _ environment: Environment) throws(CommandFailure) {
-        if try environment.isSet(failOnDifferences, "fail-on-differences") { report.severities[.difference] = .breach }
-        if try environment.isSet(strictRequests, "strict-requests") {
-            report.severities[.request] = .breach
-            report.severities[.route] = .breach
+        if try environment.isSet(failOnDifferences, "fail-on-differences") {
+            report.severities[.difference] = .violation
         }
-        if try ignored.fails(environment) { report.severities[.ignored] = .breach }
+        if try environment.isSet(strictRequests, "strict-requests") {
+            report.severities[.request] = .violation
+            report.severities[.route] = .violation
+        }
+        if try ignored.fails(environment) { report.severities[.ignored] = .violation }
         report.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
     }
 }

@@ -151,7 +151,7 @@ struct Contract: ParsableCommand {
         try ReportFlags.write(report, to: destinations, environment)
         if isInterrupted { throw .exit(Interruptible.exitCode) }
         if try baseline.write(report, environment) { return }
-        if report.isBreach { throw .checkFailed("contract: \(TerminalReport(report).verdict)") }
+        if report.hasFailed { throw .checkFailed("contract: \(TerminalReport(report).verdict)") }
     }
 
     // MARK: - Recorded traffic

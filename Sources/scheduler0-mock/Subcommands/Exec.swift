@@ -55,7 +55,7 @@ struct Exec: ParsableCommand {
         let destinations = try reports.destinations(environment)
         var report = try Audit.emptyReport()
         try verdict.apply(to: &report, environment)
-        if options.world.strictContract { report.severities[.response] = .breach }
+        if options.world.strictContract { report.severities[.response] = .violation }
 
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
         server.statistics.startAudit(with: report)
@@ -76,8 +76,8 @@ struct Exec: ParsableCommand {
                 prefix: "scheduler0-mock exec: ", requests: server.statistics.requestsServed,
                 showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
         try ReportFlags.write(report, to: destinations, environment)
-        if report.isBreach, let archive = options.instruments.archive { try folder?.save(archive) }
-        if report.isBreach { throw CommandFailure.exit(exitCode == 0 ? 1 : exitCode) }
+        if report.hasFailed, let archive = options.instruments.archive { try folder?.save(archive) }
+        if report.hasFailed { throw CommandFailure.exit(exitCode == 0 ? 1 : exitCode) }
     }
 
     /// Tells the pytest plugin to use this server, and which of its own defaults not to apply.

@@ -86,7 +86,7 @@ struct Proxy: ParsableCommand {
         }
         try ReportFlags.write(report, to: destinations, environment)
         let words = TerminalReport(report).verdict
-        if report.isBreach { throw CommandFailure.checkFailed("proxy: \(words)") }
+        if report.hasFailed { throw CommandFailure.checkFailed("proxy: \(words)") }
         Standard.error.write("scheduler0-mock: proxy: \(words)\n")
     }
 

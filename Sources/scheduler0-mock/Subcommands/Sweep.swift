@@ -107,7 +107,7 @@ struct Sweep: ParsableCommand {
             report.add(
                 Finding(
                     .sweep, cause: each.cause, message: each.message, advice: each.advice,
-                    severity: each.isAccepted ? .accepted : .breach, source: each.test))
+                    severity: each.isAccepted ? .accepted : .violation, source: each.test))
         }
         try ReportFlags.write(report, to: destinations, environment)
         if summary.findings.contains(where: { !$0.isAccepted }) { throw CommandFailure.exit(1) }
