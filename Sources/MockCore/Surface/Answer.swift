@@ -35,7 +35,7 @@ public struct WebhookResult: Sendable {
     let reason: String
     /// Measured, so it never enters the world's state.
     let took: Span
-    /// The id of the call in the record of deliveries.
+    /// The id of the call in the delivery log.
     let id: Int64
 
     public init(succeeded: Bool, reason: String, took: Span, id: Int64) {

@@ -59,7 +59,7 @@ public struct Reply: Sendable {
     }
 }
 
-/// What there is to know of an answer beside its bytes; it stands in the record of requests.
+/// What there is to know of an answer beside its bytes; it stands in the request log.
 public struct Notes: Sendable {
     /// When it was given, by the world's clock.
     public internal(set) var at = Instant.epoch

@@ -47,14 +47,14 @@ extension WorldActor {
         deliveries.deliveryCompleted(delivery)
         // What was broken off has no outcome: a data file remembers it, and the next start delivers it anew.
         guard !isStopped else { return }
-        // A reset has forgotten the job, and the record is that of the new world.
+        // A reset has forgotten the job, and the log is that of the new world.
         guard world.awaits(delivery.id) else { return startDeliveries() }
         note(delivery, delivered, took: clock.uptime - start)
         world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: wall)
         worldChanged()
     }
 
-    /// Puts a webhook into the record, and one that failed into the log; answers the id of its row.
+    /// Puts a webhook into the log, and one that failed into the log; answers the id of its row.
     @discardableResult
     func note(_ delivery: Delivery, _ delivered: Delivered, took: Duration) -> Int64 {
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
@@ -75,7 +75,7 @@ extension WorldActor {
         return id
     }
 
-    /// Sends a webhook of the record once more, and answers its new row.
+    /// Sends a webhook of the log once more, and answers its new row.
     func sendAgain(_ call: ControlCall) async -> Reply {
         let generation = world.generation
         let id = call.parameters.number("id") ?? 0

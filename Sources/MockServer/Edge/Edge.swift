@@ -58,7 +58,7 @@ struct Edge: Sendable {
         }
     }
 
-    /// Answers a call of an API, and puts it into the record of its world.
+    /// Answers a call of an API, and puts it into the log of its world.
     func callAPI(_ call: Call, world name: WorldName) async -> Reply {
         let check = ContractCheck(document.contract(serving: call.path), isStrict: isStrict)
         let start = clock.uptime
@@ -83,7 +83,7 @@ struct Edge: Sendable {
                 "id": .int(id), "method": .string(call.sentMethod), "path": .string(call.path),
                 "status": .int(Int64(reply.status)),
             ])
-        if isAwaited || !reply.differences.isEmpty { await world.recordHasGrown(id, reply.differences) }
+        if isAwaited || !reply.differences.isEmpty { await world.logHasGrown(id, reply.differences) }
         return reply
     }
 
@@ -102,7 +102,7 @@ struct Edge: Sendable {
         let row = RequestRow(call, reply, took: .zero)
         world.audit.add(row)
         let (id, isAwaited) = world.requests.append(row)
-        if isAwaited { await world.recordHasGrown(id, []) }
+        if isAwaited { await world.logHasGrown(id, []) }
         return .pageNotFound
     }
 

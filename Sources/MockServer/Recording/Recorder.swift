@@ -13,13 +13,13 @@ final class Recorder: Clearable {
     }
 
     private let contents: Mutex<Contents>
-    private let room: RecordRoom
+    private let budget: LogBudget
 
     /// - Parameter isStored: Whether the world has a database, and so may have begun with other data than its seed.
-    init(_ world: World, name: String, isStored: Bool, wall: Instant, room: RecordRoom) {
-        self.room = room
+    init(_ world: World, name: String, isStored: Bool, wall: Instant, budget: LogBudget) {
+        self.budget = budget
         var recording = Recording(world: name, options: world.options, began: wall, awaitsSeed: world.awaitsSeed)
-        if room.mostRows == 0 {
+        if budget.mostRows == 0 {
             recording.incomplete = "the server keeps no logs"
         } else if isStored, world.differsFromSeed {
             if let state = try? world.stateDocument(limit: 1 << 20) {
@@ -31,7 +31,7 @@ final class Recorder: Clearable {
         contents = Mutex(Contents(recording: recording))
     }
 
-    deinit { room.left(ObjectIdentifier(self)) }
+    deinit { budget.left(ObjectIdentifier(self)) }
 
     var recording: Recording { contents.withLock(\.recording) }
     var bytes: Int { contents.withLock(\.bytes) }
@@ -80,14 +80,14 @@ final class Recorder: Clearable {
             contents.bytes += bytes
             return (contents.recording.steps.count - 1, contents.bytes)
         }
-        if let added { room.note(self, bytes: added.bytes) }
+        if let added { budget.note(self, bytes: added.bytes) }
         return added?.last
     }
 
     /// After a reset the world is its seed again, so an incomplete recording can start over. So must one that began
     /// with stored data: its replay would reset to that data.
     func worldWasReset(to options: WorldOptions, wall: Instant) {
-        guard room.mostRows > 0 else { return }
+        guard budget.mostRows > 0 else { return }
         contents.withLock { contents in
             var startsOver = contents.recording.incomplete != nil
             if case .document(_, "database") = contents.recording.options.seed { startsOver = true }
@@ -102,7 +102,7 @@ final class Recorder: Clearable {
             contents.recording.incomplete = "it was evicted to free memory for other worlds"
             contents.bytes = 0
         }
-        room.left(ObjectIdentifier(self))
+        budget.left(ObjectIdentifier(self))
     }
 }
 

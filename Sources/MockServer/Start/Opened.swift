@@ -33,7 +33,7 @@ struct Opened {
                 Worlds.Recipe(
                     options: world, databasePath: options.databasePath, document: document, clock: clock,
                     deliveryClient: deliveryClient, statistics: statistics, logger: options.logger,
-                    limit: options.worldLimit, recordRoom: RecordRoom(mostRows: options.recordLimit),
+                    limit: options.worldLimit, logBudget: LogBudget(mostRows: options.recordLimit),
                     instruments: options.instruments))
         } catch {
             throw Self.reason(error, options)

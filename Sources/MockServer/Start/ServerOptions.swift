@@ -25,7 +25,7 @@ public struct ServerOptions: Sendable {
     public var limits = WireLimits()
     /// Worlds beside the default one. One that rests takes some 20 KiB.
     public var worldLimit = 50_000
-    /// Requests, and webhooks, that a world remembers; with 0 it keeps no record.
+    /// Requests, and webhooks, that a world remembers; with 0 it keeps no log.
     public var recordLimit = 20_000
     /// How long a stop may take before what is in flight is broken off.
     public var stopLimit = Duration.seconds(4)

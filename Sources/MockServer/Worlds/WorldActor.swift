@@ -35,9 +35,9 @@ actor WorldActor {
     nonisolated let events: EventFeed
     nonisolated let audit: WorldAudit
     /// What clients sent to the API.
-    nonisolated let requests: Record<RequestRow>
+    nonisolated let requests: BoundedLog<RequestRow>
     /// The webhooks that were sent.
-    nonisolated let sent: Record<DeliveryRow>
+    nonisolated let sent: BoundedLog<DeliveryRow>
     /// Where its calls are answered once it is so large that one may take long; nil: where they came in.
     nonisolated let lane = Mutex<LongWork?>(nil)
 
@@ -48,8 +48,8 @@ actor WorldActor {
         statistics = recipe.statistics
         logger = recipe.logger
         audit = WorldAudit(of: name, server: recipe.statistics.audit)
-        requests = Record(in: recipe.recordRoom)
-        sent = Record(in: recipe.recordRoom)
+        requests = BoundedLog(in: recipe.logBudget)
+        sent = BoundedLog(in: recipe.logBudget)
         events = EventFeed(firstID: clock.now.milliseconds * 1000)
         instruments = recipe.instruments
         let replayed = name == .default ? recipe.instruments.replay : nil
@@ -62,7 +62,7 @@ actor WorldActor {
             try replayed?.awaitsSeed ?? awaitsSeed
             ? World(awaitingSeed: chosen, sharing: recipe.seededStore, document: recipe.document, wall: began)
             : World(options: chosen, databasePath: path, document: recipe.document, wall: began)
-        recorder = Recorder(made, name: name.text, isStored: path != nil, wall: began, room: recipe.recordRoom)
+        recorder = Recorder(made, name: name.text, isStored: path != nil, wall: began, budget: recipe.logBudget)
         world = made
     }
 

@@ -17,8 +17,8 @@ final class Worlds: Sendable {
         var logger: Logger
         /// Worlds beside the default one.
         var limit: Int
-        /// What the records of all worlds share.
-        let recordRoom: RecordRoom
+        /// What the logs of all worlds share.
+        let logBudget: LogBudget
         let seededStore = SeededStore()
         var instruments = Instruments()
     }

@@ -2,16 +2,16 @@ import Testing
 
 @testable import MockServer
 
-/// The records of all worlds are bounded in sum.
-@Suite struct RecordRoomTests {
-    private struct Row: RecordRow {
+/// The logs of all worlds are bounded in sum.
+@Suite struct LogBudgetTests {
+    private struct Row: LogRow {
         var id: Int64 = 0
         let bytes: Int
     }
 
     @Test func theRecordsWrittenToLongestAgoMakeRoom() {
-        let room = RecordRoom(mostRows: 20_000)
-        let records = (0..<20).map { _ in Record<Row>(in: room) }
+        let budget = LogBudget(mostRows: 20_000)
+        let records = (0..<20).map { _ in BoundedLog<Row>(in: budget) }
         for record in records { for _ in 0..<3 { _ = record.append(Row(bytes: 10 << 20)) } }
         let left = records.map(\.all.count)
         #expect(left.last == 3)
@@ -21,10 +21,10 @@ import Testing
     }
 
     @Test func aRecordThatIsGoneTakesNoRoom() {
-        let room = RecordRoom(mostRows: 20_000)
-        let first = Record<Row>(in: room)
+        let budget = LogBudget(mostRows: 20_000)
+        let first = BoundedLog<Row>(in: budget)
         _ = first.append(Row(bytes: 1 << 20))
-        for _ in 0..<100 { _ = Record<Row>(in: room).append(Row(bytes: 30 << 20)) }
+        for _ in 0..<100 { _ = BoundedLog<Row>(in: budget).append(Row(bytes: 30 << 20)) }
         #expect(first.all.count == 1)
     }
 }

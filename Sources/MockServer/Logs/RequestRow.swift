@@ -5,7 +5,7 @@ import OpenAPIContract
 import WireJSON
 
 /// A request to the API and its answer.
-struct RequestRow: RecordRow {
+struct RequestRow: LogRow {
     var id: Int64 = 0
     /// Without the world, as the API sees it.
     let call: Call

@@ -63,7 +63,7 @@ extension WorldActor {
     }
 
     private func list<Row>(
-        _ record: Record<Row>, _ name: String, _ parameters: ControlValues, _ passes: (Row) -> Bool,
+        _ record: BoundedLog<Row>, _ name: String, _ parameters: ControlValues, _ passes: (Row) -> Bool,
         _ json: (Row) -> JSON
     ) -> Answer {
         let query = ListQuery(parameters)
@@ -73,7 +73,7 @@ extension WorldActor {
     }
 
     private func find<Row>(
-        _ record: Record<Row>, _ parameters: ControlValues, _ what: String, _ json: (Row) -> JSON
+        _ record: BoundedLog<Row>, _ parameters: ControlValues, _ what: String, _ json: (Row) -> JSON
     ) -> Answer {
         let id = parameters.number("id") ?? 0
         guard let row = record.find(id) else {
@@ -93,7 +93,7 @@ extension WorldActor {
     }
 
     /// A request was written down while somebody waited for it, or one that has met differences.
-    func recordHasGrown(_ id: Int64, _ differences: [Difference]) {
+    func logHasGrown(_ id: Int64, _ differences: [Difference]) {
         world.note(request: id, of: differences)
         polls.worldChanged()
     }

@@ -4,7 +4,7 @@ import MockCore
 import WireJSON
 
 /// A webhook that was sent, and how that went.
-struct DeliveryRow: RecordRow {
+struct DeliveryRow: LogRow {
     var id: Int64 = 0
     let delivery: Delivery
     let delivered: Delivered

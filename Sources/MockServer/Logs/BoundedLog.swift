@@ -1,52 +1,52 @@
 import NIOCore
 import Synchronization
 
-/// A row of a record.
-protocol RecordRow: Sendable {
-    /// Given by the record.
+/// A row of a log.
+protocol LogRow: Sendable {
+    /// Given by the log.
     var id: Int64 { get set }
     /// About how much memory the row holds beside itself.
     var bytes: Int { get }
 }
 
-/// The newest requests, or webhooks, of one world, in memory. The oldest make room; ids rise and are never used twice.
+/// The newest requests, or webhooks, of one world, in memory. The oldest are evicted; ids rise and are never used twice.
 ///
 /// A row is written from wherever an answer is ready, without a turn of the world's actor.
-final class Record<Row: RecordRow>: Clearable {
+final class BoundedLog<Row: LogRow>: Clearable {
     static var mostBytes: Int { 32 << 20 }
 
     private struct Contents {
         var rows = CircularBuffer<Row>()
         var bytes = 0
         var lastID: Int64 = 0
-        /// Somebody has read the record, found too little, and wants to hear of the next row.
+        /// Somebody has read the log, found too little, and wants to hear of the next row.
         var isAwaited = false
     }
 
     private let contents = Mutex(Contents())
-    /// Shared with the records of all other worlds.
-    private let room: RecordRoom
+    /// Shared with the logs of all other worlds.
+    private let budget: LogBudget
 
-    init(in room: RecordRoom) { self.room = room }
+    init(in budget: LogBudget) { self.budget = budget }
 
-    deinit { room.left(ObjectIdentifier(self)) }
+    deinit { budget.left(ObjectIdentifier(self)) }
 
     /// Writes a row; answers its id, and whether somebody waits for it.
     func append(_ row: @autoclosure () -> Row) -> (id: Int64, isAwaited: Bool) {
-        guard room.mostRows > 0 else { return (0, false) }
+        guard budget.mostRows > 0 else { return (0, false) }
         var row = row()
         let (id, isAwaited, bytes) = contents.withLock { contents in
             contents.lastID += 1
             row.id = contents.lastID
             contents.rows.append(row)
             contents.bytes += row.bytes
-            while contents.rows.count > room.mostRows || contents.bytes > Self.mostBytes && contents.rows.count > 1 {
+            while contents.rows.count > budget.mostRows || contents.bytes > Self.mostBytes && contents.rows.count > 1 {
                 contents.bytes -= contents.rows.removeFirst().bytes
             }
             defer { contents.isAwaited = false }
             return (row.id, contents.isAwaited, contents.bytes)
         }
-        room.note(self, bytes: bytes)
+        budget.note(self, bytes: bytes)
         return (id, isAwaited)
     }
 
@@ -56,7 +56,7 @@ final class Record<Row: RecordRow>: Clearable {
             contents.rows = CircularBuffer()
             contents.bytes = 0
         }
-        room.left(ObjectIdentifier(self))
+        budget.left(ObjectIdentifier(self))
     }
 
     // MARK: Reading

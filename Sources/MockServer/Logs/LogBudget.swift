@@ -1,14 +1,14 @@
 import Synchronization
 
-/// A record that can be asked to make room.
+/// A log that can be asked to make room.
 protocol Clearable: AnyObject, Sendable {
     func clear()
 }
 
-/// The memory that the records of all worlds share. When it is used up, those that were written to longest ago are emptied:
+/// The memory that the logs of all worlds share. When it is used up, those that were written to longest ago are emptied:
 /// the tests they belong to are over.
-final class RecordRoom: Sendable {
-    /// In each record; with none at all nothing is written down.
+final class LogBudget: Sendable {
+    /// In each log; with none at all nothing is written down.
     let mostRows: Int
     private static let mostBytes = 96 << 20
 
@@ -30,7 +30,7 @@ final class RecordRoom: Sendable {
 
     init(mostRows: Int) { self.mostRows = mostRows }
 
-    /// To be called after a write; the record holds `bytes` now.
+    /// To be called after a write; the log holds `bytes` now.
     func note(_ record: some Clearable, bytes: Int) {
         let emptied = state.withLock { state -> [any Clearable] in
             let id = ObjectIdentifier(record)
@@ -51,6 +51,6 @@ final class RecordRoom: Sendable {
         for record in emptied { record.clear() }
     }
 
-    /// The record is empty, or gone.
+    /// The log is empty, or gone.
     func left(_ record: ObjectIdentifier) { state.withLock { $0.remove(record) } }
 }
