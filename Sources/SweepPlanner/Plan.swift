@@ -47,13 +47,13 @@ package struct Plan: Codable, Sendable {
 
     /// A call, and which one of its operation it is.
     private struct Point {
-        let call: Trace.Call
+        let call: Trace.Request
         let number: Int
 
         func variant(_ event: String) -> Variant { .request(event: event, operation: call.operation, number: number) }
     }
 
-    private static func points(_ calls: [Trace.Call]) -> [Point] {
+    private static func points(_ calls: [Trace.Request]) -> [Point] {
         var counts: [String: Int] = [:]
         return calls.map { call in
             counts[call.operation, default: 0] += 1

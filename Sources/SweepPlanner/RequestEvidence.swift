@@ -3,10 +3,10 @@ struct RequestEvidence {
     private let trace: Trace
     private let passing: Trace
     private let failure: TestFailure
-    private let faulted: Trace.Call
-    private let later: [Trace.Call]
+    private let faulted: Trace.Request
+    private let later: [Trace.Request]
     /// What followed the same call in the passing run.
-    private let usuallyLater: [Trace.Call]
+    private let usuallyLater: [Trace.Request]
 
     /// Control calls with which a test looks at the result of what the application did.
     private static let checks: Set<String> = [
@@ -45,7 +45,7 @@ struct RequestEvidence {
     }
 
     /// The same request again, before the test took its next look at the world.
-    private var retry: Trace.Call? {
+    private var retry: Trace.Request? {
         later.prefix { !Self.isCheck($0) }.first { $0.isFromApplication && $0.digest == faulted.digest }
     }
 
@@ -79,5 +79,5 @@ struct RequestEvidence {
         return next.operation == expected?.operation
     }
 
-    private static func isCheck(_ call: Trace.Call) -> Bool { call.isControl && checks.contains(call.operation) }
+    private static func isCheck(_ call: Trace.Request) -> Bool { call.isControl && checks.contains(call.operation) }
 }

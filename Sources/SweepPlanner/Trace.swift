@@ -1,7 +1,7 @@
 /// What one run of a test did in one world. Times are milliseconds since 1970 on the world's clock.
 package struct Trace: Codable, Sendable {
     /// A call of a mocked API or of the control API.
-    package struct Call: Codable, Sendable {
+    package struct Request: Codable, Sendable {
         package var operation: String
         /// The method and path template, such as `DELETE /jobs/{id}`; nil for a control call.
         package var route: String?
@@ -43,7 +43,7 @@ package struct Trace: Codable, Sendable {
 
     package var start: Int64 = 0
     package var startsFrozen = true
-    package var calls: [Call] = []
+    package var calls: [Request] = []
     package var omittedCalls = 0
     package var jobs: [Job] = []
     package var jobCount = 0

@@ -3,7 +3,7 @@ import WireJSON
 
 /// One way in which a server can break the contract, and the scenario that sees it.
 struct Mutation: Sendable, CustomStringConvertible {
-    struct Call: Sendable {
+    struct HTTPRequest: Sendable {
         let request: TransportRequest
         /// Nil for what is no operation.
         let operationID: String?
@@ -11,7 +11,7 @@ struct Mutation: Sendable, CustomStringConvertible {
 
     enum Kind: Sendable {
         /// Spoils an answer.
-        case response(@Sendable (Call, inout TransportResponse) -> Void)
+        case response(@Sendable (HTTPRequest, inout TransportResponse) -> Void)
         /// Spoils a request on its way; false leaves it as it is.
         case request(@Sendable (inout TransportRequest) -> Bool)
         /// Answers a write by itself and never passes it on.

@@ -38,7 +38,7 @@ final class SpoilingTransport: Transport {
         return try await spoilt(response, call, timeout)
     }
 
-    private func call(_ request: TransportRequest) -> Mutation.Call {
+    private func call(_ request: TransportRequest) -> Mutation.HTTPRequest {
         let path = request.url.drop { $0 != "/" }.dropFirst(2).drop { $0 != "/" }
         var id: String?
         if case .operation(let operation, _) = document.match(
@@ -46,11 +46,11 @@ final class SpoilingTransport: Transport {
         {
             id = operation.id
         }
-        return Mutation.Call(request: request, operationID: id)
+        return Mutation.HTTPRequest(request: request, operationID: id)
     }
 
     private func spoilt(
-        _ response: TransportResponse, _ call: Mutation.Call, _ timeout: Duration
+        _ response: TransportResponse, _ call: Mutation.HTTPRequest, _ timeout: Duration
     ) async throws(TransportError) -> TransportResponse {
         defer {
             if response.status == 200, call.request.method == "GET" {

@@ -32,7 +32,8 @@ import WireJSON
                     let test = try TestWorld()
                     let target = path.dropFirst().replacing("{id}", with: "456").replacing("{name}", with: "a")
                         .replacing("{requestId}", with: "b")
-                    let call = Call(method: method.uppercased(), path: "/\(target)", body: example?.serialized() ?? [])
+                    let call = HTTPRequest(
+                        method: method.uppercased(), path: "/\(target)", body: example?.serialized() ?? [])
                     let answer = test.world.control(try ControlDocument.builtIn.read(call), wall: test.wall)
                     guard case .reply(let reply) = answer else { continue }
                     #expect(reply.status != 400 && reply.status != 500, "\(id) \(example?.text ?? ""): \(reply.text)")

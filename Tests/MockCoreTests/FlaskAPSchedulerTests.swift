@@ -198,7 +198,7 @@ struct FlaskAPSchedulerTests {
 extension TestWorld {
     /// Calls the second API below `/scheduler`; the answer has to keep its document.
     func flask(_ method: String, _ path: String, _ body: JSON? = nil, status: Int = 200) -> JSON {
-        let call = Call(method: method, path: "/scheduler\(path)", body: body?.serialized() ?? [])
+        let call = HTTPRequest(method: method, path: "/scheduler\(path)", body: body?.serialized() ?? [])
         let reply = world.answerFlask(call, wall: wall)
         #expect(reply.status == status, "\(method) \(path): \(reply.text)")
         for violation in reply.violations { Issue.record("\(method) \(path) \(reply.status): \(violation)") }

@@ -11,7 +11,8 @@ import WireJSON
 
     private func post(_ text: String, to sink: String = "a") -> SinkAnswer {
         test.world.receive(
-            sink: sink, call: Call(method: "POST", path: "/__sink/\(sink)", body: Array(text.utf8)), wall: test.wall)
+            sink: sink, call: HTTPRequest(method: "POST", path: "/__sink/\(sink)", body: Array(text.utf8)),
+            wall: test.wall)
     }
 
     private func bodies(_ query: [(name: String, value: String)] = [], status: Int = 200) -> [String] {

@@ -53,7 +53,7 @@ import WireJSON
         var sent: [String] = []
         func call(_ method: String, _ path: String, _ body: JSON) throws -> Reply {
             for _ in 0..<3 {
-                let call = Call(
+                let call = HTTPRequest(
                     method: method, path: "/api/v1\(path)", headers: TestWorld.key.map { (name: $0.0, value: $0.1) },
                     body: body.serialized())
                 guard let reply = test.world.answer(call, wall: test.wall).now else {

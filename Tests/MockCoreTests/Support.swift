@@ -36,7 +36,7 @@ final class TestWorld {
             return (sides[0], sides.count > 1 ? sides[1] : "")
         }
         let bytes = raw.map { Array($0.utf8) } ?? body?.serialized() ?? []
-        let call = Call(
+        let call = HTTPRequest(
             method: method, path: "/api/v1\(parts[0])", query: query,
             headers: headers.map { (name: $0.0, value: $0.1) }, body: bytes)
         guard let answer = world.answer(call, wall: wall).now else {
@@ -54,7 +54,7 @@ final class TestWorld {
     func control(
         _ method: String, _ path: String, _ body: JSON? = nil, query: [(name: String, value: String)] = []
     ) -> Reply {
-        let call = Call(method: method, path: "/\(path)", query: query, body: body?.serialized() ?? [])
+        let call = HTTPRequest(method: method, path: "/\(path)", query: query, body: body?.serialized() ?? [])
         do throws(ControlError) {
             let document = try ControlDocument.builtIn
             let read = try document.read(call)
@@ -90,7 +90,7 @@ final class TestWorld {
 extension World {
     /// Starts an advance of the clock; throws why it is refused.
     func beginAdvance(_ body: [UInt8], wall: Instant) throws(ControlError) {
-        let call = Call(method: "POST", path: "/clock/advance", body: body)
+        let call = HTTPRequest(method: "POST", path: "/clock/advance", body: body)
         let answer = control(try ControlDocument.builtIn.read(call), wall: wall)
         guard case .reply(let refusal) = answer else { return }
         throw ControlError(

@@ -89,7 +89,7 @@ import WireJSON
     @Test func aWaitingGetIsToldToWaitAndHowLong() throws {
         _ = test.control("PUT", "tasks", ["mode": "manual"])
         let id = post()
-        let call = Call(
+        let call = HTTPRequest(
             method: "GET", path: "/api/v1/async-tasks/\(id)",
             headers: TestWorld.key.map { (name: $0.0, value: $0.1) })
         guard case .wait(let wait) = test.world.answer(call, wall: test.wall) else {

@@ -10,7 +10,7 @@ import WireJSON
     private func withHangingJobs(
         _ count: Int, _ fields: String, isFrozen: Bool, _ body: (RunningServer) async throws -> Void
     ) async throws {
-        let hang: @Sendable (Call) async -> Reply = { _ in
+        let hang: @Sendable (HTTPRequest) async -> Reply = { _ in
             var response = Reply(status: 200)
             response.manner = .stall
             return response

@@ -46,7 +46,7 @@ struct WorldsTests {
 
     /// Whoever waits in a world that is dropped hears that, and the server goes on.
     @Test func anAdvanceInADroppedWorldEnds() async throws {
-        let hang: @Sendable (Call) async -> Reply = { _ in
+        let hang: @Sendable (HTTPRequest) async -> Reply = { _ in
             var response = Reply(status: 200)
             response.manner = .stall
             return response

@@ -8,7 +8,7 @@ extension FlaskAPScheduler: MockedAPI {
     var pathPrefix: String { Self.pathPrefix }
     var contract: OpenAPIDocument { get throws { try Self.document.get() } }
 
-    func respond(to call: Call) -> Answer { .reply(answer(call)) }
+    func respond(to call: HTTPRequest) -> Answer { .reply(answer(call)) }
 
     func errorResponse(_ message: String, status: Int) -> Reply {
         .flask(["error_message": .string(message)], status: status)

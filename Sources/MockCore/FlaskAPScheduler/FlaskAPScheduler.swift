@@ -101,12 +101,12 @@ final class FlaskAPScheduler {
         .merging(FlaskJobs.handlers) { first, _ in first }
 
     /// Answers a call whose path begins with `/scheduler`. What a handler throws undoes what it wrote.
-    func answer(_ call: Call) -> Reply {
+    func answer(_ call: HTTPRequest) -> Reply {
         differences.beginRequest()
         return differences.mark(route(call))
     }
 
-    private func route(_ call: Call) -> Reply {
+    private func route(_ call: HTTPRequest) -> Reply {
         do {
             let method = call.method == "HEAD" ? "GET" : call.method
             switch try Self.document.get().match(method: method, path: call.path) {
@@ -140,7 +140,7 @@ final class FlaskAPScheduler {
     }
 
     /// Every path also answers OPTIONS, and HEAD where it answers GET. Observed: flask-apscheduler 2.
-    private static func refuse(_ call: Call, allowed: [String]) -> Reply {
+    private static func refuse(_ call: HTTPRequest, allowed: [String]) -> Reply {
         let methods = (allowed + (allowed.contains("GET") ? ["HEAD"] : []) + ["OPTIONS"]).sorted()
         guard call.method == "OPTIONS" else { return FlaskProblem.wrongMethod(allowed: methods).reply }
         return Reply(status: 200, headers: Reply.html + [("Allow", methods.joined(separator: ", "))], body: .empty)

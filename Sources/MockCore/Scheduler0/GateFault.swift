@@ -39,10 +39,10 @@ enum GateFault: RequestFaultEffect, Hashable {
         return leader.split(separator: "/", maxSplits: 1).last.map { $0.drop { $0 == "/" } }.map(String.init)
     }
 
-    func canMeet(_ route: Route) -> Bool { reply(to: route, Call(method: "GET", path: ""), number: 1) != nil }
+    func canMeet(_ route: Route) -> Bool { reply(to: route, HTTPRequest(method: "GET", path: ""), number: 1) != nil }
 
     /// The answer that pre-empts the handler; nil when the request goes through. `number` counts these answers from 1.
-    func reply(to route: Route, _ call: Call, number: Int64) -> Reply? {
+    func reply(to route: Route, _ call: HTTPRequest, number: Int64) -> Reply? {
         if self == .keyRevoked { return route.isOpen ? nil : .failure("credential expired", status: 401) }
         if route.bypassesLeaderCheck { return route.writes ? replyOfClusterNode(route) : nil }
         if self == .starting { return Self.unavailable("peer cannot accept requests") }
@@ -82,7 +82,7 @@ enum GateFault: RequestFaultEffect, Hashable {
     private static func unavailable(_ words: String) -> Reply { .failure(.string(words), status: 503) }
 
     /// The query is dropped. Callers that are peers get a bare 301, others a 302 with an empty envelope.
-    private static func redirect(to leader: String, _ call: Call) -> Reply {
+    private static func redirect(to leader: String, _ call: HTTPRequest) -> Reply {
         let location = (name: "Location", value: leader + call.path)
         if call.header("X-Peer") != nil { return Reply(status: 301, headers: [location], body: .empty) }
         return .failure(.null, status: 302, headers: [location])
@@ -91,7 +91,7 @@ enum GateFault: RequestFaultEffect, Hashable {
 
 extension Scheduler0 {
     /// What a fault answers in place of the handler; nil when the request goes through.
-    func gate(_ route: Route, _ call: Call) -> Reply? {
+    func gate(_ route: Route, _ call: HTTPRequest) -> Reply? {
         let met = engine.meet(GateFault.self, call.faultSubject(route.operation)) {
             $0.reply(to: route, call, number: 1) != nil
         }

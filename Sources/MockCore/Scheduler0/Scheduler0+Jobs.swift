@@ -77,7 +77,7 @@ extension Scheduler0 {
         body["modifiedBy"] = body["modifiedBy"] ?? "page"
         // The API requires it; here an omitted field keeps its value.
         body["projectId"] = body["projectId"] ?? .int(job.projectID)
-        let call = Call(method: "PUT", path: "/api/v1/jobs/\(id)", body: JSON.object(body).serialized())
+        let call = HTTPRequest(method: "PUT", path: "/api/v1/jobs/\(id)", body: JSON.object(body).serialized())
         _ = try route.handler(
             Request(
                 call: call, operation: route.operation, parameters: ["id": "\(id)"], caller: .operator,

@@ -6,7 +6,7 @@ extension Scheduler0: MockedAPI {
     var pathPrefix: String { document.routes.prefix }
     var contract: OpenAPIDocument { document.contract }
 
-    func respond(to call: Call) -> Answer { answer(call) }
+    func respond(to call: HTTPRequest) -> Answer { answer(call) }
 
     func errorResponse(_ message: String, status: Int) -> Reply { .failure(.string(message), status: status) }
 

@@ -24,7 +24,7 @@ struct FaultOnTheWay: FaultEffect {
     init(_ manner: Manner) { change = { reply, _ in reply.manner = manner } }
 }
 
-extension Call {
+extension HTTPRequest {
     /// What a fault may be narrowed down to: the path is the one after `/api/v1`.
     func faultSubject(_ operation: OpenAPIContract.Operation?) -> FaultSubject {
         [
@@ -37,7 +37,7 @@ extension Call {
 extension Engine {
     /// Answers a call with the faults that a test has put in its way.
     func answer(
-        _ call: Call, of document: OpenAPIDocument, refuse: FaultInstead.Refusal, _ ask: () -> Answer
+        _ call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.Refusal, _ ask: () -> Answer
     ) -> Answer {
         guard !faults.isEmpty else { return ask() }
         let before = faults
@@ -82,7 +82,7 @@ extension Engine {
 
 extension OpenAPIDocument {
     /// What a call asks for; nil for a path or a method that the document does not have.
-    func operation(of call: Call) -> OpenAPIContract.Operation? {
+    func operation(of call: HTTPRequest) -> OpenAPIContract.Operation? {
         let method = call.method == "HEAD" ? "GET" : call.method
         guard case .operation(let operation, _) = match(method: method, path: call.path) else { return nil }
         return operation

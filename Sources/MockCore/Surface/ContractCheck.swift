@@ -14,7 +14,7 @@ public struct ContractCheck: Sendable {
     }
 
     /// The answer with its violations; paths that are not in the document are none of its business.
-    public func callAsFunction(_ reply: Reply, to call: Call, for known: Operation? = nil) -> Reply {
+    public func callAsFunction(_ reply: Reply, to call: HTTPRequest, for known: Operation? = nil) -> Reply {
         // What comes in pieces is too long to be looked at whole.
         if case .pieces = reply.body { return reply }
         guard !reply.notes.isBeyondTheDocument, let operation = known ?? reply.operation ?? document.operation(of: call)
@@ -31,7 +31,7 @@ public struct ContractCheck: Sendable {
         return spoiled
     }
 
-    private func exchange(_ call: Call, _ reply: Reply) -> Exchange {
+    private func exchange(_ call: HTTPRequest, _ reply: Reply) -> Exchange {
         let body: Exchange.Body =
             switch reply.body {
             case .empty, .pieces: .bytes([])

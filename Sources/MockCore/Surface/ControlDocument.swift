@@ -25,7 +25,7 @@ public struct ControlDocument: Sendable {
     }
 
     /// Finds the operation and reads what it is called with; `call.path` is what follows `/__admin`.
-    public func read(_ call: Call) throws(ControlError) -> ControlCall {
+    public func read(_ call: HTTPRequest) throws(ControlError) -> ControlCall {
         switch contract.match(method: call.method, path: call.path, form: .withoutServerPrefix) {
         case .unknownPath: throw unknownPath(call)
         case .methodNotAllowed(let allowed):
@@ -40,7 +40,7 @@ public struct ControlDocument: Sendable {
     /// A call without parameters whose body has already been read as part of another call.
     package func call(_ method: String, _ path: String, validBody body: JSON?) throws(ControlError) -> ControlCall {
         guard case .operation(let operation, _) = contract.match(method: method, path: path, form: .withoutServerPrefix)
-        else { throw unknownPath(Call(method: method, path: path)) }
+        else { throw unknownPath(HTTPRequest(method: method, path: path)) }
         return ControlCall(
             operation: operation, parameters: ControlValues([:]), body: ControlValues(body ?? .null),
             rawBody: .bytes(body?.serialized() ?? []))
@@ -54,7 +54,7 @@ public struct ControlDocument: Sendable {
     // MARK: Parts of a call
 
     private func parameters(
-        of operation: OpenAPIContract.Operation, _ texts: [String: String], _ call: Call
+        of operation: OpenAPIContract.Operation, _ texts: [String: String], _ call: HTTPRequest
     ) throws(ControlError) -> ControlValues {
         let known = operation.parameters.filter { $0.location == .query }.map(\.name)
         for item in call.query where !known.contains(item.name) {
@@ -78,7 +78,9 @@ public struct ControlDocument: Sendable {
         return ControlValues(.object(values))
     }
 
-    private func body(of operation: OpenAPIContract.Operation, _ call: Call) throws(ControlError) -> ControlValues {
+    private func body(of operation: OpenAPIContract.Operation, _ call: HTTPRequest) throws(ControlError)
+        -> ControlValues
+    {
         // Whoever answers reads it by parts.
         if operation.extensions["x-long-body"] == true, !call.body.isEmpty || call.file != nil {
             return ControlValues(.null)
@@ -100,7 +102,7 @@ public struct ControlDocument: Sendable {
         return ControlValues(try reader.read(json.isNull ? [:] : json, schema))
     }
 
-    private func unknownPath(_ call: Call) -> ControlError {
+    private func unknownPath(_ call: HTTPRequest) -> ControlError {
         let all = "GET /__admin/openapi.json lists all routes"
         let similar = Lookalike.find(method: call.method, path: call.path, among: contract.operations)
         let paths = similar.map(\.operation.pathTemplate).reduce(into: [String]()) { paths, path in

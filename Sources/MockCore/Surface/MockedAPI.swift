@@ -9,7 +9,7 @@ protocol MockedAPI: AnyObject {
     /// The path that all of its routes start with.
     var pathPrefix: String { get }
     var contract: OpenAPIDocument { get throws }
-    func respond(to call: Call) -> Answer
+    func respond(to call: HTTPRequest) -> Answer
     /// An error response in this API's format, for injected faults.
     func errorResponse(_ message: String, status: Int) -> Reply
 

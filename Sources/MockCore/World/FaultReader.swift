@@ -92,7 +92,7 @@ struct FaultReader {
         guard let text = value.stringValue else { return value }
         switch condition {
         case .method: return .string(text.uppercased())
-        case .path: return .string(Call.apiPath(text))
+        case .path: return .string(HTTPRequest.apiPath(text))
         case .operation, .job, .executor, .task: return value
         }
     }
@@ -172,9 +172,9 @@ struct FaultReader {
     }
 }
 
-extension Call {
+extension HTTPRequest {
     /// Whether the path fits a template such as `/jobs/{id}`.
-    package func matches(template: String) -> Bool { PathPattern(Call.apiPath(template)).meets(apiPath) }
+    package func matches(template: String) -> Bool { PathPattern(HTTPRequest.apiPath(template)).meets(apiPath) }
 }
 
 extension World {

@@ -52,7 +52,7 @@ struct Sinks {
     // MARK: Receiving
 
     /// Keeps the request; answers the next scripted status (the last one repeats) and when.
-    func receive(_ name: String, _ call: Call) throws -> SinkAnswer {
+    func receive(_ name: String, _ call: HTTPRequest) throws -> SinkAnswer {
         try world.engine.store.access { db in
             try db.transaction {
                 try keep(name, call, db)
@@ -64,7 +64,7 @@ struct Sinks {
         }
     }
 
-    private func keep(_ name: String, _ call: Call, _ db: Database) throws {
+    private func keep(_ name: String, _ call: HTTPRequest, _ db: Database) throws {
         var headers = JSONObject()
         for (name, value) in call.headers { headers.add(header: name, value) }
         let text = JSON.object(headers).text, body = String(decoding: call.body, as: UTF8.self)
@@ -116,7 +116,7 @@ public struct SinkAnswer: Sendable {
 
 extension World {
     /// A request to `/__sink/<name>`.
-    public func receive(sink name: String, call: Call, wall: Instant) -> SinkAnswer {
+    public func receive(sink name: String, call: HTTPRequest, wall: Instant) -> SinkAnswer {
         engine.clock.observe(wall)
         do {
             try loadAwaitedSeed()
@@ -140,7 +140,7 @@ extension World {
         let afterScheme = delivery.url.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: true)
         let headers =
             delivery.headers + [("Host", String(afterScheme[1])), ("Content-Length", "\(delivery.body.count)")]
-        let call = Call(
+        let call = HTTPRequest(
             method: delivery.method, path: "/" + afterScheme[2].prefix { $0 != "?" }, headers: headers,
             body: delivery.body)
         return receive(sink: name, call: call, wall: wall)

@@ -3,14 +3,14 @@ package import OpenAPIContract
 
 extension World {
     /// Handles one request to any of the mocked APIs, chosen by its path.
-    public func answer(_ call: Call, wall: Instant) -> Answer {
+    public func answer(_ call: HTTPRequest, wall: Instant) -> Answer {
         tick(wall: wall)
         defer { engine.catchUp() }
         return withFaults(call) { $0.respond(to: call) }
     }
 
     /// The response to a request whose wait has timed out.
-    public func answer(_ call: Call, after wait: Wait, wall: Instant) -> Reply {
+    public func answer(_ call: HTTPRequest, after wait: Wait, wall: Instant) -> Reply {
         engine.clock.observe(wall)
         var meanwhile = wait.meanwhile
         meanwhile.operation = document.contract(serving: call.path).operation(of: call)
@@ -19,12 +19,12 @@ extension World {
     }
 
     /// ``answer(_:wall:)`` followed by the contract check, for a path that begins with `/scheduler`.
-    public func answerFlask(_ call: Call, wall: Instant) -> Reply {
+    public func answerFlask(_ call: HTTPRequest, wall: Instant) -> Reply {
         guard case .reply(let reply) = answer(call, wall: wall) else { return .pageNotFound }
         return ContractCheck(document.contract(serving: call.path), isStrict: options.strictContract)(reply, to: call)
     }
 
-    private func withFaults(_ call: Call, _ respond: (any MockedAPI) -> Answer) -> Answer {
+    private func withFaults(_ call: HTTPRequest, _ respond: (any MockedAPI) -> Answer) -> Answer {
         let api = apis.first { call.path.hasPrefix($0.pathPrefix) } ?? scheduler0
         guard let contract = try? api.contract else { return respond(api) }
         let answer = engine.answer(call, of: contract, refuse: api.errorResponse) { respond(api) }

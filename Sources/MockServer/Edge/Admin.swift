@@ -12,7 +12,7 @@ struct Admin: Sendable {
 
     /// Answers a call whose path is what follows `/__admin`; nil when there is no control API. A call that is wrong makes
     /// no world.
-    func answer(_ call: Call, world name: WorldName) async -> Reply? {
+    func answer(_ call: HTTPRequest, world name: WorldName) async -> Reply? {
         if case .nobody = access { return nil }
         if let problem = pages.problem(host: call.header("Host"), origin: call.header("Origin")) {
             return problem.reply
@@ -30,7 +30,7 @@ struct Admin: Sendable {
     }
 
     /// Browsers and their like say in a header where they go on.
-    private func listen(_ read: ControlCall, _ call: Call, world name: WorldName) async -> Reply {
+    private func listen(_ read: ControlCall, _ call: HTTPRequest, world name: WorldName) async -> Reply {
         let since = read.parameters.number("since") ?? call.header("Last-Event-ID").flatMap { Int64($0) }
         do { return try await worlds.open(name).listen(since: since).response } catch {
             return error.adminReply

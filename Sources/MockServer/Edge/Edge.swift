@@ -19,7 +19,7 @@ struct Edge: Sendable {
     let logger: Logger
     private let repeats = Repeats()
 
-    func respond(to request: Call) async -> Reply {
+    func respond(to request: HTTPRequest) async -> Reply {
         let logsRequests = logger.logLevel <= .debug
         let start = logsRequests ? clock.uptime : .zero
         var response = await answer(request)
@@ -31,7 +31,7 @@ struct Edge: Sendable {
         return response
     }
 
-    private func answer(_ request: Call) async -> Reply {
+    private func answer(_ request: HTTPRequest) async -> Reply {
         if let clean = RequestTarget.cleaned(request.path) { return moved(request, to: clean) }
         switch Destination(path: request.path[...], flaskPrefix: flaskPrefix) {
         case .api(let name, let path): return await callAPI(request.routed(to: path), world: name)
@@ -59,7 +59,7 @@ struct Edge: Sendable {
     }
 
     /// Answers a call of an API, and puts it into the log of its world.
-    func callAPI(_ call: Call, world name: WorldName) async -> Reply {
+    func callAPI(_ call: HTTPRequest, world name: WorldName) async -> Reply {
         let check = ContractCheck(document.contract(serving: call.path), isStrict: isStrict)
         let start = clock.uptime
         let world: WorldActor
@@ -88,7 +88,7 @@ struct Edge: Sendable {
     }
 
     /// A call beside all paths. Where it resembles one of the API, somebody has a wrong base URL.
-    private func strayed(_ call: Call) async -> Reply {
+    private func strayed(_ call: HTTPRequest) async -> Reply {
         let segments = call.path.split(separator: "/")
         let path = segments.first == "worlds" ? "/" + segments.dropFirst(2).joined(separator: "/") : call.path
         guard let nearest = document.contract.lookalikes(method: call.method, path: path).first,
@@ -107,17 +107,17 @@ struct Edge: Sendable {
     }
 
     /// Tells whoever reads the log what a refused call probably meant.
-    private func say(_ hint: String, _ status: Int, _ call: Call, world: WorldName) {
+    private func say(_ hint: String, _ status: Int, _ call: HTTPRequest, world: WorldName) {
         let line = repeats.line("\(status) for \(call.method) \(call.path): \(hint)")
         if let line { logger.notice("\(line)", metadata: ["world": "\(world)"]) }
     }
 
-    private func refuseForeignPage(_ call: Call) -> Reply? {
+    private func refuseForeignPage(_ call: HTTPRequest) -> Reply? {
         admin.pages.problem(host: call.header("Host"), origin: call.header("Origin"))?.reply
     }
 
     /// Each API has its own way to say that a path has empty segments.
-    private func moved(_ request: Call, to path: String) -> Reply {
+    private func moved(_ request: HTTPRequest, to path: String) -> Reply {
         guard case .flask = Destination(path: path[...], flaskPrefix: flaskPrefix) else {
             return .moved(to: path + request.queryText)
         }
@@ -125,7 +125,7 @@ struct Edge: Sendable {
         return .flaskRedirect(to: "http://\(host)\(path)\(request.queryText)")
     }
 
-    private func callSink(_ sink: String, _ call: Call, world name: WorldName) async -> Reply {
+    private func callSink(_ sink: String, _ call: HTTPRequest, world name: WorldName) async -> Reply {
         // An address with a slip of the pen makes no world.
         guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).reply }
         let answer = await world.receive(sink: sink, call)
@@ -135,7 +135,7 @@ struct Edge: Sendable {
     }
 
     /// What keeps the page from who asks for it. No world is made for it.
-    private func page(_ request: Call) -> Reply? {
+    private func page(_ request: HTTPRequest) -> Reply? {
         if case .nobody = admin.access { return .pageNotFound }
         if let refusal = refuseForeignPage(request) { return refusal }
         guard ["GET", "HEAD"].contains(request.method) else {
@@ -152,7 +152,7 @@ struct Edge: Sendable {
             status: 200, headers: [("Content-Type", "application/json")], encoded: .bytes(document.bytes))
     }
 
-    private func report(_ violations: [Violation], of call: Call, world: WorldName) {
+    private func report(_ violations: [Violation], of call: HTTPRequest, world: WorldName) {
         statistics.violations.add(violations.count, ordering: .relaxed)
         for violation in violations {
             logger.error(

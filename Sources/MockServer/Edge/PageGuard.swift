@@ -12,7 +12,7 @@ struct PageGuard: Sendable {
     var allowedOrigins: Set<String> = []
 
     /// The CORS response headers for a request from an allowed origin; empty for any other request.
-    func corsHeaders(for call: Call) -> [(name: String, value: String)] {
+    func corsHeaders(for call: HTTPRequest) -> [(name: String, value: String)] {
         guard let origin = call.header("Origin"), allowedOrigins.contains(origin.lowercased()) else { return [] }
         var headers: [(name: String, value: String)] = [
             ("Access-Control-Allow-Origin", origin), ("Access-Control-Allow-Credentials", "true"), ("Vary", "Origin"),

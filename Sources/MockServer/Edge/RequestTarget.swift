@@ -62,7 +62,7 @@ extension Substring {
     }
 }
 
-extension Call {
+extension HTTPRequest {
     init(method: String, target: String, headers: [Header] = [], body: [UInt8]) {
         let parts = RequestTarget(target)
         self.init(method: method, path: String(parts.path), query: parts.query, headers: headers, body: body)
@@ -73,7 +73,7 @@ extension Call {
     var queryText: Substring { RequestTarget(target).queryText }
 
     /// The request as its handler sees it. HEAD is handled as GET; the connection omits the body.
-    func routed(to path: some StringProtocol) -> Call {
+    func routed(to path: some StringProtocol) -> HTTPRequest {
         var call = self
         call.path = String(path)
         if method == "HEAD" { call.method = "GET" }

@@ -36,7 +36,7 @@ extension WorldActor {
 
     /// A call of an API was answered. Whatever it wrote may have changed jobs: their data, or with their project that they
     /// are there.
-    func tell(of call: Call, _ reply: Reply) {
+    func tell(of call: HTTPRequest, _ reply: Reply) {
         if reply.notes.fault != nil { events.tell("fault", [:]) }
         guard call.method != "GET", reply.status < 400 else { return }
         events.tell("job", [:])

@@ -8,7 +8,7 @@ import WireJSON
 struct RequestRow: LogRow {
     var id: Int64 = 0
     /// Without the world, as the API sees it.
-    let call: Call
+    let call: HTTPRequest
     /// 0 when no response was sent.
     let status: Int
     let answerHeaders: [Header]
@@ -21,7 +21,7 @@ struct RequestRow: LogRow {
     let took: Duration
 
     /// `reply` has been encoded.
-    init(_ call: Call, _ reply: Reply, took: Duration) {
+    init(_ call: HTTPRequest, _ reply: Reply, took: Duration) {
         self.call = call
         answerHeaders = reply.headers
         if case .bytes(let bytes) = reply.encoded { answerBody = bytes } else { answerBody = [] }

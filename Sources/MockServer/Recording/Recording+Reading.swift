@@ -79,7 +79,7 @@ extension Recording {
             return .webhook(id: Int64(try request.number("id")), url: try request.text("url"), body: try request.body())
         case let kind:
             let target = try fields.read("kind") { _ in Target(rawValue: kind) }
-            var call = Call(
+            var call = HTTPRequest(
                 method: try request.text("method"), path: try request.text("path"), query: try request.pairs("query"),
                 headers: try request.pairs("headers"), body: try request.body())
             let query = call.query.map { "\(PercentEncoding.segment($0.name))=\(PercentEncoding.segment($0.value))" }

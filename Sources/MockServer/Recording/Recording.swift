@@ -8,7 +8,7 @@ package struct Recording: Sendable {
     }
 
     enum Action: Sendable {
-        case request(Target, Call)
+        case request(Target, HTTPRequest)
         case webhook(id: Int64, url: String, body: [UInt8])
         /// A running clock reached something that was due.
         case tick

@@ -21,7 +21,7 @@ extension WorldActor {
     ]
 
     /// Responds to a call of a mocked API.
-    func answer(_ call: Call) async -> Reply {
+    func answer(_ call: HTTPRequest) async -> Reply {
         enter()
         let step = recorder.append(.request(.api, call), self), place = trace(call)
         var reply = await respond(to: call)
@@ -42,7 +42,7 @@ extension WorldActor {
         let isReset = call.operation.id == "resetWorld"
         if isReset, instruments.sweep != nil { _ = endWatch() } else { enter() }
         let isRecorded = recorder.isRecording && !Self.unrecorded.contains(call.operation.id)
-        let step = isRecorded ? recorder.append(.request(.control, Call(repeating: call)), self) : nil
+        let step = isRecorded ? recorder.append(.request(.control, HTTPRequest(repeating: call)), self) : nil
         let place = trace(control: call), before = world.now(wall: wall)
         let reply = await carryOut(call)
         trace(reply, at: place, since: before)
@@ -52,7 +52,7 @@ extension WorldActor {
     }
 
     /// Takes in a request to a built-in sink.
-    func receive(sink: String, _ call: Call) -> SinkAnswer {
+    func receive(sink: String, _ call: HTTPRequest) -> SinkAnswer {
         enter()
         let step = recorder.append(.request(.sink, call), self)
         let answer = world.receive(sink: sink, call: call, wall: wall)
@@ -103,7 +103,7 @@ extension WorldActor {
     }
 }
 
-extension Call {
+extension HTTPRequest {
     /// The request that leads to this control call. Headers are left out: one of them is the admin token.
     fileprivate init(repeating call: ControlCall) {
         var path = call.operation.pathTemplate

@@ -16,7 +16,7 @@ struct ReplayState {
 }
 
 extension WorldActor {
-    typealias APICaller = @Sendable (Call) async -> Reply
+    typealias APICaller = @Sendable (HTTPRequest) async -> Reply
 
     /// Repeats the first `count` steps; returns the first difference, or nil.
     ///
@@ -89,7 +89,7 @@ extension WorldActor {
         worldChanged()
     }
 
-    private func repeatCall(_ call: Call, to target: Recording.Target, _ callAPI: APICaller) async -> Reply {
+    private func repeatCall(_ call: HTTPRequest, to target: Recording.Target, _ callAPI: APICaller) async -> Reply {
         switch target {
         case .api: return await callAPI(call)
         case .sink:

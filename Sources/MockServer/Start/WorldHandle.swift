@@ -57,7 +57,7 @@ public struct WorldHandle: Sendable {
     /// Any other call of the control API; `path` is what follows `/__admin/`, with its query, as it stands in a URL.
     @discardableResult
     public func call(_ method: String, _ path: String, _ body: JSON? = nil) async throws(ControlError) -> JSON {
-        let call = Call(method: method, target: "/\(path)", body: body?.serialized() ?? [])
+        let call = HTTPRequest(method: method, target: "/\(path)", body: body?.serialized() ?? [])
         let actor: WorldActor
         do { actor = try await place.finished() } catch {
             throw ControlError(status: 500, error: error.error, hint: error.hint)

@@ -20,7 +20,7 @@ struct SweepWatch {
     var repeatedRows: Set<Int64> = []
 
     /// Returns the call's place in the trace.
-    fileprivate mutating func append(_ call: Trace.Call) -> Int? {
+    fileprivate mutating func append(_ call: Trace.Request) -> Int? {
         guard trace.calls.count < Trace.limit else {
             if call.isFromApplication { trace.omittedCalls += 1 }
             return nil
@@ -51,7 +51,7 @@ extension WorldActor {
         world.endInjection()
         if ended.variant != nil { recorder.append(.variant(""), self) }
         var trace = ended.trace
-        let list = controlDirectly(Call(method: "GET", path: "/jobs"))
+        let list = controlDirectly(HTTPRequest(method: "GET", path: "/jobs"))
         trace.jobCount = Int(list?["total"]?.intValue ?? 0)
         trace.jobs = (list?["jobs"]?.arrayValue ?? []).prefix(Trace.limit).map { job in
             Trace.Job(
@@ -67,7 +67,7 @@ extension WorldActor {
         guard watch == nil, !isStopped, let (index, variant) = instruments.sweep?.begin(in: name.text) else { return }
         if case .start(_, let start)? = variant {
             let body: JSON = ["mode": world.hasFrozenClock ? "frozen" : "ticking", "now": .string(start.rfc3339())]
-            let call = Call(method: "PUT", path: "/clock", body: body.serialized())
+            let call = HTTPRequest(method: "PUT", path: "/clock", body: body.serialized())
             let step = recorder.append(.request(.control, call), self)
             recorder.respond(to: step, ControlReply.json(controlDirectly(call) ?? .null), self)
         }
@@ -75,7 +75,7 @@ extension WorldActor {
         watch?.index = index
     }
 
-    private func controlDirectly(_ call: Call) -> JSON? {
+    private func controlDirectly(_ call: HTTPRequest) -> JSON? {
         guard let read = try? ControlDocument.builtIn.read(call),
             case .reply(let reply) = world.control(read, wall: wall),
             case .json(let json) = reply.body
@@ -86,10 +86,10 @@ extension WorldActor {
     // MARK: Calls
 
     /// To be called before an API call is answered; returns its place in the trace.
-    func trace(_ call: Call) -> Int? {
+    func trace(_ call: HTTPRequest) -> Int? {
         guard watch != nil, let (operation, route) = world.route(of: call) else { return nil }
         let caller = call.header("X-Mock-Caller").map { PercentEncoding.decoded($0[...]) }
-        var entry = Trace.Call(operation: operation, route: route, caller: caller)
+        var entry = Trace.Request(operation: operation, route: route, caller: caller)
         var hasher = Hasher()
         hasher.combine([call.method, call.path] + call.query.flatMap { [$0.name, $0.value] })
         hasher.combine(call.body)
@@ -112,7 +112,7 @@ extension WorldActor {
         if call.operation.id == "advanceClock" { injectWorkFault() }
         let setsClock = call.operation.id == "setClock" && (call.body.has("now") || call.body.text("mode") == "real")
         if setsClock { watch?.trace.setsClock = true }
-        return watch?.append(Trace.Call(operation: call.operation.id))
+        return watch?.append(Trace.Request(operation: call.operation.id))
     }
 
     /// - Parameter before: The world's time before the call.

@@ -14,7 +14,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     typealias OutboundOut = HTTPServerResponsePart
 
     /// Answers one request; cancelled when the client has gone.
-    typealias Respond = @Sendable (Call) async -> Reply
+    typealias Respond = @Sendable (HTTPRequest) async -> Reply
 
     enum Phase {
         /// Between two requests: no byte of the next one is here.
@@ -207,7 +207,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
     }
 
-    private func start(_ request: Call, keepAlive: Bool) {
+    private func start(_ request: HTTPRequest, keepAlive: Bool) {
         phase = .answering
         keepsConnection = keepAlive
         let handler = NIOLoopBound(self, eventLoop: eventLoop)

@@ -9,7 +9,7 @@ struct RequestAssembler {
         case incomplete
         /// More parts are needed, and the client waits for a word before it sends them.
         case awaitsContinue
-        case complete(Call, keepAlive: Bool)
+        case complete(HTTPRequest, keepAlive: Bool)
         case refuse(Refusal)
     }
 
@@ -39,7 +39,8 @@ struct RequestAssembler {
                 self.head = nil
                 forgetBody()
             }
-            var request = Call(method: head.method.rawValue, target: head.uri, headers: Array(head.headers), body: body)
+            var request = HTTPRequest(
+                method: head.method.rawValue, target: head.uri, headers: Array(head.headers), body: body)
             request.file = file
             // The parser stops at the end of a request that asks for another protocol, so nothing can follow it.
             let asksForOtherProtocol = head.method == .CONNECT || head.headers.contains(name: "Upgrade")

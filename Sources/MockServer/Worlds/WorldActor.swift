@@ -76,7 +76,7 @@ actor WorldActor {
     }
 
     /// Answers a call of an API.
-    func respond(to call: Call) async -> Reply {
+    func respond(to call: HTTPRequest) async -> Reply {
         let reply = await reply(afterWaiting: { world.answer(call, after: $0, wall: wall) }) {
             let answer = world.answer(call, wall: wall)
             if call.method == "GET" { worldRead() } else { worldChanged() }

@@ -10,7 +10,7 @@ enum Advice: Equatable {
 
 /// What a refused call probably meant, for the log and the record. The answers keep the real server's words.
 extension Scheduler0 {
-    func hint(_ advice: Advice, _ call: Call) -> String? {
+    func hint(_ advice: Advice, _ call: HTTPRequest) -> String? {
         switch advice {
         case .credential: credentialHint(call)
         case .accountHeader: "send the account's ID in the header X-Account-ID"
@@ -27,7 +27,7 @@ extension Scheduler0 {
         } catch { return "\(error)" }
     }
 
-    private func credentialHint(_ call: Call) -> String {
+    private func credentialHint(_ call: HTTPRequest) -> String {
         guard let key = call.header("X-API-Key") else {
             guard call.header("Authorization") != nil else {
                 return "send the headers X-API-Key and X-Secret-Key; the default seed has api-key and api-secret"

@@ -11,7 +11,7 @@ import Scheduler0API
 struct Authentication {
     let api: Scheduler0
     let db: Database
-    let call: Call
+    let call: HTTPRequest
     let now: Instant
 
     func caller() throws -> Caller {

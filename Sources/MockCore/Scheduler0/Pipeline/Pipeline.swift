@@ -7,7 +7,7 @@ extension Scheduler0 {
     /// envelope. The contract check that follows is `ContractCheck`.
     ///
     /// Observed: server-behaviour 2.2; an unknown path is a 404 before anything is asked of the caller.
-    func answer(_ call: Call) -> Answer {
+    func answer(_ call: HTTPRequest) -> Answer {
         headers = []
         differences.beginRequest()
         let answer = route(call)
@@ -20,7 +20,7 @@ extension Scheduler0 {
         return .reply(differences.mark(reply))
     }
 
-    private func route(_ call: Call) -> Answer {
+    private func route(_ call: HTTPRequest) -> Answer {
         let method = call.method == "HEAD" ? "GET" : call.method
         var match = document.contract.match(method: method, path: call.path)
         var handlers: [String: Handler]?
@@ -54,7 +54,7 @@ extension Scheduler0 {
         }
     }
 
-    private func answer(_ call: Call, route: Route, parameters: [String: String]) -> Answer {
+    private func answer(_ call: HTTPRequest, route: Route, parameters: [String: String]) -> Answer {
         do {
             return try engine.store.access { db in
                 let request: Request
@@ -85,7 +85,7 @@ extension Scheduler0 {
 
     /// Authenticates, checks the scope, asks the cluster, finds the account.
     private func admit(
-        _ call: Call, route: Route, parameters: [String: String], db: Database
+        _ call: HTTPRequest, route: Route, parameters: [String: String], db: Database
     ) throws -> Admission {
         let now = engine.clock.now
         var caller = Caller.anonymous
@@ -103,7 +103,7 @@ extension Scheduler0 {
 
     /// The account named by the header. Observed: server-behaviour 2.7; an account that does not exist is refused
     /// with the words for an invalid header.
-    private func account(of call: Call, for route: Route, db: Database) throws -> AccountContext? {
+    private func account(of call: HTTPRequest, for route: Route, db: Database) throws -> AccountContext? {
         func without(_ problem: Problem) throws -> AccountContext? {
             guard route.needsAccount else { return nil }
             if route.handlerReadsAccount { try refuse(.missingAccountIsServerError, .accountMissing) }

@@ -4,7 +4,7 @@ import WireJSON
 
 /// What a handler works with: the call, who calls, the connection, the time.
 struct Request {
-    let call: Call
+    let call: HTTPRequest
     let operation: Operation
     let parameters: [String: String]
     let caller: Caller

@@ -59,7 +59,7 @@ struct ExecutionQuery {
         arguments.append(value)
     }
 
-    private static func date(_ call: Call, _ name: String) throws -> Instant? {
+    private static func date(_ call: HTTPRequest, _ name: String) throws -> Instant? {
         guard let text = call.query(name) else { return nil }
         guard let instant = Instant(rfc3339: text) else {
             throw Problem.queryInvalid("\(name) (expected RFC3339)")
@@ -67,13 +67,13 @@ struct ExecutionQuery {
         return instant
     }
 
-    private static func number(_ call: Call, _ name: String, invalid: String) throws -> Int64? {
+    private static func number(_ call: HTTPRequest, _ name: String, invalid: String) throws -> Int64? {
         guard let text = call.query(name) else { return nil }
         guard let value = Int64(goUnsigned: text) else { throw Problem.queryInvalid(invalid) }
         return value
     }
 
-    private static func state(_ call: Call) throws -> ExecutionState? {
+    private static func state(_ call: HTTPRequest) throws -> ExecutionState? {
         guard let word = call.query("state") else { return nil }
         guard let state = ExecutionState(word: word) else {
             throw Problem.queryInvalid("state parameter, expected 'scheduled', 'success', or 'failed'")
@@ -81,7 +81,7 @@ struct ExecutionQuery {
         return state
     }
 
-    private static func column(_ call: Call) throws -> String {
+    private static func column(_ call: HTTPRequest) throws -> String {
         guard let name = call.query("orderBy") else { return "date_created" }
         guard let column = columns[name] else {
             throw Problem.queryInvalid(
@@ -91,7 +91,7 @@ struct ExecutionQuery {
     }
 
     /// As asked for, and as the real server has it: newest first unless `orderBy` stands beside an `ASC`.
-    private static func directions(_ call: Call) -> (here: String, there: String) {
+    private static func directions(_ call: HTTPRequest) -> (here: String, there: String) {
         let text = call.query("orderDirection") ?? ""
         let isThere = text == "ASC" && call.query("orderBy") != nil
         return (text.uppercased() == "ASC" ? "ASC" : "DESC", isThere ? "ASC" : "DESC")

@@ -47,7 +47,7 @@ struct ListPage {
         }
     }
 
-    private static func limit(_ call: Call, plural: String) throws -> Int64 {
+    private static func limit(_ call: HTTPRequest, plural: String) throws -> Int64 {
         guard let text = call.query("limit") else { return 10 }
         guard let limit = Int64(text) else { throw Problem.notAnInteger(text, function: "Atoi") }
         if limit == 0 { throw Problem.limitTooSmall }
@@ -56,7 +56,7 @@ struct ListPage {
         return limit
     }
 
-    private static func offset(_ call: Call) throws -> Int64 {
+    private static func offset(_ call: HTTPRequest) throws -> Int64 {
         guard let text = call.query("offset") else { return 0 }
         guard let offset = Int64(text) else { throw Problem.notAnInteger(text, function: "Atoi") }
         guard offset >= 0 else { throw Problem.offsetNegative }

@@ -97,7 +97,7 @@ public final class HTTPClient: Sendable {
         let promise = eventLoop.makePromise(of: Answer.self)
         let limit = TimeAmount(min(limit, .seconds(1_000_000)))
         let call = NIOLoopBoundBox.makeBoxSendingValue(
-            Call(head, request, to: address.server, by: self, promise), eventLoop: eventLoop)
+            ClientExchange(head, request, to: address.server, by: self, promise), eventLoop: eventLoop)
         eventLoop.execute { call.value.begin(on: kept?.value, within: limit) }
         do {
             return try await withTaskCancellationHandler {

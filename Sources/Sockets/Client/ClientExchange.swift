@@ -2,7 +2,7 @@ import NIOCore
 import NIOHTTP1
 
 /// One request and what comes of it. Lives on the event loop of its connection.
-final class Call {
+final class ClientExchange {
     let head: HTTPRequestHead
     let body: [UInt8]
     private let reading: HTTPClient.Reading
@@ -10,7 +10,7 @@ final class Call {
     private let client: HTTPClient
     private let promise: EventLoopPromise<HTTPClient.Answer>
     private var timers: [Scheduled<Void>] = []
-    private var connection: CallConnection?
+    private var connection: ExchangeConnection?
     /// Whether the connection has carried another call before: its end may then only mean that the server had closed it.
     private var isOnKeptConnection = false
     /// There once the head of the answer is.
@@ -38,7 +38,7 @@ final class Call {
         client.pacer != nil && server.isLoopback ? .milliseconds(25 << min(connectTimeouts, 3)) : .seconds(10)
     }
 
-    func begin(on kept: CallConnection?, within limit: TimeAmount) {
+    func begin(on kept: ExchangeConnection?, within limit: TimeAmount) {
         guard let pacer = client.pacer else { return start(on: kept, within: limit) }
         pacer.acquire(server, on: eventLoop).assumeIsolated().whenSuccess {
             self.holdsSlot = true
@@ -54,7 +54,7 @@ final class Call {
         holdsSlot = false
     }
 
-    private func start(on kept: CallConnection?, within limit: TimeAmount) {
+    private func start(on kept: ExchangeConnection?, within limit: TimeAmount) {
         end(after: limit) { .failure(.timedOut) }
         if let kept, kept.isOpen {
             isOnKeptConnection = true
@@ -75,12 +75,12 @@ final class Call {
         let idle = client.idle
         let server = server
         client.dialer.connect(to: server, on: eventLoop, within: connectLimit) { channel in
-            try channel.pipeline.syncOperations.addHandler(CallConnection(to: server, idle))
+            try channel.pipeline.syncOperations.addHandler(ExchangeConnection(to: server, idle))
         }
         .assumeIsolated().whenComplete { result in
             do {
                 let pipeline = try result.get().pipeline.syncOperations
-                self.carry(on: try pipeline.handler(type: CallConnection.self))
+                self.carry(on: try pipeline.handler(type: ExchangeConnection.self))
             } catch ChannelError.connectTimeout where self.client.pacer != nil && !self.isOver {
                 // Nothing has been sent yet.
                 self.connectTimeouts += 1
@@ -91,7 +91,7 @@ final class Call {
         }
     }
 
-    private func carry(on connection: CallConnection) {
+    private func carry(on connection: ExchangeConnection) {
         guard !isOver else { return connection.close() }
         self.connection = connection
         connection.send(self)

@@ -4,7 +4,7 @@ import NIOSSL
 import Synchronization
 
 /// A connection to another server, which carries one call after the other.
-final class CallConnection: ChannelInboundHandler {
+final class ExchangeConnection: ChannelInboundHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias OutboundOut = HTTPClientRequestPart
 
@@ -14,7 +14,7 @@ final class CallConnection: ChannelInboundHandler {
     let server: HTTPAddress.Server
     private let idle: IdleConnections
     private var context: ChannelHandlerContext?
-    private var call: Call?
+    private var call: ClientExchange?
     private var idleTimer: Scheduled<Void>?
     private var isRequestOut = false
     private var isKept = false
@@ -29,7 +29,7 @@ final class CallConnection: ChannelInboundHandler {
 
     func close() { context?.close(promise: nil) }
 
-    func send(_ call: Call) {
+    func send(_ call: ClientExchange) {
         idleTimer?.cancel()
         self.call = call
         isRequestOut = false
@@ -105,7 +105,7 @@ final class CallConnection: ChannelInboundHandler {
 final class IdleConnections: Sendable {
     private struct Entry {
         let id: ObjectIdentifier
-        let connection: NIOLoopBound<CallConnection>
+        let connection: NIOLoopBound<ExchangeConnection>
     }
 
     private struct State {
@@ -115,12 +115,12 @@ final class IdleConnections: Sendable {
 
     private let state = Mutex(State())
 
-    func take(_ server: HTTPAddress.Server) -> NIOLoopBound<CallConnection>? {
+    func take(_ server: HTTPAddress.Server) -> NIOLoopBound<ExchangeConnection>? {
         state.withLock { $0.entries[server]?.popLast()?.connection }
     }
 
     /// False when none is kept any more.
-    func keep(_ connection: CallConnection, _ eventLoop: any EventLoop) -> Bool {
+    func keep(_ connection: ExchangeConnection, _ eventLoop: any EventLoop) -> Bool {
         let entry = Entry(id: ObjectIdentifier(connection), connection: NIOLoopBound(connection, eventLoop: eventLoop))
         let server = connection.server
         return state.withLock { state in
@@ -129,7 +129,7 @@ final class IdleConnections: Sendable {
         }
     }
 
-    func remove(_ connection: CallConnection) {
+    func remove(_ connection: ExchangeConnection) {
         let (id, server) = (ObjectIdentifier(connection), connection.server)
         state.withLock { state in
             state.entries[server]?.removeAll { $0.id == id }

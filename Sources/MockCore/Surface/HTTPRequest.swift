@@ -1,7 +1,7 @@
 package import WireJSON
 
 /// One request as a value: what came from the socket, the world's prefix already taken off.
-public struct Call: Sendable {
+public struct HTTPRequest: Sendable {
     public var method: String
     /// Percent-encoded as sent, for example `/api/v1/jobs/1`.
     public var path: String
