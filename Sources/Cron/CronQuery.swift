@@ -43,7 +43,7 @@ public struct CronQuery: Hashable, Sendable {
     }
 }
 
-/// Why a question of `cron next` has no answer.
+/// Why a question of `cron next` has no response.
 public enum CronQueryError: Error, Hashable, Sendable {
     case spec(CronError)
     case zone(String)

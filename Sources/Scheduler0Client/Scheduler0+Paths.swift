@@ -3,7 +3,7 @@ public import Scheduler0API
 // Newer servers have everything about prompts under /ai, older ones do not (sdk-behaviour 7.1). Each of these calls the
 // newer path, and the older one where there is no newer one.
 extension Scheduler0 {
-    /// Job configurations from a plain sentence, on servers of every age and in both shapes of the answer.
+    /// Job configurations from a plain sentence, on servers of every age and in both shapes of the response.
     public func prompt(_ prompt: PromptRequest, account: Int64? = nil) async throws(Scheduler0Error) -> PromptAnswer {
         try await newer {
             () throws(Scheduler0Error) in

@@ -7,15 +7,15 @@ public import WireJSON
     public import Foundation
 #endif
 
-/// Why a call has no answer.
+/// Why a call has no response.
 public enum Scheduler0Error: Error, Hashable, Sendable {
     /// The server said no.
     case refused(Refusal)
     /// Sent on to another node more often than the client follows; the place it named.
     case redirected(to: String)
-    /// The answer is not what the API promises: what is wrong with it, and its first bytes.
+    /// The response is not what the API promises: what is wrong with it, and its first bytes.
     case undecodable(status: Int, reason: String, body: String)
-    /// No answer, or half of one.
+    /// No response, or half of one.
     case unreachable(String)
     case timedOut(after: Duration)
     /// A task that was waited for has ended badly.
@@ -24,7 +24,7 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
     /// No http or https URL.
     case invalidBaseURL(String)
 
-    /// An answer with a status of 400 or more.
+    /// A response with a status of 400 or more.
     public struct Refusal: Hashable, Sendable {
         public let status: Int
         /// What the server said, wherever in its `data` it stands.
@@ -33,7 +33,7 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
         public let detail: JSON?
     }
 
-    /// The status of the answer, if there was one.
+    /// The status of the response, if there was one.
     public var status: Int? {
         switch self {
         case .refused(let refusal): refusal.status
@@ -62,7 +62,7 @@ extension Scheduler0Error: CustomStringConvertible, LocalizedError {
 }
 
 extension Scheduler0Error.Refusal {
-    /// Reads an answer of 400 or more. Observed: server-behaviour 0.2 (shapes of `data`).
+    /// Reads a response of 400 or more. Observed: server-behaviour 0.2 (shapes of `data`).
     init(status: Int, body: [UInt8]) {
         let detail = (try? JSON.parse(body))?["data"]
         self.init(status: status, message: Self.message(of: detail, body), detail: detail)

@@ -56,7 +56,7 @@ struct CauseTests {
         report.coverage.record(operationID: "listJobs", status: 200)
         for index in 0..<1_000 {
             let check = Check(name: "number \(index)", scenario: "jobs", outcome: .passed)
-            let outcome = report.add(check, checker.check(page).answerFindings(page)).outcome
+            let outcome = report.add(check, checker.check(page).responseFindings(page)).outcome
             #expect((outcome == .failed) == (index == 0))
         }
         #expect(report.findings.count == 1)

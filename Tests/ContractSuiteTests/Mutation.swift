@@ -10,19 +10,19 @@ struct Mutation: Sendable, CustomStringConvertible {
     }
 
     enum Kind: Sendable {
-        /// Spoils an answer.
+        /// Spoils a response.
         case response(@Sendable (HTTPRequest, inout TransportResponse) -> Void)
         /// Spoils a request on its way; false leaves it as it is.
         case request(@Sendable (inout TransportRequest) -> Bool)
         /// Answers a write by itself and never passes it on.
         case swallow(@Sendable (TransportRequest) -> TransportResponse?)
-        /// Asks something else in place of an answer of these statuses.
+        /// Asks something else in place of a response of these statuses.
         case instead(Set<Int>, @Sendable (TransportRequest) -> TransportRequest?)
-        /// Repeats the last good answer to the same GET in place of an answer of this status.
+        /// Repeats the last good response to the same GET in place of a response of this status.
         case remember(Int)
         /// Answers a GET as it was answered the time before.
         case late
-        /// Besides an answer of this status, does something behind the caller's back.
+        /// Besides a response of this status, does something behind the caller's back.
         case also(Int, @Sendable (TransportRequest) -> TransportRequest?)
     }
 
@@ -45,7 +45,7 @@ struct Mutation: Sendable, CustomStringConvertible {
 }
 
 extension Mutation.Kind {
-    /// Changes the JSON of answers of one status.
+    /// Changes the JSON of responses of one status.
     static func json(_ status: Int, _ change: @escaping @Sendable (inout JSON) -> Void) -> Mutation.Kind {
         .response { _, response in
             guard response.status == status, var json = try? JSON.parse(response.body) else { return }

@@ -6,7 +6,7 @@ enum Mutations {
     static let all: [Mutation] =
         envelope + fields + statuses + lists + writes + rights + secrets + meanings + SubtleMutations.all
 
-    // MARK: - Around the answer
+    // MARK: - Around the response
 
     static let envelope: [Mutation] = [
         Mutation("success is missing", sees: "projects", .set(200, "/success", nil)),

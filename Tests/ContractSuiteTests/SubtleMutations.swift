@@ -1,7 +1,7 @@
 import Scheduler0Client
 import WireJSON
 
-/// What a server does wrong when every answer by itself looks right: rows made twice, changes half kept, times a little
+/// What a server does wrong when every response by itself looks right: rows made twice, changes half kept, times a little
 /// off, columns of another row.
 enum SubtleMutations {
     static let all: [Mutation] = traces + times + doubles + filters + rows + strangers + lagging

@@ -29,9 +29,9 @@ import WireJSON
         [("X-API-Key", "' OR 1=1 --"), ("X-Secret-Key", "x"), ("X-Account-ID", "123")],
     ])
     func whoCannotBeRecognisedIsRefused(_ headers: [(String, String)]) {
-        let reply = test.call("GET", "/projects", as: headers + [("X-Account-ID", "123")])
-        #expect(reply.status == 401)
-        #expect(reply.data == "unauthorized request - cannot determine authentication type")
+        let response = test.call("GET", "/projects", as: headers + [("X-Account-ID", "123")])
+        #expect(response.status == 401)
+        #expect(response.data == "unauthorized request - cannot determine authentication type")
     }
 
     @Test func headerNamesAreComparedWithoutCase() {
@@ -44,9 +44,9 @@ import WireJSON
         test.wall = test.wall + .seconds(299)
         #expect(test.call("GET", "/projects", as: headers).status == 200)
         _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2026-01-01T00:05:00Z"])
-        let reply = test.call("GET", "/projects", as: headers)
-        #expect(reply.status == 401)
-        #expect(reply.data == "credential expired")
+        let response = test.call("GET", "/projects", as: headers)
+        #expect(response.status == 401)
+        #expect(response.data == "credential expired")
     }
 
     @Test func anArchivedOrDeletedCredentialNoLongerOpens() {
@@ -75,7 +75,7 @@ import WireJSON
     @Test func theOperatorActsAsACredentialWithItsScopes() {
         let (_, key) = credential(["read"])
         let base = TestWorld.theOperator + [("X-Act-As-API-Key", key[0].1)]
-        func act(_ method: String, _ account: String?) -> Reply {
+        func act(_ method: String, _ account: String?) -> HTTPResponse {
             test.call(method, "/projects", [:], as: base + (account.map { [("X-Account-ID", $0)] } ?? []))
         }
         #expect(act("GET", "123").status == 200)

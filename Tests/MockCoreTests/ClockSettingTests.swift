@@ -6,9 +6,9 @@ import WireJSON
 /// Documented: product decisions, `PUT /__admin/clock`.
 @Suite struct ClockSettingTests {
     private func set(_ test: TestWorld, _ now: JSON) -> JSON {
-        let reply = test.control("PUT", "clock", ["mode": "frozen", "now": now])
-        #expect(reply.status == 200)
-        return reply.json
+        let response = test.control("PUT", "clock", ["mode": "frozen", "now": now])
+        #expect(response.status == 200)
+        return response.json
     }
 
     /// The usual first step of a test: jobs of a seed, then a clock of the test's own.

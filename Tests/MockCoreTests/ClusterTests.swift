@@ -12,7 +12,7 @@ import WireJSON
         #expect(test.control("PUT", "faults/\(fault)", parameters).status == 200)
     }
 
-    private func write() -> Reply {
+    private func write() -> HTTPResponse {
         test.call("POST", "/projects", ["name": "n", "description": "d", "createdBy": "t"])
     }
 
@@ -39,10 +39,10 @@ import WireJSON
 
     @Test func aFollowerSendsWritesToTheLeaderWithoutTheQuery() {
         become("follower", ["leader": "http://leader:7070"])
-        let reply = write()
-        #expect(reply.status == 302)
-        #expect(reply.json == ["data": nil, "success": false])
-        #expect(reply.headers.contains { $0 == ("Location", "http://leader:7070/api/v1/projects") })
+        let response = write()
+        #expect(response.status == 302)
+        #expect(response.json == ["data": nil, "success": false])
+        #expect(response.headers.contains { $0 == ("Location", "http://leader:7070/api/v1/projects") })
         let peer = test.call("POST", "/projects", [:], as: TestWorld.theOperator + [("X-Account-ID", "123")])
         #expect(peer.status == 301)
         #expect(peer.text.isEmpty)

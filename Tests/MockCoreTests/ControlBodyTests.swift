@@ -46,9 +46,9 @@ import WireJSON
     func isRefusedWithItsPlace(_ path: String, _ body: String, _ error: String) throws {
         let test = try TestWorld()
         let before = test.control("GET", "state").text
-        let reply = test.control("PUT", path, try JSON.parse(body))
-        #expect(reply.status == 400)
-        #expect(reply.json["error"]?.stringValue == error)
+        let response = test.control("PUT", path, try JSON.parse(body))
+        #expect(response.status == 400)
+        #expect(response.json["error"]?.stringValue == error)
         #expect(test.control("GET", "state").text == before)
     }
 

@@ -35,8 +35,10 @@ import WireJSON
                     let call = HTTPRequest(
                         method: method.uppercased(), path: "/\(target)", body: example?.serialized() ?? [])
                     let answer = test.world.control(try ControlDocument.builtIn.read(call), wall: test.wall)
-                    guard case .reply(let reply) = answer else { continue }
-                    #expect(reply.status != 400 && reply.status != 500, "\(id) \(example?.text ?? ""): \(reply.text)")
+                    guard case .response(let response) = answer else { continue }
+                    #expect(
+                        response.status != 400 && response.status != 500,
+                        "\(id) \(example?.text ?? ""): \(response.text)")
                 }
             }
         }
@@ -49,10 +51,10 @@ import WireJSON
         ("GET", "frobnicate", "GET /__admin/openapi.json lists all routes"),
     ])
     func aMisspeltPathIsToldTheNearest(_ method: String, _ path: String, _ hint: String) throws {
-        let reply = try TestWorld().control(method, path)
-        #expect(reply.status == 404)
-        #expect(reply.json["error"] == .string("unknown control API path /__admin/\(path)"))
-        #expect(reply.json["hint"]?.stringValue?.contains(hint) == true, "\(reply.text)")
+        let response = try TestWorld().control(method, path)
+        #expect(response.status == 404)
+        #expect(response.json["error"] == .string("unknown control API path /__admin/\(path)"))
+        #expect(response.json["hint"]?.stringValue?.contains(hint) == true, "\(response.text)")
     }
 
     @Test func aMisspeltNameIsToldTheNearest() throws {
@@ -69,8 +71,8 @@ import WireJSON
     @Test func parametersAndBodiesAreWhatTheDocumentSays() throws {
         let test = try TestWorld()
         func error(_ method: String, _ path: String, _ body: JSON? = nil, count: String? = nil) -> JSON? {
-            let reply = test.control(method, path, body, query: count.map { [(name: "count", value: $0)] } ?? [])
-            return reply.status == 400 ? reply.json["error"] : nil
+            let response = test.control(method, path, body, query: count.map { [(name: "count", value: $0)] } ?? [])
+            return response.status == 400 ? response.json["error"] : nil
         }
         #expect(error("GET", "jobs/1/schedule", count: "0") == "count 0 is not a number from 1 to 1000")
         #expect(error("GET", "jobs/one/schedule") == "id \"one\" is not the id of a job")

@@ -75,8 +75,8 @@ import WireJSON
         try FileManager.default.createSymbolicLink(
             atPath: folder.appendingPathComponent("link.db").path, withDestinationPath: outside)
         func backup(_ name: String) -> JSON {
-            let reply = test.call("POST", "/cluster/backup-to-file", ["destPath": .string(name)])
-            guard let id = reply.data["requestId"]?.stringValue else { return .int(Int64(reply.status)) }
+            let response = test.call("POST", "/cluster/backup-to-file", ["destPath": .string(name)])
+            guard let id = response.data["requestId"]?.stringValue else { return .int(Int64(response.status)) }
             return test.call("GET", "/async-tasks/\(id)").data["state"] ?? .null
         }
         #expect(backup("other.db") == 3)

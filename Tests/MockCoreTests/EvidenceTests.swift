@@ -111,9 +111,9 @@ import WireJSON
         ("DELETE", "/credentials/1"), ("DELETE", "/projects/123"), ("POST", "/credentials/1/archive"),
     ])
     func withoutABodyTheseSayInvalid(_ call: (String, String)) throws {
-        let reply = try TestWorld().call(call.0, call.1)
-        #expect(reply.status == 400)
-        #expect(reply.data == "Invalid request body")
+        let response = try TestWorld().call(call.0, call.1)
+        #expect(response.status == 400)
+        #expect(response.data == "Invalid request body")
     }
 
     // MARK: Prompts (9.4, 10)
@@ -121,9 +121,9 @@ import WireJSON
     @Test func afterTheQuotaWasCheckedEveryAnswerHasItsHeaders() throws {
         let test = try real()
         func ask(_ path: String, _ body: JSON, as headers: [(String, String)] = TestWorld.key) -> String {
-            let reply = test.call("POST", path, body, as: headers)
-            let isCounted = reply.headers.contains { $0.name == "X-RateLimit-Limit" }
-            return "\(reply.status)\(isCounted ? " counted" : "")"
+            let response = test.call("POST", path, body, as: headers)
+            let isCounted = response.headers.contains { $0.name == "X-RateLimit-Limit" }
+            return "\(response.status)\(isCounted ? " counted" : "")"
         }
         #expect(ask("/ai/prompt", ["prompt": ""]) == "400")
         #expect(ask("/ai/prompt", ["prompt": "What is a cron?"]) == "422 counted")

@@ -10,8 +10,8 @@ import WireJSON
     init() throws { test = try TestWorld() }
 
     private func on(_ name: String, _ setting: JSON = [:]) {
-        let reply = test.control("PUT", "faults/\(name)", setting)
-        #expect(reply.status == 200, "\(reply.text)")
+        let response = test.control("PUT", "faults/\(name)", setting)
+        #expect(response.status == 200, "\(response.text)")
     }
 
     private func fault(_ name: String) -> JSON? {
@@ -141,10 +141,10 @@ import WireJSON
         ("follower", #"{"leader":"elsewhere"}"#, #"leader "elsewhere" is not"#, ""),
     ])
     func whatCouldNeverApplyIsRefused(_ name: String, _ setting: String, _ error: String, _ hint: String) throws {
-        let reply = test.control("PUT", "faults/\(name)", try JSON.parse(setting))
-        #expect(reply.status == 400)
-        #expect(reply.json["error"]?.stringValue?.hasPrefix(error) == true, "\(reply.text)")
-        #expect(reply.json["hint"]?.stringValue?.hasPrefix(hint) == true, "\(reply.text)")
+        let response = test.control("PUT", "faults/\(name)", try JSON.parse(setting))
+        #expect(response.status == 400)
+        #expect(response.json["error"]?.stringValue?.hasPrefix(error) == true, "\(response.text)")
+        #expect(response.json["hint"]?.stringValue?.hasPrefix(hint) == true, "\(response.text)")
         #expect(test.control("GET", "faults").json["faults"] == [])
     }
 

@@ -196,14 +196,14 @@ struct FlaskAPSchedulerTests {
 }
 
 extension TestWorld {
-    /// Calls the second API below `/scheduler`; the answer has to keep its document.
+    /// Calls the second API below `/scheduler`; the response has to keep its document.
     func flask(_ method: String, _ path: String, _ body: JSON? = nil, status: Int = 200) -> JSON {
         let call = HTTPRequest(method: method, path: "/scheduler\(path)", body: body?.serialized() ?? [])
-        let reply = world.answerFlask(call, wall: wall)
-        #expect(reply.status == status, "\(method) \(path): \(reply.text)")
-        for violation in reply.violations { Issue.record("\(method) \(path) \(reply.status): \(violation)") }
+        let response = world.answerFlask(call, wall: wall)
+        #expect(response.status == status, "\(method) \(path): \(response.text)")
+        for violation in response.violations { Issue.record("\(method) \(path) \(response.status): \(violation)") }
         for failure in world.failures { Issue.record("\(method) \(path): \(failure)") }
         world.failures = []
-        return (try? JSON.parse(reply.text)) ?? .null
+        return (try? JSON.parse(response.text)) ?? .null
     }
 }

@@ -10,9 +10,9 @@ import WireJSON
 
     init() throws {
         test = try TestWorld()
-        let reply = test.call("POST", "/local-executors", ["name": "box", "command": "run.sh", "createdBy": "t"])
-        #expect(reply.status == 201)
-        executor = reply.data["id"]?.intValue ?? 0
+        let response = test.call("POST", "/local-executors", ["name": "box", "command": "run.sh", "createdBy": "t"])
+        #expect(response.status == 201)
+        executor = response.data["id"]?.intValue ?? 0
     }
 
     private func pull() -> [JSON] { test.call("GET", "/local-executors/\(executor)/jobs").data.arrayValue ?? [] }

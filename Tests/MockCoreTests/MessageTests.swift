@@ -23,10 +23,10 @@ import WireJSON
     )
     func isRefusedInTheseWords(_ row: Row) throws {
         let test = try TestWorld()
-        let reply = test.call(row.method, row.path, raw: row.body ?? "")
-        #expect(reply.status == row.status)
-        #expect(reply.data == .string(row.message))
-        #expect(reply.json["success"] == false)
+        let response = test.call(row.method, row.path, raw: row.body ?? "")
+        #expect(response.status == row.status)
+        #expect(response.data == .string(row.message))
+        #expect(response.json["success"] == false)
     }
 
     static let lists = ["credentials", "projects", "jobs", "executors"].flatMap { plural in

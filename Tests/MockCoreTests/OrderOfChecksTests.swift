@@ -17,35 +17,35 @@ import WireJSON
     }
 
     @Test func anUnknownPathIsNotFoundBeforeAnybodyIsAsked() {
-        let reply = test.call("GET", "/nothing", as: [])
-        #expect(reply.status == 404)
-        #expect(reply.text == "404 page not found\n")
+        let response = test.call("GET", "/nothing", as: [])
+        #expect(response.status == 404)
+        #expect(response.text == "404 page not found\n")
     }
 
     @Test func aWrongMethodIsRefusedBeforeAnybodyIsAsked() {
-        let reply = test.call("PATCH", "/projects", as: [])
-        #expect(reply.status == 405)
-        #expect(reply.headers.contains { $0.name == "Allow" && $0.value == "GET, HEAD, POST" })
-        #expect(reply.text.isEmpty)
+        let response = test.call("PATCH", "/projects", as: [])
+        #expect(response.status == 405)
+        #expect(response.headers.contains { $0.name == "Allow" && $0.value == "GET, HEAD, POST" })
+        #expect(response.text.isEmpty)
     }
 
     @Test func authenticationComesBeforeTheScope() {
         let wrong = [("X-API-Key", "api-key"), ("X-Secret-Key", "wrong"), ("X-Account-ID", "123")]
-        let reply = test.call("POST", "/projects", [:], as: wrong)
-        #expect(reply.status == 401)
-        #expect(reply.data == "unauthorized request - cannot determine authentication type")
+        let response = test.call("POST", "/projects", [:], as: wrong)
+        #expect(response.status == 401)
+        #expect(response.data == "unauthorized request - cannot determine authentication type")
     }
 
     @Test func theScopeComesBeforeTheAccountHeader() {
-        let reply = test.call("POST", "/projects", [:], as: Array(readOnly.prefix(2)))
-        #expect(reply.status == 403)
-        #expect(reply.data == "credential missing required scope: write")
+        let response = test.call("POST", "/projects", [:], as: Array(readOnly.prefix(2)))
+        #expect(response.status == 403)
+        #expect(response.data == "credential missing required scope: write")
     }
 
     @Test func theAccountHeaderComesBeforeTheBody() {
-        let reply = test.call("POST", "/projects", as: Array(TestWorld.key.prefix(2)), raw: "{")
-        #expect(reply.status == 400)
-        #expect(reply.data == "x-account-id header is required")
+        let response = test.call("POST", "/projects", as: Array(TestWorld.key.prefix(2)), raw: "{")
+        #expect(response.status == 400)
+        #expect(response.data == "x-account-id header is required")
         let named = test.call(
             "POST", "/projects", as: Array(TestWorld.key.prefix(2)) + [("X-Account-ID", "abc")], raw: "{")
         #expect(named.data == "invalid x-account-id header")

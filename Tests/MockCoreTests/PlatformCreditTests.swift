@@ -10,9 +10,9 @@ import WireJSON
 
     @discardableResult
     private func credits(_ method: String, _ path: String, _ body: JSON? = nil, status: Int = 200) -> JSON {
-        let reply = test.call(method, "/internal/accounts/123/\(path)", body, as: TestWorld.theOperator)
-        #expect(reply.status == status, "\(reply.text)")
-        return reply.data
+        let response = test.call(method, "/internal/accounts/123/\(path)", body, as: TestWorld.theOperator)
+        #expect(response.status == status, "\(response.text)")
+        return response.data
     }
 
     private func setBalance(_ micros: Int64) {
@@ -21,7 +21,7 @@ import WireJSON
         #expect(test.control("PUT", "state", .object(state)).status == 204)
     }
 
-    private func ask() -> Reply { test.call("POST", "/ai/prompt", ["prompt": "remind me every day at 9"]) }
+    private func ask() -> HTTPResponse { test.call("POST", "/ai/prompt", ["prompt": "remind me every day at 9"]) }
 
     @Test func aPromptIsPaidAndTheLedgerHasIt() {
         #expect(credits("GET", "credits")["balance_usd"] == 5)

@@ -17,7 +17,7 @@ import WireJSON
         #expect(test.control("PUT", "prompts", script).json == script)
     }
 
-    private func ask(_ prompt: String) -> Reply { test.call("POST", "/prompt", ["prompt": .string(prompt)]) }
+    private func ask(_ prompt: String) -> HTTPResponse { test.call("POST", "/prompt", ["prompt": .string(prompt)]) }
 
     @Test func aScriptedSentenceGetsItsAnswer() {
         let job = ask("envía un informe cada lunes").data[0]
@@ -42,7 +42,7 @@ import WireJSON
         #expect(ask("envía un informe cada lunes").status == 422)
     }
 
-    /// A model's odd idea is what the test wants to see: the answer is not held against the document.
+    /// A model's odd idea is what the test wants to see: the response is not held against the document.
     @Test func anOddAnswerIsGivenAsItIs() {
         _ = test.control("PUT", "prompts", ["answers": [["prompt": "*", "jobs": [["kind": "PARTY", "when": 7]]]]])
         #expect(ask("party").data[0]?["kind"] == "PARTY")

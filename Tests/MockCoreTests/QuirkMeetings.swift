@@ -33,7 +33,7 @@ extension TestWorld {
         "\(call(method, target, body, as: headers, raw: raw).status)"
     }
 
-    private func update(_ job: Int64, _ members: JSONObject) -> Reply {
+    private func update(_ job: Int64, _ members: JSONObject) -> HTTPResponse {
         var body: JSONObject = ["modifiedBy": "t", "projectId": 123]
         for member in members { body[member.key] = member.value.isNull ? nil : member.value }
         return call("PUT", "/jobs/\(job)", .object(body))
@@ -245,7 +245,7 @@ extension TestWorld {
             return call("GET", "/ai/settings").data["openai_api_key"]?.text ?? ""
         case .settingsWithoutModel: return "\(call("GET", "/ai/settings").data["model"] == nil)"
 
-        // The cluster and the form of answers
+        // The cluster and the form of responses
         case .clusterFaultsAreServerErrors:
             return status("POST", "/cluster/promote-node?nodeId=9", as: Self.theOperator)
         case .unknownNodesRemoved: return status("POST", "/cluster/remove-node?nodeId=9", as: Self.theOperator)

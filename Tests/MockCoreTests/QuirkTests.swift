@@ -38,10 +38,12 @@ import WireJSON
 
     @Test func anAnswerNamesItsDifferences() throws {
         let test = try TestWorld()
-        let reply = test.call("GET", "/executors/99")
-        #expect(reply.headers.first { $0.name == "X-Mock-Differs" }?.value == "unknown-executor-is-zero")
+        let response = test.call("GET", "/executors/99")
+        #expect(response.headers.first { $0.name == "X-Mock-Differs" }?.value == "unknown-executor-is-zero")
         #expect(
-            reply.differences.map(\.sentence) == ["the real server returns 200: an executor with id 0 and empty values"]
+            response.differences.map(\.sentence) == [
+                "the real server returns 200: an executor with id 0 and empty values"
+            ]
         )
         _ = test.call("GET", "/executors/98")
         let told = test.control("GET", "differences").json["differences"]
@@ -64,9 +66,9 @@ import WireJSON
     @Test func refusedHereAndThereIsNoDifference() throws {
         let test = try TestWorld()
         let body: JSON = [["projectId": 123, "timezone": "Mars", "spec": "0 9 * * *", "retryMax": 5]]
-        let reply = test.call("POST", "/jobs", body)
-        #expect(reply.status == 400)
-        #expect(reply.differences.isEmpty)
+        let response = test.call("POST", "/jobs", body)
+        #expect(response.status == 400)
+        #expect(response.differences.isEmpty)
     }
 }
 
@@ -125,9 +127,9 @@ import WireJSON
 
     @Test func aStateWithWrongSettingsChangesNothing() throws {
         let test = try TestWorld()
-        let reply = test.control("PUT", "state", ["settings": ["quirks": ["cron": true]]])
-        #expect(reply.status == 400)
-        #expect(reply.json["error"] == "at /settings: unknown quirk \"cron\"")
+        let response = test.control("PUT", "state", ["settings": ["quirks": ["cron": true]]])
+        #expect(response.status == 400)
+        #expect(response.json["error"] == "at /settings: unknown quirk \"cron\"")
         #expect(test.call("GET", "/projects/123").status == 200)
     }
 
@@ -148,16 +150,16 @@ import WireJSON
         ] as [(JSON, String)])
     func whatIsWrongIsTold(body: JSON, error: String) throws {
         let test = try TestWorld()
-        let reply = test.control("PUT", "settings", body)
-        #expect(reply.status == 400)
-        #expect(reply.json["error"] == .string(error))
+        let response = test.control("PUT", "settings", body)
+        #expect(response.status == 400)
+        #expect(response.json["error"] == .string(error))
     }
 
     @Test func aSpecThatWouldMeanNothingKeepsTheSettings() throws {
         let test = try TestWorld { $0.deliveries = .simulated }
         test.soundJob(["spec": "0 9 * * MON"])
-        let reply = test.control("PUT", "settings", ["profile": "server"])
-        #expect(reply.status == 409)
+        let response = test.control("PUT", "settings", ["profile": "server"])
+        #expect(response.status == 409)
         #expect(test.control("GET", "settings").json["profile"] == "documented")
     }
 }

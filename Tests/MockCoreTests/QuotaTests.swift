@@ -91,8 +91,8 @@ import WireJSON
         let job = test.job(["spec": "0 * * * *", "executorId": executor ?? 0])
         let report: JSON = .array(
             (1...3).map { ["jobId": .int(job), "uniqueId": .string("u\($0)"), "state": 1] })
-        let reply = test.call("POST", "/local-executors/\(executor?.intValue ?? 0)/executions", report)
-        #expect(reply.data["committed"] == 3)
+        let response = test.call("POST", "/local-executors/\(executor?.intValue ?? 0)/executions", report)
+        #expect(response.data["committed"] == 3)
         #expect(remaining == 0)
     }
 
@@ -117,9 +117,9 @@ import WireJSON
 
     private func prompt(_ test: TestWorld, account: String = "123") throws -> String {
         let headers = [("X-API-Key", "api-key"), ("X-Secret-Key", "api-secret"), ("X-Account-ID", account)]
-        let reply = test.call("POST", "/prompt", ["prompt": "every Monday at 9am", "timezone": "UTC"], as: headers)
-        #expect(reply.status == 200)
-        return try #require(reply.headers.first { $0.name == "X-RateLimit-Remaining" }?.value)
+        let response = test.call("POST", "/prompt", ["prompt": "every Monday at 9am", "timezone": "UTC"], as: headers)
+        #expect(response.status == 200)
+        return try #require(response.headers.first { $0.name == "X-RateLimit-Remaining" }?.value)
     }
 
     /// What remains is the limit less the log of this month, whatever happened to the log.

@@ -9,7 +9,7 @@ import WireJSON
 
     init() throws { test = try TestWorld() }
 
-    private func schedule(_ prompt: String, _ more: JSONObject = [:], as caller: [(String, String)]) -> Reply {
+    private func schedule(_ prompt: String, _ more: JSONObject = [:], as caller: [(String, String)]) -> HTTPResponse {
         var body: JSONObject = ["prompt": .string(prompt), "createdBy": "t"]
         for member in more { body[member.key] = member.value }
         return test.call("POST", "/ai/schedule", .object(body), as: caller)
@@ -24,11 +24,11 @@ import WireJSON
     }
 
     @Test func aPromptBecomesAJobOfTheOnlyExecutor() {
-        let reply = schedule("Run the backup every day at 9am", as: TestWorld.key)
-        #expect(reply.status == 201)
-        #expect(reply.data["executorMatchedBy"] == "only")
-        #expect(reply.data["projectCreated"] == true)
-        #expect(reply.data["jobs"]?[0]?["spec"] == "0 9 * * *")
+        let response = schedule("Run the backup every day at 9am", as: TestWorld.key)
+        #expect(response.status == 201)
+        #expect(response.data["executorMatchedBy"] == "only")
+        #expect(response.data["projectCreated"] == true)
+        #expect(response.data["jobs"]?[0]?["spec"] == "0 9 * * *")
         #expect(test.call("GET", "/jobs").data["total"] == 1)
         #expect(test.call("GET", "/accounts/123/tokens").data["tokens"] == 999)
     }

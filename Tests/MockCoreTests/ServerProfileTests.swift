@@ -19,15 +19,15 @@ import WireJSON
         ("DELETE", "/executors/99", #"{"deletedBy":"t"}"#, 400, "account id is required"),
     ])
     func isRefusedAsTheRealServerDoes(_ row: (String, String, String, Int, String)) throws {
-        let reply = try world().call(row.0, row.1, raw: row.2)
-        #expect(reply.status == row.3)
-        #expect(reply.data == .string(row.4))
+        let response = try world().call(row.0, row.1, raw: row.2)
+        #expect(response.status == row.3)
+        #expect(response.data == .string(row.4))
     }
 
     @Test func anEmptyBodyOfAnAccountIsAnEmptyObject() throws {
-        let reply = try world().call("POST", "/accounts", as: TestWorld.theOperator)
-        #expect(reply.status == 400)
-        #expect(reply.data == [:])
+        let response = try world().call("POST", "/accounts", as: TestWorld.theOperator)
+        #expect(response.status == 400)
+        #expect(response.data == [:])
     }
 
     @Test(arguments: ["/ai/settings", "/account/ai-settings", "/ai/prompt-requests", "/local-executors/456/jobs"])

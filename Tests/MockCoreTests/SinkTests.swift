@@ -9,16 +9,16 @@ import WireJSON
 
     init() throws { test = try TestWorld() }
 
-    private func post(_ text: String, to sink: String = "a") -> SinkAnswer {
+    private func post(_ text: String, to sink: String = "a") -> SinkResponse {
         test.world.receive(
             sink: sink, call: HTTPRequest(method: "POST", path: "/__sink/\(sink)", body: Array(text.utf8)),
             wall: test.wall)
     }
 
     private func bodies(_ query: [(name: String, value: String)] = [], status: Int = 200) -> [String] {
-        let reply = test.control("GET", "sinks/a", query: query)
-        #expect(reply.status == status)
-        return (reply.json["received"]?.arrayValue ?? []).compactMap { $0["body"]?.stringValue }
+        let response = test.control("GET", "sinks/a", query: query)
+        #expect(response.status == status)
+        return (response.json["received"]?.arrayValue ?? []).compactMap { $0["body"]?.stringValue }
     }
 
     @Test func theNewestAreShownOrThoseSinceOne() throws {
@@ -50,7 +50,7 @@ import WireJSON
     @Test func withAFrozenClockADelayTakesNoRealTime() throws {
         _ = test.control("PUT", "sinks/a", ["answers": [["status": 503, "delay": "PT40S"]]])
         let answer = post("x")
-        #expect(answer.reply.status == 503)
+        #expect(answer.response.status == 503)
         #expect(answer.delay == .seconds(40))
         #expect(!answer.takesRealTime)
         _ = test.control("PUT", "clock", ["mode": "real"])

@@ -295,8 +295,8 @@ import WireJSON
         try Self.sqlite(
             tables.map { "CREATE TABLE \($0) (a);" }.joined(), at: folder.appendingPathComponent("alike.db").path)
         for name in ["missing.db", "false.db", "empty.db", "alike.db"] {
-            let reply = test.call("POST", "/cluster/restore", ["filePath": .string(name)])
-            let task = test.call("GET", "/async-tasks/\(reply.data["requestId"]?.stringValue ?? "")").data
+            let response = test.call("POST", "/cluster/restore", ["filePath": .string(name)])
+            let task = test.call("GET", "/async-tasks/\(response.data["requestId"]?.stringValue ?? "")").data
             #expect(task["state"] == 3)
             #expect(task["output"]?.stringValue?.contains("SELECT") == false)
             #expect(test.call("GET", "/jobs/1").status == 200)

@@ -51,15 +51,15 @@ import WireJSON
             }
         }
         var sent: [String] = []
-        func call(_ method: String, _ path: String, _ body: JSON) throws -> Reply {
+        func call(_ method: String, _ path: String, _ body: JSON) throws -> HTTPResponse {
             for _ in 0..<3 {
                 let call = HTTPRequest(
                     method: method, path: "/api/v1\(path)", headers: TestWorld.key.map { (name: $0.0, value: $0.1) },
                     body: body.serialized())
-                guard let reply = test.world.answer(call, wall: test.wall).now else {
+                guard let response = test.world.answer(call, wall: test.wall).now else {
                     continue
                 }
-                if reply.status != 500 { return reply }
+                if response.status != 500 { return response }
             }
             throw WorldError.database(path: path, reason: "three failures in a row")
         }
@@ -72,8 +72,8 @@ import WireJSON
                     sent.append("\(body["job"]?["id"]?.intValue ?? 0) at \(test.world.engine.clock.latest)")
                     test.world.settle(delivery.id, succeeded: delivery.id % 3 != 0, wall: test.wall)
                 }
-                if case .finished(let reply) = step {
-                    #expect(reply.status == 200)
+                if case .finished(let response) = step {
+                    #expect(response.status == 200)
                     return
                 }
             }

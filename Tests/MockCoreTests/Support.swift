@@ -5,7 +5,7 @@ import OpenAPIContract
 import Testing
 import WireJSON
 
-/// A world with a clock of its own and short ways to call it. Every answer is held against the document.
+/// A world with a clock of its own and short ways to call it. Every response is held against the document.
 final class TestWorld {
     let world: World
     var wall = Instant(rfc3339: "2026-01-01T00:00:00Z") ?? .epoch
@@ -29,7 +29,7 @@ final class TestWorld {
     func call(
         _ method: String, _ target: String, _ body: JSON? = nil, as headers: [(String, String)] = TestWorld.key,
         raw: String? = nil
-    ) -> Reply {
+    ) -> HTTPResponse {
         let parts = target.split(separator: "?", maxSplits: 1).map(String.init)
         let query = parts.dropFirst().joined().split(separator: "&").map { pair -> (name: String, value: String) in
             let sides = pair.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
@@ -43,17 +43,17 @@ final class TestWorld {
             Issue.record("\(method) \(target) has no reply yet")
             return .pageNotFound
         }
-        let reply = ContractCheck(world.document.contract, isStrict: false)(answer, to: call)
-        for violation in reply.violations { Issue.record("\(method) \(target) \(reply.status): \(violation)") }
+        let response = ContractCheck(world.document.contract, isStrict: false)(answer, to: call)
+        for violation in response.violations { Issue.record("\(method) \(target) \(response.status): \(violation)") }
         for failure in world.failures { Issue.record("\(method) \(target): \(failure)") }
         world.failures = []
-        return reply
+        return response
     }
 
-    /// A call of the control API; an answer that its document does not allow fails the test.
+    /// A call of the control API; a response that its document does not allow fails the test.
     func control(
         _ method: String, _ path: String, _ body: JSON? = nil, query: [(name: String, value: String)] = []
-    ) -> Reply {
+    ) -> HTTPResponse {
         let call = HTTPRequest(method: method, path: "/\(path)", query: query, body: body?.serialized() ?? [])
         do throws(ControlError) {
             let document = try ControlDocument.builtIn
@@ -62,14 +62,14 @@ final class TestWorld {
                 Issue.record("\(method) \(path) has no reply yet")
                 return .pageNotFound
             }
-            let reply = ContractCheck(document.contract, isStrict: false)(answer, to: call, for: read.operation)
-            for violation in reply.violations { Issue.record("\(method) \(path) \(reply.status): \(violation)") }
-            guard case .pieces = reply.body else { return reply }
-            var whole = reply
-            whole.body = .json((try? JSON.parse(reply.bodyBytes())) ?? .null)
+            let response = ContractCheck(document.contract, isStrict: false)(answer, to: call, for: read.operation)
+            for violation in response.violations { Issue.record("\(method) \(path) \(response.status): \(violation)") }
+            guard case .pieces = response.body else { return response }
+            var whole = response
+            whole.body = .json((try? JSON.parse(response.bodyBytes())) ?? .null)
             return whole
         } catch {
-            return error.reply
+            return error.response
         }
     }
 
@@ -82,7 +82,7 @@ final class TestWorld {
             for delivery in world.takeDeliveries() {
                 world.settle(delivery.id, succeeded: outcome(delivery), wall: wall)
             }
-            if case .finished(let reply) = step { return reply.json }
+            if case .finished(let response) = step { return response.json }
         }
     }
 }
@@ -92,25 +92,25 @@ extension World {
     func beginAdvance(_ body: [UInt8], wall: Instant) throws(ControlError) {
         let call = HTTPRequest(method: "POST", path: "/clock/advance", body: body)
         let answer = control(try ControlDocument.builtIn.read(call), wall: wall)
-        guard case .reply(let refusal) = answer else { return }
+        guard case .response(let refusal) = answer else { return }
         throw ControlError(
             status: refusal.status, error: refusal.json["error"]?.stringValue ?? "",
             hint: refusal.json["hint"]?.stringValue ?? "")
     }
 }
 
-extension Answer {
+extension HandlerResult {
     /// What there is to say without waiting.
-    var now: Reply? {
+    var now: HTTPResponse? {
         switch self {
-        case .reply(let reply): reply
+        case .response(let response): response
         case .wait(let wait): wait.meanwhile
         case .call, .advance: nil
         }
     }
 }
 
-extension Reply {
+extension HTTPResponse {
     var json: JSON { if case .json(let json) = body { json } else { .null } }
     var data: JSON { json["data"] ?? .null }
     var text: String { String(decoding: bodyBytes(), as: UTF8.self) }

@@ -10,10 +10,10 @@ import WireJSON
     init() throws { test = try TestWorld() }
 
     private func post() -> String {
-        let reply = test.call("POST", "/jobs", [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *"]])
-        #expect(reply.status == 202)
-        let id = reply.data.stringValue ?? ""
-        #expect(reply.headers.contains { $0 == ("Location", "/async-tasks/\(id)") })
+        let response = test.call("POST", "/jobs", [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *"]])
+        #expect(response.status == 202)
+        let id = response.data.stringValue ?? ""
+        #expect(response.headers.contains { $0 == ("Location", "/async-tasks/\(id)") })
         return id
     }
 

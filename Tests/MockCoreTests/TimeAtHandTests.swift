@@ -16,7 +16,7 @@ import WireJSON
             for delivery in test.world.takeDeliveries() {
                 test.world.settle(delivery.id, succeeded: true, wall: test.wall)
             }
-            if case .finished(let reply) = step { return reply.json }
+            if case .finished(let response) = step { return response.json }
         }
     }
 

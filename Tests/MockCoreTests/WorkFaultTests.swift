@@ -3,15 +3,15 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Faults of what the API does behind its answers. Documented: product decisions, section 8.
+/// Faults of what the API does behind its responses. Documented: product decisions, section 8.
 @Suite struct WorkFaultTests {
     private let test: TestWorld
 
     init() throws { test = try TestWorld() }
 
     private func on(_ name: String, _ setting: JSON = [:]) {
-        let reply = test.control("PUT", "faults/\(name)", setting)
-        #expect(reply.status == 200, "\(reply.text)")
+        let response = test.control("PUT", "faults/\(name)", setting)
+        #expect(response.status == 200, "\(response.text)")
     }
 
     /// Advances; answers what was sent, as job, attempt, faults.
@@ -113,7 +113,9 @@ import WireJSON
 
     // MARK: AI
 
-    private func prompt() -> Reply { test.call("POST", "/ai/prompt", ["prompt": "Send reports every Monday at 9 AM"]) }
+    private func prompt() -> HTTPResponse {
+        test.call("POST", "/ai/prompt", ["prompt": "Send reports every Monday at 9 AM"])
+    }
 
     /// Observed: server-behaviour 9.4, 10.1.
     @Test func quotaAndCreditsAreUsedUpOnDemand() {

@@ -9,8 +9,8 @@ import Testing
 
 @Suite("Answers that come in pieces", .serialized)
 struct ProducedAnswerTests {
-    private static func produced(_ produce: @escaping Reply.Producer) -> Reply {
-        Reply(status: 200, encoded: .produced(length: nil, by: produce))
+    private static func produced(_ produce: @escaping HTTPResponse.Producer) -> HTTPResponse {
+        HTTPResponse(status: 200, encoded: .produced(length: nil, by: produce))
     }
 
     private static let threePieces = produced { write in
@@ -138,7 +138,7 @@ struct MannerTests {
         _ manner: Manner, body: String = "0123456789", _ test: (RawConnection) async throws -> Void
     ) async throws {
         try await withResponder({ _ in
-            var response = Reply(status: 200, body: .text(body))
+            var response = HTTPResponse(status: 200, body: .text(body))
             response.manner = manner
             return response
         }) { port in
@@ -212,7 +212,7 @@ struct MannerTests {
 
     @Test func aLateAnswerIsLate() async throws {
         try await withResponder({ _ in
-            var response = Reply(status: 204)
+            var response = HTTPResponse(status: 204)
             response.delay = Span(milliseconds: 300)
             return response
         }) { port in

@@ -89,7 +89,7 @@ struct EventTests {
             let advanced = try await server.send("POST", "/__admin/clock/advance", body: #"{"by":"PT2H"}"#)
             #expect(advanced.json?["fired"] == 720)
             #expect(try await hear("progress", live).data["to"] == "2026-01-01T02:00:00Z")
-            // A quiet stream outlives the time that a client may take for an answer.
+            // A quiet stream outlives the time that a client may take for a response.
             try await Task.sleep(for: .milliseconds(500))
             let seen = events(live).count
             _ = try await server.send("GET", "/api/v1/projects")

@@ -10,8 +10,8 @@ import WireJSON
     private func withHangingJobs(
         _ count: Int, _ fields: String, isFrozen: Bool, _ body: (RunningServer) async throws -> Void
     ) async throws {
-        let hang: @Sendable (HTTPRequest) async -> Reply = { _ in
-            var response = Reply(status: 200)
+        let hang: @Sendable (HTTPRequest) async -> HTTPResponse = { _ in
+            var response = HTTPResponse(status: 200)
             response.manner = .stall
             return response
         }

@@ -118,7 +118,7 @@ struct RecordTests {
         }
     }
 
-    /// The reason is in the log, in the answer of `run`, and in the log at its default level.
+    /// The reason is in the log, in the response of `run`, and in the log at its default level.
     @Test func aFailedWebhookSaysWhy() async throws {
         let log = LogLines()
         let receiver = try await ScriptedReceiver.start([""])

@@ -36,7 +36,7 @@ struct WaitTests {
                 let moved = try await server.send("POST", "/__admin/tasks/\(id)", body: #"{"state":\#(state)}"#)
                 #expect((200..<300).contains(moved.status), "\(moved.body)")
             }
-            // The first answer may be that of the wait's end; the task has ended by the second.
+            // The first response may be that of the wait's end; the task has ended by the second.
             _ = try await waiting.response()
             let after = try await server.send("GET", "/api/v1/async-tasks/\(id)")
             #expect(after.json?["data"]?["state"]?.intValue == 2)

@@ -205,7 +205,7 @@ struct WireLimitTests {
         }
     }
 
-    /// Whoever is told that an answer is the last on its connection sends the next request over another one.
+    /// Whoever is told that a response is the last on its connection sends the next request over another one.
     @Test func inAFullHouseNoRequestIsLost() async throws {
         try await withServer({ $0.limits.connections = 2 }) { server async throws in
             try await withThrowingTaskGroup(of: Void.self) { group async throws in

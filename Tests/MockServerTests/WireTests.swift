@@ -73,7 +73,7 @@ struct WireTests {
                 let head = try await connection.response(hasBody: false)
                 #expect(head.head == get.head)
                 #expect(head.header("Content-Length") == String(get.body.utf8.count))
-                // Had a body followed, the next answer could not be read.
+                // Had a body followed, the next response could not be read.
                 #expect(try await connection.response().body == "404 page not found\n")
             }
         }

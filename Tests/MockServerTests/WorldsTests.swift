@@ -46,8 +46,8 @@ struct WorldsTests {
 
     /// Whoever waits in a world that is dropped hears that, and the server goes on.
     @Test func anAdvanceInADroppedWorldEnds() async throws {
-        let hang: @Sendable (HTTPRequest) async -> Reply = { _ in
-            var response = Reply(status: 200)
+        let hang: @Sendable (HTTPRequest) async -> HTTPResponse = { _ in
+            var response = HTTPResponse(status: 200)
             response.manner = .stall
             return response
         }

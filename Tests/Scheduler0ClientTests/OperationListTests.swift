@@ -104,7 +104,7 @@ struct OperationListTests {
         var called: [String] = []
         for call in Self.calls {
             let transport = ScriptedTransport([.init(status: 200, json: #"{"data":null,"success":true}"#)])
-            // The answer fits no operation; what counts is what was asked.
+            // The response fits no operation; what counts is what was asked.
             try? await call(try client(transport))
             let request = try #require(transport.requests.first)
             called.append(request.operationID)

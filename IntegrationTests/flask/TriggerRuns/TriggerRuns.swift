@@ -5,7 +5,7 @@ import WireJSON
 /// Answers questions about triggers, for `triggers.py`: one JSON object a line in, one a line out.
 ///
 /// A question has the trigger's parameters, `now` (microseconds since the epoch), `chance` (where in the jitter runs fall)
-/// and `count`; the answer has the cron fields as they are shown, and that many runs, or an error.
+/// and `count`; the response has the cron fields as they are shown, and that many runs, or an error.
 @main
 enum TriggerRuns {
     private struct NoQuestion: Error {

@@ -3,7 +3,7 @@ import ContractReport
 import NIOCore
 import NIOHTTP1
 
-/// A request and its answer, as far as they have come.
+/// A request and its response, as far as they have come.
 struct ExchangeInProgress {
     let head: HTTPRequestHead
     let url: String

@@ -13,7 +13,7 @@ struct ProxyPage {
         return path == prefix || path.hasPrefix(prefix + "/")
     }
 
-    func answer(_ method: HTTPMethod, _ target: String) -> LocalAnswer {
+    func answer(_ method: HTTPMethod, _ target: String) -> LocalResponse {
         let url = RequestURL(target)
         guard url.path == Self.prefix + "/report" else {
             return Self.refusal(404, "unknown path \(url.path)", hint: "the report is at GET \(Self.prefix)/report")
@@ -29,10 +29,10 @@ struct ProxyPage {
             return Self.refusal(400, "unknown format '\(name)'", hint: "use one of \(names)")
         }
         let text = format.render(report.snapshot)
-        return LocalAnswer(status: 200, contentType: format.contentType, body: Array(text.utf8))
+        return LocalResponse(status: 200, contentType: format.contentType, body: Array(text.utf8))
     }
 
-    private static func refusal(_ status: Int, _ error: String, hint: String) -> LocalAnswer {
-        LocalAnswer(status: status, json: ["error": .string(error), "hint": .string(hint)])
+    private static func refusal(_ status: Int, _ error: String, hint: String) -> LocalResponse {
+        LocalResponse(status: status, json: ["error": .string(error), "hint": .string(hint)])
     }
 }

@@ -31,7 +31,7 @@ struct ProxyServices: Sendable {
         checked.response += corrupt.response
         report.record(checked, of: exchange)
         guard !options.knownDeviations.isEmpty else { return checked }
-        for finding in checked.answerFindings(exchange)
+        for finding in checked.responseFindings(exchange)
         where options.knownDeviations.contains(where: { $0.explains(finding) }) {
             checked.response.removeAll { finding.violations.contains($0) }
         }

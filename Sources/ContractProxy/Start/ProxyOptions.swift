@@ -15,7 +15,7 @@ public struct ProxyOptions: Sendable {
     public var document: OpenAPIDocument
     /// The document's JSON, for the coverage of response fields.
     public var documentSource: JSON?
-    /// How long an answer may take: from the request's end to the answer's head, and to its end when it is held.
+    /// How long a response may take: from the request's end to the response's head, and to its end when it is held.
     public var timeout = Duration.seconds(60)
     /// The longest JSON body that is held to be checked; longer ones stream.
     public var heldBodyLimitBytes = 8 << 20

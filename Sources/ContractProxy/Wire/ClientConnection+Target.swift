@@ -6,7 +6,7 @@ import Sockets
 extension ClientConnection {
     func forward(_ part: HTTPClientRequestPart) {
         switch stage {
-        case .awaitingAnswer, .holding, .checkingHead, .streaming: break
+        case .awaitingResponse, .holding, .checkingHead, .streaming: break
         // Nobody needs the rest of a request that is answered.
         case .idle, .ownPage, .checkingWhole, .answered, .closed: return
         }
@@ -54,8 +54,8 @@ extension ClientConnection {
         link = .none
         setClientReading(true)
         switch stage {
-        case .awaitingAnswer:
-            if let exchange, upstream.hasAnswered, !sawAnswerBytes, !isRepeated, exchange.canBeRepeated {
+        case .awaitingResponse:
+            if let exchange, upstream.hasResponded, !sawResponseBytes, !isRepeated, exchange.canBeRepeated {
                 return repeatRequest(exchange)
             }
             fail(Self.fault(error, "the connection closed without a response"))
@@ -89,8 +89,8 @@ extension ClientConnection {
 
     func upstreamSent(_ part: HTTPClientResponsePart, _ upstream: UpstreamConnection) {
         guard case .open(let current) = link, current === upstream else { return }
-        sawAnswerBytes = true
-        upstream.hasAnswered = true
+        sawResponseBytes = true
+        upstream.hasResponded = true
         take(part)
     }
 

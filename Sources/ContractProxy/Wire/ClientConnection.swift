@@ -4,7 +4,7 @@ import NIOHTTP1
 import Sockets
 import WireJSON
 
-/// One client's connection: passes its requests on, one after the other, and the answers back.
+/// One client's connection: passes its requests on, one after the other, and the responses back.
 ///
 /// Everything runs on one event loop, the target's connection too; only checks run elsewhere. NIO's pipelining handler
 /// stands in front, so that a request arrives here only when the one before it is answered.
@@ -12,22 +12,22 @@ final class ClientConnection: ChannelInboundHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// How far the answer is.
+    /// How far the response is.
     enum Stage {
         /// No request is here.
         case idle
         /// The request is the proxy's own to answer, once it is complete.
         case ownPage
         /// The target has not begun to answer.
-        case awaitingAnswer
-        /// The answer is gathered to be checked.
+        case awaitingResponse
+        /// The response is gathered to be checked.
         case holding(HTTPResponseHead, ByteBuffer)
-        /// The answer's head is being checked; what comes behind it waits.
+        /// The response's head is being checked; what comes behind it waits.
         case checkingHead([HTTPClientResponsePart])
         case streaming(HTTPResponseHead)
-        /// The whole answer is being checked.
+        /// The whole response is being checked.
         case checkingWhole
-        /// The answer is out; the request is not all here yet.
+        /// The response is out; the request is not all here yet.
         case answered
         case closed
     }
@@ -55,10 +55,10 @@ final class ClientConnection: ChannelInboundHandler {
     var link = Link.none
     private var timer: Scheduled<Void>?
     var isRepeated = false
-    var sawAnswerBytes = false
-    /// Set when the target broke off while the head of its answer was being checked.
+    var sawResponseBytes = false
+    /// Set when the target broke off while the head of its response was being checked.
     var brokenOff: UpstreamFault?
-    /// Whether the connection lives on after this answer.
+    /// Whether the connection lives on after this response.
     var keepsConnection = true
 
     init(_ services: ProxyServices, _ connection: AcceptedConnection, eventLoop: any EventLoop) {
@@ -91,7 +91,7 @@ final class ClientConnection: ChannelInboundHandler {
 
     func channelInactive(context: ChannelHandlerContext) {
         switch stage {
-        case .awaitingAnswer, .holding, .checkingHead, .streaming:
+        case .awaitingResponse, .holding, .checkingHead, .streaming:
             services.report.recordUnchecked("the client disconnected before the response was complete")
         case .idle, .ownPage, .checkingWhole, .answered, .closed: break
         }
@@ -125,14 +125,14 @@ final class ClientConnection: ChannelInboundHandler {
         number += 1
         connection.becameBusy()
         isRepeated = false
-        sawAnswerBytes = false
+        sawResponseBytes = false
         // The parser stops at the end of a request that asks for another protocol, so nothing can follow it.
         keepsConnection = head.isKeepAlive && head.method != .CONNECT && !head.headers.contains(name: "Upgrade")
         exchange = ExchangeInProgress(head, services)
         if ProxyPage.isMeant(by: head.uri) || head.method == .CONNECT {
             stage = .ownPage
         } else {
-            stage = .awaitingAnswer
+            stage = .awaitingResponse
             forward(.head(outgoing(head)))
         }
         startTimer()
@@ -152,15 +152,15 @@ final class ClientConnection: ChannelInboundHandler {
         case .ownPage: answer(ownAnswer(head))
         case .answered: finishExchange()
         case .idle, .closed: break
-        case .awaitingAnswer, .holding, .checkingHead, .streaming, .checkingWhole:
+        case .awaitingResponse, .holding, .checkingHead, .streaming, .checkingWhole:
             forward(.end(trailers))
             startTimer()
         }
     }
 
-    private func ownAnswer(_ head: HTTPRequestHead) -> LocalAnswer {
+    private func ownAnswer(_ head: HTTPRequestHead) -> LocalResponse {
         guard head.method != .CONNECT else {
-            return LocalAnswer(
+            return LocalResponse(
                 status: 501,
                 json: ["error": "CONNECT is not supported", "hint": "use this proxy's address as the base URL"]
             )
@@ -185,7 +185,7 @@ final class ClientConnection: ChannelInboundHandler {
         guard number == self.number else { return }
         switch stage {
         case .idle, .ownPage, .answered: context?.close(promise: nil)
-        case .awaitingAnswer, .holding:
+        case .awaitingResponse, .holding:
             guard exchange?.isRequestComplete == true else {
                 services.report.recordUnchecked("the client did not complete its request")
                 context?.close(promise: nil)
@@ -200,7 +200,7 @@ final class ClientConnection: ChannelInboundHandler {
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if event as? ChannelEvent == .inputClosed {
-            // A client may be done with sending and still want its answer.
+            // A client may be done with sending and still want its response.
             if exchange?.isRequestComplete == true { keepsConnection = false } else { context.close(promise: nil) }
         }
         context.fireUserInboundEventTriggered(event)
@@ -212,6 +212,6 @@ final class ClientConnection: ChannelInboundHandler {
             return
         }
         let message = "malformed HTTP request: \(error)"
-        answer(LocalAnswer(status: 400, json: ["data": .string(message), "success": false]))
+        answer(LocalResponse(status: 400, json: ["data": .string(message), "success": false]))
     }
 }

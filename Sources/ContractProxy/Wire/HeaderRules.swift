@@ -40,7 +40,7 @@ enum HeaderRules {
         _ head: HTTPResponseHead, violations: Int, method: HTTPMethod, version: HTTPVersion
     ) -> (headers: HTTPHeaders, endsWithConnection: Bool) {
         var headers = passedOn(head.headers)
-        headers.replaceOrAdd(name: LocalAnswer.violationsHeader, value: String(violations))
+        headers.replaceOrAdd(name: LocalResponse.violationsHeader, value: String(violations))
         guard mayHaveBody(head.status, method), !headers.contains(name: "Content-Length") else {
             return (headers, false)
         }

@@ -12,8 +12,8 @@ final class UpstreamConnection: ChannelInboundHandler {
     private var error: (any Error)?
     /// Since when it has been waiting for its next request.
     var idleSince: Stopwatch?
-    /// Whether it has answered before: an end without answer may then only mean that the target had closed it.
-    var hasAnswered = false
+    /// Whether it has answered before: an end without response may then only mean that the target had closed it.
+    var hasResponded = false
 
     init(owner: ClientConnection) { self.owner = owner }
 
@@ -40,7 +40,7 @@ final class UpstreamConnection: ChannelInboundHandler {
 
     var isWritable: Bool { context?.channel.isWritable ?? true }
 
-    /// Whether more of the answer is read, for as long as the client takes it.
+    /// Whether more of the response is read, for as long as the client takes it.
     func setReading(_ isReading: Bool) {
         guard let context else { return }
         try? context.channel.syncOptions?.setOption(.autoRead, value: isReading)

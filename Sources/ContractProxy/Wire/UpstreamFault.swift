@@ -1,10 +1,10 @@
 import WireJSON
 
-/// Why the target gave no answer that can be passed on.
+/// Why the target gave no response that can be passed on.
 enum UpstreamFault: Equatable {
     /// No connection.
     case unreachable(String)
-    /// The connection ended before an answer was complete.
+    /// The connection ended before a response was complete.
     case brokenOff(String)
     /// What came is no HTTP.
     case unreadable(String)
@@ -17,7 +17,7 @@ enum UpstreamFault: Equatable {
         }
     }
 
-    /// What came in place of an answer.
+    /// What came in place of a response.
     var found: String {
         switch self {
         case .unreachable(let why): "no connection: \(why)"

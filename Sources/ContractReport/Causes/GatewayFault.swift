@@ -2,7 +2,7 @@ import WireJSON
 
 /// What something between client and server did to an exchange, as it looks from outside.
 ///
-/// A gateway, a cache or a load balancer answers in the server's place now and then. Such an answer says nothing about
+/// A gateway, a cache or a load balancer answers in the server's place now and then. Such a response says nothing about
 /// the server, and one wrong setting spoils thousands of exchanges.
 public enum GatewayFault: Sendable, Hashable {
     /// It answers with a page of its own.
@@ -17,12 +17,12 @@ public enum GatewayFault: Sendable, Hashable {
     case redirect(to: String)
     /// It answers from its memory: the header that says so.
     case cached(sign: String)
-    /// The connection ended without an answer, or in the middle of one: why, in a few words.
+    /// The connection ended without a response, or in the middle of one: why, in a few words.
     case noAnswer(reason: String)
 }
 
 extension GatewayFault {
-    /// Nil when the answer is the server's own, good or bad.
+    /// Nil when the response is the server's own, good or bad.
     public init?(_ exchange: RecordedExchange) {
         guard let status = exchange.status else { return nil }
         if exchange.method == "GET", status < 300, let sign = Self.cacheSign(exchange) {
@@ -43,7 +43,7 @@ extension GatewayFault {
 
     // MARK: - Who answered
 
-    /// Whether the answer has nothing of a Scheduler0 server's. Observed: server-behaviour 0.1 (the envelope), 2.8 (the
+    /// Whether the response has nothing of a Scheduler0 server's. Observed: server-behaviour 0.1 (the envelope), 2.8 (the
     /// router's own answers).
     private static func isForeign(_ exchange: RecordedExchange, _ status: Int) -> Bool {
         let type = exchange.responseHeader("content-type")?.lowercased() ?? ""
@@ -86,7 +86,7 @@ extension GatewayFault {
 }
 
 extension RecordedExchange {
-    /// The first header `name`, in lower case, of the answer.
+    /// The first header `name`, in lower case, of the response.
     func responseHeader(_ name: String) -> String? {
         responseHeaders.first { $0.name.lowercased() == name }?.value
     }

@@ -7,13 +7,13 @@ public struct CheckedExchange: Sendable {
     public var operation: Operation?
     /// How the request breaks the document.
     public var request: [Violation] = []
-    /// How the answer breaks the document.
+    /// How the response breaks the document.
     public var response: [Violation] = []
     /// A method or path that is not documented.
     public var undocumented: Finding.Expectation?
     /// What could not be checked, and why.
     public var unchecked: [String] = []
-    /// The answer's body, when it is JSON.
+    /// The response's body, when it is JSON.
     public var responseJSON: JSON?
     /// What the request sent, and what of it is ignored.
     package var input = RequestInput()
@@ -28,7 +28,7 @@ public struct CheckedExchange: Sendable {
     public func findings(
         _ exchange: RecordedExchange, strictRequests: Bool = false, source: String? = nil
     ) -> [Finding] {
-        var findings = answerFindings(exchange, source)
+        var findings = responseFindings(exchange, source)
         for violations in Self.byCause(request) {
             let finding = Finding(
                 severity: strictRequests ? .violation : .warning, operationID: operation?.id, source: source,
@@ -43,8 +43,8 @@ public struct CheckedExchange: Sendable {
         return findings
     }
 
-    /// What is wrong with the answer.
-    public func answerFindings(_ exchange: RecordedExchange, _ source: String? = nil) -> [Finding] {
+    /// What is wrong with the response.
+    public func responseFindings(_ exchange: RecordedExchange, _ source: String? = nil) -> [Finding] {
         guard !response.isEmpty || undocumented != nil else { return [] }
         if operation != nil, let fault = GatewayFault(exchange) {
             return [Finding(operationID: operation?.id, source: source, exchange: exchange, fault: fault)]

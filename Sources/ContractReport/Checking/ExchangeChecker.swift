@@ -11,7 +11,7 @@ public struct ExchangeChecker: Sendable {
 
     /// What the document says about one exchange.
     ///
-    /// - Parameter responseJSON: The answer's body when it was parsed already.
+    /// - Parameter responseJSON: The response's body when it was parsed already.
     public func check(_ exchange: RecordedExchange, responseJSON: JSON? = nil) -> CheckedExchange {
         var checked = checkRequest(exchange)
         if let operation = checked.operation { checkResponse(exchange, operation, responseJSON, into: &checked) }

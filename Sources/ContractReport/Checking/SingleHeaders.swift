@@ -1,6 +1,6 @@
 import OpenAPIContract
 
-/// Headers of an answer that must come once: a browser that finds two of the first keeps the answer from the page, and a
+/// Headers of a response that must come once: a browser that finds two of the first keeps the response from the page, and a
 /// gateway that adds what the server sends already doubles them.
 ///
 /// Documented: Fetch standard, CORS check; RFC 9110, 5.3.

@@ -1,9 +1,9 @@
 public import OpenAPIContract
 public import WireJSON
 
-/// Which of the documented answers were seen.
+/// Which of the documented responses were seen.
 public struct Coverage: Sendable, Hashable {
-    /// A documented answer of an operation: the unit that is counted.
+    /// A documented response of an operation: the unit that is counted.
     public struct Pair: Sendable, Hashable {
         public var operationID: String
         public var status: StatusRange
@@ -37,7 +37,7 @@ public struct Coverage: Sendable, Hashable {
         public let documented: [StatusRange]
         /// How often each status was seen, those that are not documented included.
         public internal(set) var seen: [Int: Int] = [:]
-        /// The members a documented answer may have, as pointers with `*` for any element: `/data/jobs/*/id`.
+        /// The members a documented response may have, as pointers with `*` for any element: `/data/jobs/*/id`.
         public internal(set) var fields: [StatusRange: Set<String>] = [:]
         public internal(set) var seenFields: [StatusRange: Set<String>] = [:]
         /// Query parameters.
@@ -45,7 +45,7 @@ public struct Coverage: Sendable, Hashable {
         /// Fields of the request body, as pointers.
         var requestFields = Names()
 
-        /// The documented answer that `status` is an instance of.
+        /// The documented response that `status` is an instance of.
         public func range(of status: Int) -> StatusRange? {
             [.exact(status), .hundreds(status / 100), .standard].first { documented.contains($0) }
         }
@@ -57,7 +57,7 @@ public struct Coverage: Sendable, Hashable {
 
     /// In the order of the document.
     public internal(set) var rows: [Row]
-    /// The answers that a request by itself can provoke; nil for all. Others depend on what no client can bring about.
+    /// The responses that a request by itself can provoke; nil for all. Others depend on what no client can bring about.
     public var provocable: Set<Pair>?
     /// Why a pair was not seen, as far as the checks can tell.
     public var reasons: [Pair: String] = [:]
@@ -83,7 +83,7 @@ public struct Coverage: Sendable, Hashable {
         placeByID = Dictionary(zip(rows.map(\.operationID), rows.indices), uniquingKeysWith: { first, _ in first })
     }
 
-    /// Notes an answer. `body` is its JSON, when it has one.
+    /// Notes a response. `body` is its JSON, when it has one.
     public mutating func record(operationID: String, status: Int, body: JSON? = nil) {
         guard let place = placeByID[operationID] else { return }
         rows[place].seen[status, default: 0] += 1

@@ -20,11 +20,11 @@ public struct RecordedExchange: Sendable, Hashable {
     public var url: String
     public var requestHeaders: [Field]
     public var requestBody: RecordedBody
-    /// Nil when no answer came.
+    /// Nil when no response came.
     public var status: Int?
     public var responseHeaders: [Field]
     public var responseBody: RecordedBody
-    /// From the request's first byte to the answer's last one.
+    /// From the request's first byte to the response's last one.
     public var durationMilliseconds: Double
     public var startedAt: Instant?
     /// Whether only the operator can repeat it, since the key it was made with is gone.

@@ -103,7 +103,7 @@ struct FindingText {
 
     var curl: String? { finding.exchange.map { CurlLine($0).text } }
 
-    /// The answer: status, headers and the beginning of its body.
+    /// The response: status, headers and the beginning of its body.
     var response: String? {
         guard let exchange = finding.exchange, let status = exchange.status else { return nil }
         let headers = exchange.responseHeaders.map {

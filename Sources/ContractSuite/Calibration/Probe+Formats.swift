@@ -61,7 +61,7 @@ extension Probe {
 
     /// With the quirk, the connection closes without a response: twice, while the server stays reachable.
     private static func closes(
-        _ quirk: String, _ method: String, _ path: String, body: String = "", otherwise: RawAnswer.Pattern
+        _ quirk: String, _ method: String, _ path: String, body: String = "", otherwise: RawResponse.Pattern
     ) -> Probe {
         Probe(quirk) { server in
             try server.needsMayHarm("crashes a request handler, and a gateway may then take the node out of service")
@@ -72,7 +72,7 @@ extension Probe {
                 body: Array(body.utf8))
             for _ in 1...2 {
                 do {
-                    let response = RawAnswer(try await test.recorder.once(request, timeout: test.options.timeout))
+                    let response = RawResponse(try await test.recorder.once(request, timeout: test.options.timeout))
                     return Result(
                         present: false, absent: response.matches(otherwise),
                         "\(description) returns \(response.summary)")
@@ -99,7 +99,7 @@ extension Probe {
                 [.init("cluster: removeNode knows no node 999999", "status 404, found 200")]),
     ]
 
-    private static func unknownNode(_ quirk: String, _ action: String, present: RawAnswer.Pattern) -> Probe {
+    private static func unknownNode(_ quirk: String, _ action: String, present: RawResponse.Pattern) -> Probe {
         Probe(quirk) { server in
             try server.needsMayHarm("requests a change of cluster membership")
             return try await server.send("POST", "/cluster/\(action)?nodeId=\(Prober.unknownID)")

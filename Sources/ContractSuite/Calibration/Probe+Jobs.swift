@@ -133,7 +133,7 @@ extension Probe {
 
     /// With the quirk, the server rejects a job that it otherwise accepts.
     private static func rejects(
-        _ quirk: String, _ description: String, _ changes: JSONObject, _ error: RawAnswer.Pattern
+        _ quirk: String, _ description: String, _ changes: JSONObject, _ error: RawResponse.Pattern
     ) -> Probe {
         Probe(quirk) { try await $0.postJob(changes).decides("a job \(description)", present: error, absent: 202) }
     }

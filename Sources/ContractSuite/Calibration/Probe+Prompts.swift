@@ -95,7 +95,7 @@ extension Prober {
     fileprivate static let spendsCredits = "can spend AI credits"
 
     /// Sends a prompt to the older path, where the response shows the API level, or else to the current one.
-    fileprivate func prompt(_ body: JSON) async throws -> RawAnswer {
+    fileprivate func prompt(_ body: JSON) async throws -> RawResponse {
         try needsMayHarm(Self.spendsCredits)
         let old = try await test.recorder.ifRouted {
             let response = try await send("POST", "/prompt", body)

@@ -64,7 +64,7 @@ extension Calibration.Result {
     }
 }
 
-extension RawAnswer {
+extension RawResponse {
     /// A status, and for an error a part of its message. An error with another message has another cause.
     struct Pattern: ExpressibleByIntegerLiteral {
         let status: Int

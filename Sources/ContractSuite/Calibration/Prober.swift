@@ -30,7 +30,7 @@ final class Prober {
 
     // MARK: - Requests
 
-    func send(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> RawAnswer {
+    func send(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> RawResponse {
         let response = try await test.raw(method, path, body)
         try needs(!response.matches(.error(403, "scope")), "\(Self.missingScope): \(response.summary)")
         return response
@@ -38,13 +38,13 @@ final class Prober {
 
     func read(_ path: String) async throws -> JSON { try await send("GET", path).required(200) }
 
-    func update(_ path: String, _ fields: JSONObject) async throws -> RawAnswer {
+    func update(_ path: String, _ fields: JSONObject) async throws -> RawResponse {
         var fields = fields
         fields["modifiedBy"] = fields["modifiedBy"] ?? author
         return try await send("PUT", path, .object(fields))
     }
 
-    func delete(_ path: String) async throws -> RawAnswer { try await send("DELETE", path, ["deletedBy": author]) }
+    func delete(_ path: String) async throws -> RawResponse { try await send("DELETE", path, ["deletedBy": author]) }
 
     // MARK: - Rows
 
@@ -74,7 +74,7 @@ final class Prober {
         return result.outcome == .absent || result.reason.hasPrefix(Self.missingScope) ? nil : result.reason
     }
 
-    func postExecutor(_ changes: JSONObject = [:]) async throws -> RawAnswer {
+    func postExecutor(_ changes: JSONObject = [:]) async throws -> RawResponse {
         var body: JSONObject = [
             "name": .string(test.unique()), "type": "local", "command": "true", "createdBy": author,
         ]
@@ -116,14 +116,14 @@ final class Prober {
     func projectID() async throws -> JSON { try await jobBody()["projectId"] ?? .null }
 
     /// Posts a variant of the valid job without waiting for its task. A null leaves the field out.
-    func submitJob(_ changes: JSONObject) async throws -> RawAnswer {
+    func submitJob(_ changes: JSONObject) async throws -> RawResponse {
         var body = try await jobBody()
         for (key, value) in changes { body[key] = value.isNull ? .none : .some(value) }
         return try await send("POST", "/jobs", [.object(body)])
     }
 
     /// The response to a variant of the valid job. After a 202, its task must succeed.
-    func postJob(_ changes: JSONObject) async throws -> RawAnswer {
+    func postJob(_ changes: JSONObject) async throws -> RawResponse {
         let response = try await submitJob(changes)
         if response.status == 202 { _ = try await createdJob(response) }
         return response
@@ -131,7 +131,7 @@ final class Prober {
 
     func job(_ changes: JSONObject = [:]) async throws -> Int64 { try await createdJob(submitJob(changes)) }
 
-    func createdJob(_ response: RawAnswer) async throws -> Int64 {
+    func createdJob(_ response: RawResponse) async throws -> Int64 {
         try response.required(202)
         let task = try await test.client.waitForTask(
             response.taskID ?? "", atMost: test.options.taskTimeout, every: .milliseconds(25))

@@ -76,9 +76,9 @@ struct RowRemoval: Sendable {
     }
 
     /// Sends a request as the row's creator, then with the user's credentials if that is rejected.
-    private func send(_ method: String, _ path: String, as row: Row) async throws -> RawAnswer? {
+    private func send(_ method: String, _ path: String, as row: Row) async throws -> RawResponse? {
         let kept = row.headers.filter { ["x-account-id", "content-type"].contains($0.name.lowercased()) }
-        var last: RawAnswer?
+        var last: RawResponse?
         for headers in [row.headers, (recorder.target.authentication?.headers ?? []) + kept] {
             var request = TransportRequest(
                 method: method, url: "\(recorder.target.baseURL)/api/v1\(path)", headers: headers,
@@ -96,8 +96,8 @@ struct RowRemoval: Sendable {
     }
 
     /// Deletions are validated like any other exchange; lookups are not.
-    private func send(_ request: TransportRequest) async -> RawAnswer? {
-        if request.method == "GET" { return try? await RawAnswer(recorder.unrecorded(request, timeout: timeout)) }
-        return try? await RawAnswer(recorder.exchange(request, timeout: timeout))
+    private func send(_ request: TransportRequest) async -> RawResponse? {
+        if request.method == "GET" { return try? await RawResponse(recorder.unrecorded(request, timeout: timeout)) }
+        return try? await RawResponse(recorder.exchange(request, timeout: timeout))
     }
 }

@@ -1,8 +1,8 @@
 import Scheduler0Client
 import WireJSON
 
-/// The answer to a request the client would not make.
-struct RawAnswer: Sendable {
+/// The response to a request the client would not make.
+struct RawResponse: Sendable {
     let status: Int
     let headers: [HeaderField]
     let body: [UInt8]
@@ -47,20 +47,20 @@ extension TestContext {
     func raw(
         _ method: String, _ path: String, _ body: JSON? = nil, text: String? = nil, as caller: RawCaller? = nil,
         isDocumented: Bool = true
-    ) async throws -> RawAnswer {
+    ) async throws -> RawResponse {
         let request = rawRequest(method, path, text.map { Array($0.utf8) } ?? body?.serialized() ?? [], caller)
         let response = try await recorder.exchange(request, timeout: options.timeout, isDocumented: isDocumented)
-        return RawAnswer(response, source: recorder.last)
+        return RawResponse(response, source: recorder.last)
     }
 
     /// Sends a request of a size that whoever stands before the server may refuse. Nothing of it is recorded: it tells
     /// nothing of the API.
     func oversized(
         _ method: String, _ path: String, headers: [HeaderField] = [], bodyBytes: Int = 0
-    ) async throws -> RawAnswer {
+    ) async throws -> RawResponse {
         var request = rawRequest(method, path, Array(repeating: UInt8(ascii: "x"), count: bodyBytes), nil)
         request.headers += headers
-        return RawAnswer(try await recorder.unrecorded(request, timeout: options.timeout))
+        return RawResponse(try await recorder.unrecorded(request, timeout: options.timeout))
     }
 
     private func rawRequest(
@@ -79,9 +79,9 @@ extension TestContext {
             headers: headers + [HeaderField("Content-Type", "application/json")], body: body)
     }
 
-    /// The answer must have `status`, and say so in words that contain `word`.
+    /// The response must have `status`, and say so in words that contain `word`.
     @discardableResult
-    func expect(_ answer: RawAnswer, status: Int, _ word: String = "") throws(Mismatch) -> RawAnswer {
+    func expect(_ answer: RawResponse, status: Int, _ word: String = "") throws(Mismatch) -> RawResponse {
         guard answer.status == status else {
             throw Mismatch(expected: "status \(status)", found: "\(answer.status)", source: answer.source)
         }

@@ -29,7 +29,7 @@ struct TestContext: Sendable {
 
     // MARK: - Checks
 
-    /// Tries one thing. It fails when `body` throws or an answer breaks the document meanwhile.
+    /// Tries one thing. It fails when `body` throws or a response breaks the document meanwhile.
     ///
     /// - Returns: What `body` returns; nil when it failed.
     @discardableResult

@@ -2,7 +2,7 @@ import ContractReport
 import OpenAPIContract
 import WireJSON
 
-/// Whose rows an answer may hold: those of the account that asked, and the row that was asked for. No schema can say so.
+/// Whose rows a response may hold: those of the account that asked, and the row that was asked for. No schema can say so.
 enum Ownership {
     static func violation(
         of exchange: RecordedExchange, _ operation: Operation, _ answer: JSON?

@@ -2,7 +2,7 @@ import ContractReport
 
 /// Keeps to the server's pace, and knows when to give up. It only decides; whoever asks does the waiting.
 struct Pace: Sendable {
-    /// What to do about an answer.
+    /// What to do about a response.
     enum Step: Sendable, Equatable {
         /// It counts.
         case take
@@ -14,7 +14,7 @@ struct Pace: Sendable {
         case stop(String)
     }
 
-    /// After so many requests in a row without an answer the server is taken to be gone.
+    /// After so many requests in a row without a response the server is taken to be gone.
     private static let unansweredLimit = 5
     /// How long a server may go on refusing everything without `Retry-After`.
     private static let timeout = Duration.seconds(8)
@@ -42,7 +42,7 @@ struct Pace: Sendable {
     }
 
     /// - Parameters:
-    ///   - retryAfter: What the answer asks to wait.
+    ///   - retryAfter: What the response asks to wait.
     ///   - isRead: Whether the request may be sent twice.
     mutating func step(
         after fault: GatewayFault?, retryAfter: Duration? = nil, isRead: Bool, at now: ContinuousClock.Instant

@@ -215,7 +215,7 @@ extension Recorder {
             if exchange.method == "GET", let suspect, case .cached = suspect.fault { return }
             if let suspect, case .rateLimit = suspect.fault { return state.seen.findings.append(suspect) }
             // Requests of the suite may break the document on purpose: only answers count.
-            state.seen.findings += checked.answerFindings(exchange)
+            state.seen.findings += checked.responseFindings(exchange)
             for expectation in [
                 checked.operation.flatMap { Ownership.violation(of: exchange, $0, json) },
                 Self.shown(state.secrets, in: exchange.responseBody.bytes),

@@ -6,7 +6,7 @@ import Scheduler0Client
 import Synchronization
 import WireJSON
 
-/// Carries every request of the suite, holds every answer against the document, and keeps the report.
+/// Carries every request of the suite, holds every response against the document, and keeps the report.
 final class Recorder: Transport {
     struct Recorded: Sendable {
         var exchange: RecordedExchange
@@ -49,7 +49,7 @@ final class Recorder: Transport {
         var withheld: [String: String] = [:]
     }
 
-    /// A value that may be shown once: by `operationID`, in the answer that made it.
+    /// A value that may be shown once: by `operationID`, in the response that made it.
     struct Secret {
         let value: String
         let name: String
@@ -122,7 +122,7 @@ final class Recorder: Transport {
 
     // MARK: - What is known of the server
 
-    /// From now on no answer may contain `value`.
+    /// From now on no response may contain `value`.
     func keepSecret(_ value: String, _ name: String) {
         guard value.utf8.count >= 8 else { return }
         state.withLock { $0.secrets.append(Secret(value: value, name: name)) }

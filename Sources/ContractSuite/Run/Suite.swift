@@ -137,7 +137,7 @@ public struct Suite: Sendable {
                 report.notes.append(
                     "\(known) of the violations match known deviations of the real server; see --profile server")
             }
-            UnseenAnswers.explain(&report, document: document, callers: callers, isWhole: isWhole)
+            UnseenResponses.explain(&report, document: document, callers: callers, isWhole: isWhole)
         }
     }
 }

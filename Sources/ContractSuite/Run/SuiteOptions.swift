@@ -21,7 +21,7 @@ public struct SuiteOptions: Sendable {
     public var rate: Double?
     /// Order and data follow from this number.
     public var seed: UInt64 = 0
-    /// The least share of the answers that a request can provoke, in percent.
+    /// The least share of the responses that a request can provoke, in percent.
     public var minimumCoverage: Double?
     /// Contract violations that are accepted.
     public var baseline: Baseline?

@@ -37,7 +37,7 @@ enum BrowserScenario {
         }
     }
 
-    private static func allows(_ origin: HeaderField, _ answer: RawAnswer, _ test: TestContext) throws {
+    private static func allows(_ origin: HeaderField, _ answer: RawResponse, _ test: TestContext) throws {
         let values = answer.headers.filter { $0.name.lowercased() == "access-control-allow-origin" }.map(\.value)
         try test.expect(
             values == ["*"] || values == [origin.value], "Access-Control-Allow-Origin once, * or the page's origin",

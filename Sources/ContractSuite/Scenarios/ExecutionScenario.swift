@@ -40,7 +40,7 @@ enum ExecutionScenario {
         let before = try await test.client.listExecutions(log).total
         try test.expectEqual(
             try await test.client.reportLocalExecutions(fixture.executor, rows).committed, Int64(rowCount), "committed")
-        // The same question as before: a log that lags behind has the same answer.
+        // The same question as before: a log that lags behind has the same response.
         try test.expectEqual(
             try await test.client.listExecutions(log).total, before + Int64(rowCount), "rows right after the report:")
         return job

@@ -47,7 +47,7 @@ enum FreshnessScenario {
         let detour = path + (path.contains("?") ? "&" : "?") + "fresh=\(test.unique())"
         if isFresh(try await test.raw("GET", detour).data) {
             test.recorder.suspect(.cached(sign: "a URL asked for the first time is answered with what is new"))
-            // For the report: an answer out of the cache.
+            // For the report: a response out of the cache.
             _ = try await test.raw("GET", path)
         }
         throw Mismatch(expected: expected, found: String(answer.data.text.prefix(200)))

@@ -16,9 +16,9 @@ enum WireLimitScenario {
     }
 
     private static func limit(
-        _ status: Int, _ name: String, _ test: TestContext, _ send: () async throws -> RawAnswer
+        _ status: Int, _ name: String, _ test: TestContext, _ send: () async throws -> RawResponse
     ) async throws(Stop) {
-        let answer: RawAnswer
+        let answer: RawResponse
         do {
             answer = try await send()
         } catch {

@@ -4,11 +4,11 @@ import WireJSON
 /// `/clock`. How an advance goes on is in `World+Advance.swift`.
 enum ClockControl {
     static let handlers: [String: ControlHandler] = [
-        "getClock": { ControlReply.json(try overview($0.engine)) }, "setClock": set,
+        "getClock": { ControlResponse.json(try overview($0.engine)) }, "setClock": set,
         "advanceClock": { request in
             if request.body.flag("dryRun") { return try request.world.forecast(request.body) }
             try request.world.beginAdvance(request.body)
-            return Answer.advance
+            return HandlerResult.advance
         },
     ]
 
@@ -22,7 +22,7 @@ enum ClockControl {
 
     /// What has run stays run: its next run lies after its last, whatever the clock shows. In a world where nothing has
     /// happened yet the seed is planted anew, so that its dates are of that time and not from the future.
-    private static func set(_ request: ControlRequest) throws -> Reply {
+    private static func set(_ request: ControlRequest) throws -> HTTPResponse {
         let engine = request.engine
         guard !request.world.isAdvancing, !request.world.standsForDeliveries else {
             throw ControlError(status: 409, error: "an advance is in progress", hint: "wait for it to finish")
@@ -31,7 +31,7 @@ enum ClockControl {
         let mode = ClockState.mode(request.body, of: engine.clock)
         if request.body.has("now"), request.world.isUntouched {
             try request.world.resow(clock: mode)
-            return ControlReply.json(try overview(engine))
+            return ControlResponse.json(try overview(engine))
         }
         try request.transaction { db in
             try engine.setClock(mode, db)
@@ -39,6 +39,6 @@ enum ClockControl {
         }
         engine.agenda.forgetAll()
         engine.catchUp()
-        return ControlReply.json(try overview(engine))
+        return ControlResponse.json(try overview(engine))
     }
 }

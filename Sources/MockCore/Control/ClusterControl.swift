@@ -4,12 +4,12 @@ import WireJSON
 enum ClusterControl {
     static let handlers: [String: ControlHandler] = ["getClusterState": state, "setClusterState": set]
 
-    private static func state(_ request: ControlRequest) -> Reply {
+    private static func state(_ request: ControlRequest) -> HTTPResponse {
         let faults = request.engine.faults.active.filter { $0.left(at: request.engine.clock.latest) != 0 }
-        return ControlReply.json(faults.compactMap(ClusterState.setting).first ?? ["state": "ready"])
+        return ControlResponse.json(faults.compactMap(ClusterState.setting).first ?? ["state": "ready"])
     }
 
-    private static func set(_ request: ControlRequest) throws -> Reply {
+    private static func set(_ request: ControlRequest) throws -> HTTPResponse {
         let new = try ClusterState.fault(for: request.body.json).map {
             try FaultReader(world: request.world).read(row: $0)
         }

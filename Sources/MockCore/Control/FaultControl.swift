@@ -5,14 +5,14 @@ enum FaultControl {
     static let handlers: [String: ControlHandler] = [
         "listFaults": { request in
             let engine = request.engine
-            return ControlReply.json(["faults": engine.faults.json(at: engine.clock.latest)])
+            return ControlResponse.json(["faults": engine.faults.json(at: engine.clock.latest)])
         },
-        "listFaultCatalogue": { _ in ControlReply.json(["faults": .array(FaultEntry.all.map(\.json))]) },
+        "listFaultCatalogue": { _ in ControlResponse.json(["faults": .array(FaultEntry.all.map(\.json))]) },
         "setFault": { request in
             try request.world.mustNotAdvance()
             let fault = try FaultReader(world: request.world).read(request.body, name: request.name)
             try change(request) { $0.switchOn(fault) }
-            return ControlReply.json(fault.json(at: request.engine.clock.latest))
+            return ControlResponse.json(fault.json(at: request.engine.clock.latest))
         },
         "endFault": { request in
             try request.world.mustNotAdvance()
@@ -21,12 +21,12 @@ enum FaultControl {
                     status: 404, error: "no fault \"\(request.name)\" is on", hint: "GET /__admin/faults lists them")
             }
             try change(request) { $0.switchOff(request.name) }
-            return ControlReply.done
+            return ControlResponse.done
         },
         "endFaults": { request in
             try request.world.mustNotAdvance()
             try change(request) { $0.switchAllOff() }
-            return ControlReply.done
+            return ControlResponse.done
         },
     ]
 

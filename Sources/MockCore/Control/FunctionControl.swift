@@ -5,7 +5,7 @@ import WireJSON
 enum FunctionControl {
     static let handlers: [String: ControlHandler] = [
         "listFunctionCalls": { request in
-            try request.access { db in ControlReply.json(["calls": try calls(of: nil, request, db)]) }
+            try request.access { db in ControlResponse.json(["calls": try calls(of: nil, request, db)]) }
         },
         "getFunction": { request in try request.access { db in try overview(request, db) } },
         "setFunction": { request in
@@ -17,14 +17,14 @@ enum FunctionControl {
         },
         "forgetFunction": { request in
             try request.access { db in try request.world.flask.forgetFunction(request.name, db) }
-            return ControlReply.done
+            return ControlResponse.done
         },
     ]
 
-    private static func overview(_ request: ControlRequest, _ db: Database) throws -> Reply {
+    private static func overview(_ request: ControlRequest, _ db: Database) throws -> HTTPResponse {
         var object = (request.world.flask.behaviours[request.name] ?? .usual).json.objectValue ?? [:]
         object["calls"] = try calls(of: request.name, request, db)
-        return ControlReply.json(.object(object))
+        return ControlResponse.json(.object(object))
     }
 
     private static func calls(of name: String?, _ request: ControlRequest, _ db: Database) throws -> JSON {

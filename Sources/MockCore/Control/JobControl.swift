@@ -6,12 +6,12 @@ enum JobControl {
     static let handlers: [String: ControlHandler] = [
         "explainJob": explain, "listSchedule": schedule, "runJob": run,
         "listLocalExecutors": { request in
-            ControlReply.json(try request.access { db in try Leases.overview(db, now: request.engine.clock.now) })
+            ControlResponse.json(try request.access { db in try Leases.overview(db, now: request.engine.clock.now) })
         },
     ]
 
     /// The next runs of all jobs, the first first.
-    private static func schedule(_ request: ControlRequest) throws -> Reply {
+    private static func schedule(_ request: ControlRequest) throws -> HTTPResponse {
         let now = request.engine.clock.latest
         let end = min(now + (request.parameters.span("for") ?? .days(1)), WorldClock.end)
         let most = Int(request.parameters.number("limit") ?? 0)
@@ -25,7 +25,7 @@ enum JobControl {
         let runs = jobs.flatMap { job in job.instants.map { (at: $0, job: job.job, plan: job.plan) } }
         // Runs of one instant stay in the order of their jobs.
         let first = runs.enumerated().sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.prefix(most)
-        return ControlReply.json([
+        return ControlResponse.json([
             "truncated": .bool(runs.count > most),
             "runs": .array(
                 first.map { _, run in
@@ -38,13 +38,13 @@ enum JobControl {
     }
 
     /// Runs a job once, now.
-    private static func run(_ request: ControlRequest) throws -> any Answering {
+    private static func run(_ request: ControlRequest) throws -> any HandlerReturn {
         let id = request.parameters.json["id"] ?? .null, engine = request.engine, at = engine.clock.latest
         let (api, job) = try request.job()
         let source = api.jobSource, generation = engine.generation
         try request.access { db in try api.checkManualRun(of: job, db) }
-        @Sendable func reply(_ succeeded: Bool, _ reason: String, _ deliveries: [JSON]) -> Reply {
-            ControlReply.json([
+        @Sendable func response(_ succeeded: Bool, _ reason: String, _ deliveries: [JSON]) -> HTTPResponse {
+            ControlResponse.json([
                 "jobId": id, "at": .string(at.rfc3339()), "state": succeeded ? "success" : "failed",
                 "reason": succeeded ? .null : .string(reason), "deliveries": .array(deliveries),
             ])
@@ -56,23 +56,23 @@ enum JobControl {
                 status: 409, error: "job \(id.stringValue ?? id.text) cannot run: its account has no executions left",
                 hint: "PUT /api/v1/accounts/{id}/execution-count adds more")
         case .ended(let outcome):
-            return reply(outcome == .success, try request.access { db in try api.failureReason(of: job, db) }, [])
+            return response(outcome == .success, try request.access { db in try api.failureReason(of: job, db) }, [])
         case .calls(let delivery):
-            return Answer.webhook(
+            return HandlerResult.webhook(
                 PendingWebhook(delivery: delivery) { engine, result in
-                    guard engine.generation == generation else { return ControlError.superseded.reply }
+                    guard engine.generation == generation else { return ControlError.superseded.response }
                     try engine.endSingle(job, of: source, result.succeeded ? .success : .failure)
-                    return reply(result.succeeded, result.reason, [.int(result.id)])
+                    return response(result.succeeded, result.reason, [.int(result.id)])
                 })
         }
     }
 
     /// The next instants of a job and, when there are none, why.
-    private static func explain(_ request: ControlRequest) throws -> Reply {
+    private static func explain(_ request: ControlRequest) throws -> HTTPResponse {
         let count = Int(request.parameters.number("count") ?? 0)
         let (api, job) = try request.job()
         let (reason, next) = try request.access { db in try api.nextRuns(of: job, count: count, db) }
-        return ControlReply.json([
+        return ControlResponse.json([
             "jobId": request.parameters.json["id"] ?? .null, "next": .array(next.map { .string($0.rfc3339()) }),
             "reason": (reason ?? (next.isEmpty ? "ended" : nil)).map(JSON.string) ?? .null,
         ])

@@ -4,25 +4,25 @@ import WireJSON
 enum JobListControl {
     static let handlers: [String: ControlHandler] = ["listAllJobs": list, "makeJob": make, "changeJob": change]
 
-    private static func list(_ request: ControlRequest) throws -> Reply {
+    private static func list(_ request: ControlRequest) throws -> HTTPResponse {
         let limit = request.parameters.number("limit") ?? 0
         let lists = try request.access { db in try request.world.apis.map { try $0.listJobs(limit: limit, db) } }
         let jobs = lists.flatMap(\.jobs).prefix(Int(limit)).map(\.json)
-        return ControlReply.json([
+        return ControlResponse.json([
             "total": .int(lists.reduce(0) { $0 + $1.total }), "jobs": .array(JobLabels.added(to: jobs)),
         ])
     }
 
-    private static func make(_ request: ControlRequest) throws -> Reply {
+    private static func make(_ request: ControlRequest) throws -> HTTPResponse {
         let job = try write(request) { db in try request.scheduler0.createJob(request.body, db) }
-        return ControlReply.json(job.json, status: 201)
+        return ControlResponse.json(job.json, status: 201)
     }
 
-    private static func change(_ request: ControlRequest) throws -> Reply {
+    private static func change(_ request: ControlRequest) throws -> HTTPResponse {
         let (api, number) = try request.job()
         let job = try write(request) { db in try api.changeJob(number, request.body, db) }
         guard let job else { throw request.missingJob }
-        return ControlReply.json(job.json)
+        return ControlResponse.json(job.json)
     }
 
     /// Runs one transaction. An error of the API keeps its status and message.

@@ -14,21 +14,22 @@ enum OutcomeControl {
             _ = try scripted(request) { db in
                 try OutcomeScript.remove(executor: request.id, db)
             }
-            return ControlReply.done
+            return ControlResponse.done
         },
     ]
 
     /// Answers the script after `change`, and how many of its outcomes were used.
-    private static func scripted(_ request: ControlRequest, _ change: (Database) throws -> Void) throws -> Reply {
+    private static func scripted(_ request: ControlRequest, _ change: (Database) throws -> Void) throws -> HTTPResponse
+    {
         try request.access { db in
             guard try OutcomeScript.canScript(executor: request.id, db) else {
                 throw ControlError.missing("executor \(request.id)", hint: "GET /api/v1/executors lists them")
             }
             try change(db)
             guard let (script, position) = try OutcomeScript.find(executor: request.id, db) else {
-                return ControlReply.json(["outcomes": [], "then": "live", "used": 0])
+                return ControlResponse.json(["outcomes": [], "then": "live", "used": 0])
             }
-            return ControlReply.json([
+            return ControlResponse.json([
                 "outcomes": script["outcomes"] ?? [], "then": script["then"] ?? .string(OutcomeScript.usual),
                 "used": .int(position),
             ])

@@ -3,16 +3,16 @@ import WireJSON
 /// Scripted answers of the AI calls: `/prompts`.
 enum PromptControl {
     static let handlers: [String: ControlHandler] = [
-        "getPrompts": { ControlReply.json($0.scheduler0.prompts.json) },
+        "getPrompts": { ControlResponse.json($0.scheduler0.prompts.json) },
         "setPrompts": { request in
             let script = PromptScript(request.body)
             try script.check()
             try request.access { db in try request.scheduler0.setPrompts(script, db) }
-            return ControlReply.json(script.json)
+            return ControlResponse.json(script.json)
         },
         "forgetPrompts": { request in
             try request.access { db in try request.scheduler0.setPrompts(.none, db) }
-            return ControlReply.done
+            return ControlResponse.done
         },
     ]
 }

@@ -6,7 +6,7 @@ import WireJSON
 enum SentenceControl {
     static let handlers: [String: ControlHandler] = ["readSentence": read]
 
-    private static func read(_ request: ControlRequest) throws -> Reply {
+    private static func read(_ request: ControlRequest) throws -> HTTPResponse {
         let text = request.body.text("text") ?? "", name = request.body.text("timezone") ?? "UTC"
         guard let zone = Zone(identifier: name) else {
             throw ControlError.body("unknown time zone \"\(name)\"", hint: "use a name such as Europe/Berlin")
@@ -21,7 +21,7 @@ enum SentenceControl {
         case .jobs(let jobs):
             let plans = jobs.map { Plan($0, secondsFirst: api.quirks.contains(.cronSecondsFirst)) }
             let next = Set(plans.flatMap { $0.instants(from: now, count: 5, api.timetables) }).sorted().prefix(5)
-            return ControlReply.json([
+            return ControlResponse.json([
                 "spans": .array(spans(of: text)),
                 "cronExpression": jobs.first?.cronExpression.map(JSON.string) ?? .null,
                 "timezone": .string(jobs.first?.timezone ?? name),
@@ -31,10 +31,10 @@ enum SentenceControl {
     }
 
     /// Who can write a cron need not say it in words.
-    private static func answer(spec: String, timezone: String, _ now: Instant, _ api: Scheduler0) -> Reply {
+    private static func answer(spec: String, timezone: String, _ now: Instant, _ api: Scheduler0) -> HTTPResponse {
         let plan = Plan(spec: spec, timezone: timezone), end = JSON.int(Int64(spec.utf16.count))
         let words = SpecWords.words(spec, secondsFirst: api.quirks.contains(.cronSecondsFirst))
-        return ControlReply.json([
+        return ControlResponse.json([
             "spans": [["from": 0, "to": end, "means": .string(words)]], "cronExpression": .string(spec),
             "timezone": .string(timezone),
             "next": .array(plan.instants(from: now, count: 5, api.timetables).map { .string($0.rfc3339()) }),

@@ -4,14 +4,14 @@ import WireJSON
 /// Documented: product decisions, section 5.
 struct SettingsControl {
     static let handlers: [String: ControlHandler] = [
-        "getSettings": { ControlReply.json(SettingsControl(world: $0.world).json) },
+        "getSettings": { ControlResponse.json(SettingsControl(world: $0.world).json) },
         "getLogin": { request in
-            ControlReply.json(try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json() })
+            ControlResponse.json(try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json() })
         },
         "setSettings": { request in
             let control = SettingsControl(world: request.world)
             try control.change(request.body)
-            return ControlReply.json(control.json)
+            return ControlResponse.json(control.json)
         },
     ]
 

@@ -19,11 +19,11 @@ enum SinkControl {
                 try db.run("DELETE FROM sinks WHERE name = ?", [request.name])
                 try db.run("DELETE FROM sink_requests WHERE sink = ?", [request.name])
             }
-            return ControlReply.done
+            return ControlResponse.done
         },
     ]
 
-    private static func overview(_ request: ControlRequest, _ db: Database) throws -> Answer {
+    private static func overview(_ request: ControlRequest, _ db: Database) throws -> HandlerResult {
         let query = ListQuery(request.parameters)
         let total = try db.count(
             "SELECT COUNT(*) FROM sink_requests WHERE sink = ? AND id > ?", [request.name, query.since ?? 0])

@@ -3,11 +3,11 @@ import WireJSON
 /// Saved copies of a world, kept in memory: `/snapshots`.
 enum SnapshotControl {
     static let handlers: [String: ControlHandler] = [
-        "listSnapshots": { ControlReply.json(["snapshots": names($0.world)]) }, "saveSnapshot": save,
+        "listSnapshots": { ControlResponse.json(["snapshots": names($0.world)]) }, "saveSnapshot": save,
         "restoreSnapshot": restore,
         "forgetSnapshot": { request in
             guard request.world.snapshots.removeValue(forKey: request.name) != nil else { throw missing(request.name) }
-            return ControlReply.done
+            return ControlResponse.done
         },
     ]
 
@@ -15,21 +15,21 @@ enum SnapshotControl {
 
     private static func names(_ world: World) -> JSON { .array(world.snapshots.keys.sorted().map(JSON.string)) }
 
-    private static func save(_ request: ControlRequest) throws -> Reply {
+    private static func save(_ request: ControlRequest) throws -> HTTPResponse {
         let world = request.world
         guard world.snapshots[request.name] != nil || world.snapshots.count < most else {
             throw ControlError(status: 409, error: "a world keeps at most \(most) snapshots", hint: "DELETE one first")
         }
         if case .ticking = world.engine.clock.mode { try request.access { db in try world.engine.saveClock(db) } }
         world.snapshots[request.name] = try world.engine.store.copied()
-        return ControlReply.json(["snapshots": names(world), "name": .string(request.name)], status: 201)
+        return ControlResponse.json(["snapshots": names(world), "name": .string(request.name)], status: 201)
     }
 
-    private static func restore(_ request: ControlRequest) throws -> Reply {
+    private static func restore(_ request: ControlRequest) throws -> HTTPResponse {
         guard let copy = request.world.snapshots[request.name] else { throw missing(request.name) }
         try request.world.mustNotAdvance()
         try request.world.replaceContents(with: copy)
-        return ControlReply.done
+        return ControlResponse.done
     }
 
     private static func missing(_ name: String) -> ControlError {

@@ -3,7 +3,8 @@ import WireJSON
 /// The whole world: `/reset` and `/state`.
 enum StateControl {
     static let handlers: [String: ControlHandler] = [
-        "resetWorld": reset, "listDifferences": { ControlReply.json($0.scheduler0.differences.json) }, "getState": get,
+        "resetWorld": reset, "listDifferences": { ControlResponse.json($0.scheduler0.differences.json) },
+        "getState": get,
         // The server reads a document beside the world; here one comes after the other.
         "setState": { request in
             let wall = request.engine.clock.wall
@@ -13,16 +14,16 @@ enum StateControl {
         },
     ]
 
-    private static func get(_ request: ControlRequest) throws -> Reply {
+    private static func get(_ request: ControlRequest) throws -> HTTPResponse {
         // Asked for one piece after the other, by one reader.
         nonisolated(unsafe) let stream = try StateStream(request.world)
-        return Reply(status: 200, headers: ControlReply.headers, body: .pieces { try stream.next() })
+        return HTTPResponse(status: 200, headers: ControlResponse.headers, body: .pieces { try stream.next() })
     }
 
     /// Back to the seed: tables and clock. Snapshots stay.
-    private static func reset(_ request: ControlRequest) throws -> Reply {
+    private static func reset(_ request: ControlRequest) throws -> HTTPResponse {
         try request.world.mustNotAdvance()
         try request.world.resow()
-        return ControlReply.done
+        return ControlResponse.done
     }
 }

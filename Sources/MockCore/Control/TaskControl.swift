@@ -12,14 +12,14 @@ enum TaskControl {
                 return try overview(request.scheduler0, db)
             }
         },
-        "moveTask": { request in try request.access { db in ControlReply.json(try move(request, db)) } },
+        "moveTask": { request in try request.access { db in ControlResponse.json(try move(request, db)) } },
     ]
 
-    private static func overview(_ api: Scheduler0, _ db: Database) throws -> Reply {
+    private static func overview(_ api: Scheduler0, _ db: Database) throws -> HTTPResponse {
         let tasks = try TaskQueue(api: api, db: db).newest()
         var overview = api.taskPace.json.objectValue ?? JSONObject()
         overview["tasks"] = .array(tasks.reversed())
-        return ControlReply.json(.object(overview))
+        return ControlResponse.json(.object(overview))
     }
 
     /// `{"state": 1}`, `{"state": 2}`, or `{"state": 3, "output": "…"}`.

@@ -21,7 +21,7 @@ enum TimelineControl {
         }
     }
 
-    private static func show(_ request: ControlRequest) throws -> Reply {
+    private static func show(_ request: ControlRequest) throws -> HTTPResponse {
         let now = request.engine.clock.latest, parameters = request.parameters
         let from = parameters.instant("from") ?? now - .days(1), to = parameters.instant("to") ?? now + .days(1)
         guard from < to else {
@@ -53,7 +53,7 @@ enum TimelineControl {
         }
         let changes = zones.sorted().map { shifts(of: $0, from: from, to: to) }
         let isTruncated = horizon != nil || changes.contains { $0.count > mostShifts }
-        return ControlReply.json([
+        return ControlResponse.json([
             "from": .string(from.rfc3339()), "to": .string(to.rfc3339()),
             "truncated": .bool(isTruncated), "lanes": .array(lanes), "idle": .array(idle(known, step)),
             "shifts": .array(changes.flatMap { $0.prefix(mostShifts) }),

@@ -10,7 +10,7 @@ public enum AdvanceStep: Sendable {
     /// The store has failed: step again after so long, in real time.
     case pause(Span)
     /// The target is reached, or cannot be.
-    case finished(Reply)
+    case finished(HTTPResponse)
 }
 
 /// `POST /__admin/clock/advance`.
@@ -30,11 +30,11 @@ extension World {
     }
 
     /// What an advance would run, as the jobs stand now; nothing moves.
-    func forecast(_ body: ControlValues) throws -> Reply {
+    func forecast(_ body: ControlValues) throws -> HTTPResponse {
         let target = try target(body)
         try checkExtent(until: target)
         let jobs = try engine.upcoming(until: target)
-        return ControlReply.json([
+        return ControlResponse.json([
             "from": .string(engine.clock.latest.rfc3339()), "to": .string(target.rfc3339()),
             "fired": .int(Int64(jobs.reduce(0) { $0 + $1.instants.count })),
             "jobs": .array(
@@ -108,7 +108,7 @@ extension World {
 
     /// Runs up to `atMost` events of the advance under way.
     public func stepAdvance(atMost: Int = 20_000) -> AdvanceStep {
-        guard let advance = engine.advance else { return .finished(ControlReply.done) }
+        guard let advance = engine.advance else { return .finished(ControlResponse.done) }
         let step: Engine.Step
         do {
             step = try engine.step(advance, atMost: atMost)
@@ -123,7 +123,7 @@ extension World {
                 ControlError(
                     status: 503, error: "the advance stopped at \(engine.clock.latest): database error (\(error))",
                     hint: "free disk space or unlock the database file, then advance again to continue"
-                ).reply)
+                ).response)
         }
         switch step {
         case .more: return .more
@@ -133,16 +133,16 @@ extension World {
     }
 
     /// Ends the advance under way at the instant it has reached. Deliveries on their way are settled as they complete.
-    public func endAdvance() -> Reply {
-        guard let advance = engine.advance else { return ControlReply.done }
+    public func endAdvance() -> HTTPResponse {
+        guard let advance = engine.advance else { return ControlResponse.done }
         do { try engine.store.access { db in try engine.saveClock(db) } } catch { engine.failures.append("\(error)") }
         return conclude(advance)
     }
 
-    private func conclude(_ advance: Advance) -> Reply {
+    private func conclude(_ advance: Advance) -> HTTPResponse {
         engine.advance = nil
         let progress = engine.progress
-        return ControlReply.json([
+        return ControlResponse.json([
             "from": .string(advance.from.rfc3339()), "to": .string(engine.clock.latest.rfc3339()),
             "fired": .int(Int64(progress.fired)), "succeeded": .int(Int64(progress.succeeded)),
             "failed": .int(Int64(progress.failed)), "stopped": .array(stoppedJobs()),

@@ -3,7 +3,7 @@ import OpenAPIContract
 import WireJSON
 
 /// Answers one control call. What the document asks of parameters and body is true already.
-typealias ControlHandler = @Sendable (ControlRequest) throws -> any Answering
+typealias ControlHandler = @Sendable (ControlRequest) throws -> any HandlerReturn
 
 /// The handlers of all operations that a world answers, by operationId. A new call is described in `control.json` and has
 /// its handler in the file of its subject; health and the list of worlds are the server's own (`MockServer/Edge/Admin`).
@@ -66,7 +66,7 @@ extension World {
     }
 
     /// Answers a call of the control API.
-    public func control(_ call: ControlCall, wall: Instant) -> Answer {
+    public func control(_ call: ControlCall, wall: Instant) -> HandlerResult {
         engine.clock.observe(wall)
         engine.catchUp()
         do {
@@ -86,7 +86,7 @@ extension World {
             // Whoever pastes the hint means this world.
             error.hint = error.hint.replacing("/__admin/", with: "\(basePath)/__admin/")
             if error.status == 500 { engine.failures.append(error.error) }
-            return .reply(error.reply)
+            return .response(error.response)
         }
     }
 }

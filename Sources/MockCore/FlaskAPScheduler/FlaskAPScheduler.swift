@@ -95,42 +95,42 @@ final class FlaskAPScheduler {
         return document
     }
 
-    typealias Handler = @Sendable (FlaskRequest) throws -> Reply
+    typealias Handler = @Sendable (FlaskRequest) throws -> HTTPResponse
 
     static let handlers: [String: Handler] = FlaskScheduler.handlers
         .merging(FlaskJobs.handlers) { first, _ in first }
 
     /// Answers a call whose path begins with `/scheduler`. What a handler throws undoes what it wrote.
-    func answer(_ call: HTTPRequest) -> Reply {
+    func answer(_ call: HTTPRequest) -> HTTPResponse {
         differences.beginRequest()
         return differences.mark(route(call))
     }
 
-    private func route(_ call: HTTPRequest) -> Reply {
+    private func route(_ call: HTTPRequest) -> HTTPResponse {
         do {
             let method = call.method == "HEAD" ? "GET" : call.method
             switch try Self.document.get().match(method: method, path: call.path) {
-            case .unknownPath: return FlaskProblem.unknownPath.reply
+            case .unknownPath: return FlaskProblem.unknownPath.response
             case .methodNotAllowed(let allowed): return Self.refuse(call, allowed: allowed)
             case .operation(let operation, let parameters):
                 let id = parameters["id"] ?? ""
                 // A slash in an id parts the path, escaped or not.
                 guard !id.contains("/"), let handler = Self.handlers[operation.id] else {
-                    return FlaskProblem.unknownPath.reply
+                    return FlaskProblem.unknownPath.response
                 }
                 guard login.isEmpty || FlaskLogin.matches(call.header("Authorization"), login) else {
                     throw FlaskProblem.accessDenied
                 }
-                var reply = try engine.store.access { db in
+                var response = try engine.store.access { db in
                     try engine.transaction(db) {
                         try handler(FlaskRequest(api: self, db: db, id: id, body: call.body))
                     }
                 }
-                reply.operation = operation
-                return reply
+                response.operation = operation
+                return response
             }
         } catch let problem as FlaskProblem {
-            return problem.reply
+            return problem.response
         } catch {
             engine.failures.append("\(error)")
             // The transaction was rolled back, so the scheduler's state in memory has to follow.
@@ -140,10 +140,11 @@ final class FlaskAPScheduler {
     }
 
     /// Every path also answers OPTIONS, and HEAD where it answers GET. Observed: flask-apscheduler 2.
-    private static func refuse(_ call: HTTPRequest, allowed: [String]) -> Reply {
+    private static func refuse(_ call: HTTPRequest, allowed: [String]) -> HTTPResponse {
         let methods = (allowed + (allowed.contains("GET") ? ["HEAD"] : []) + ["OPTIONS"]).sorted()
-        guard call.method == "OPTIONS" else { return FlaskProblem.wrongMethod(allowed: methods).reply }
-        return Reply(status: 200, headers: Reply.html + [("Allow", methods.joined(separator: ", "))], body: .empty)
+        guard call.method == "OPTIONS" else { return FlaskProblem.wrongMethod(allowed: methods).response }
+        return HTTPResponse(
+            status: 200, headers: HTTPResponse.html + [("Allow", methods.joined(separator: ", "))], body: .empty)
     }
 }
 
@@ -172,29 +173,30 @@ struct FlaskRequest {
     }
 }
 
-// MARK: Replies
+// MARK: Responses
 
-extension Reply {
+extension HTTPResponse {
     static let html: [(name: String, value: String)] = [("Content-Type", "text/html; charset=utf-8")]
 
-    static func flask(_ json: JSON, status: Int = 200) -> Reply {
-        Reply(status: status, headers: [("Content-Type", "application/json")], body: .text(PythonJSON.text(json)))
+    static func flask(_ json: JSON, status: Int = 200) -> HTTPResponse {
+        HTTPResponse(
+            status: status, headers: [("Content-Type", "application/json")], body: .text(PythonJSON.text(json)))
     }
 
     /// Done, nothing to say.
-    static let flaskDone = Reply(status: 204, headers: html, body: .empty)
+    static let flaskDone = HTTPResponse(status: 204, headers: html, body: .empty)
 
     /// A page as Flask's server writes them. Observed: flask-apscheduler 1.
     static func page(_ status: Int, _ title: String, headers: [(name: String, value: String)] = [], _ text: String)
-        -> Reply
+        -> HTTPResponse
     {
         let heading = status < 400 ? title : "\(status) \(title)"
         let body = "<!doctype html>\n<html lang=en>\n<title>\(heading)</title>\n<h1>\(title)</h1>\n<p>\(text)\n"
-        return Reply(status: status, headers: html + headers, body: .text(body))
+        return HTTPResponse(status: status, headers: html + headers, body: .text(body))
     }
 
     /// To the same path without its doubled slashes. Observed: flask-apscheduler 2.
-    public static func flaskRedirect(to url: String) -> Reply {
+    public static func flaskRedirect(to url: String) -> HTTPResponse {
         page(
             308, "Redirecting...", headers: [("Location", url)],
             "You should be redirected automatically to the target URL: <a href=\"\(url)\">\(url)</a>. "

@@ -15,7 +15,7 @@ struct FlaskJobChanges {
     }
 
     /// A new trigger stays also when the rest is refused; without one it is all or nothing.
-    func reply() throws -> Reply {
+    func response() throws -> HTTPResponse {
         var rest = body
         let jobStore = rest["jobstore"] ?? .null
         rest["jobstore"] = nil
@@ -29,7 +29,7 @@ struct FlaskJobChanges {
             job.trigger = JSON.object(trigger).text
             try request.set(nextRun: request.planner.firstRun(of: job), of: &job)
         }
-        do { try change(&job, rest) } catch let problem as FlaskProblem where trigger != nil { return problem.reply }
+        do { try change(&job, rest) } catch let problem as FlaskProblem where trigger != nil { return problem.response }
         return .flask(request.json(job))
     }
 

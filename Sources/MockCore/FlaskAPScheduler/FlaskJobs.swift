@@ -9,7 +9,7 @@ enum FlaskJobs {
     ]
 
     /// By next run, then id; those without one last. While the scheduler is stopped, in the order of their creation.
-    private static func list(_ request: FlaskRequest) throws -> Reply {
+    private static func list(_ request: FlaskRequest) throws -> HTTPResponse {
         var jobs = try request.planner.jobs()
         if request.api.state != .stopped {
             let order = jobs.map {
@@ -22,7 +22,7 @@ enum FlaskJobs {
         return .flask(.array(jobs.map(request.json)))
     }
 
-    private static func add(_ request: FlaskRequest) throws -> Reply {
+    private static func add(_ request: FlaskRequest) throws -> HTTPResponse {
         var job = try NewFlaskJob(request).job()
         if request.api.state == .stopped {
             // Nobody looks at its id or its job store before the scheduler starts.
@@ -33,23 +33,23 @@ enum FlaskJobs {
         return .flask(request.json(job))
     }
 
-    private static func update(_ request: FlaskRequest) throws -> Reply {
-        try FlaskJobChanges(request).reply()
+    private static func update(_ request: FlaskRequest) throws -> HTTPResponse {
+        try FlaskJobChanges(request).response()
     }
 
-    private static func delete(_ request: FlaskRequest) throws -> Reply {
+    private static func delete(_ request: FlaskRequest) throws -> HTTPResponse {
         try request.planner.remove(try request.job().number)
         return .flaskDone
     }
 
-    static func pause(_ request: FlaskRequest) throws -> Reply {
+    static func pause(_ request: FlaskRequest) throws -> HTTPResponse {
         var job = try request.job()
         try request.set(nextRun: nil, of: &job)
         return .flask(request.json(job))
     }
 
     /// Plans the job anew, also when it was not paused; without a run to come it is gone.
-    static func resume(_ request: FlaskRequest) throws -> Reply {
+    static func resume(_ request: FlaskRequest) throws -> HTTPResponse {
         var job = try request.job()
         guard let next = request.planner.firstRun(of: job) else {
             try request.planner.remove(job.number)
@@ -60,12 +60,12 @@ enum FlaskJobs {
     }
 
     /// Calls the function now, whatever the state of job and scheduler.
-    private static func run(_ request: FlaskRequest) throws -> Reply {
+    private static func run(_ request: FlaskRequest) throws -> HTTPResponse {
         let job = try request.job()
         let call = FunctionCall(
             function: job.function, jobID: job.id, args: PythonJSON.text(job.args), kwargs: PythonJSON.text(job.kwargs),
             at: request.now)
-        if let problem = try call.make(request.api, request.db).problem(of: job.function) { return problem.reply }
+        if let problem = try call.make(request.api, request.db).problem(of: job.function) { return problem.response }
         return .flask(request.json(job))
     }
 }

@@ -6,17 +6,17 @@ import WireJSON
 /// There is no 422 and hardly a 400: whatever the library does not expect is a 500. Observed: flask-apscheduler 2.
 struct FlaskProblem: Error {
     let words: String
-    let reply: Reply
+    let response: HTTPResponse
 
     private init(_ words: String, status: Int = 500, plainly: String? = nil) {
         self.init(words, plainly: plainly, .flask(["error_message": .string(words)], status: status))
     }
 
-    private init(_ words: String, plainly: String?, _ reply: Reply) {
+    private init(_ words: String, plainly: String?, _ response: HTTPResponse) {
         self.words = words
-        var reply = reply
-        reply.notes.hint = plainly ?? words
-        self.reply = reply
+        var response = response
+        response.notes.hint = plainly ?? words
+        self.response = response
     }
 }
 
@@ -49,7 +49,7 @@ extension FlaskProblem {
     private static let realm = "Authentication Required"
     static let accessDenied = FlaskProblem(
         "Access Denied", plainly: "send the login of --flask-auth with HTTP Basic authentication",
-        Reply(
+        HTTPResponse(
             status: 401,
             headers: [
                 ("Content-Type", "text/html; charset=utf-8"),

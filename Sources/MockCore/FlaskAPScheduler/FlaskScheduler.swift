@@ -7,14 +7,14 @@ enum FlaskScheduler {
         "resumeScheduler": { try change($0, to: .running) }, "startScheduler": start, "shutdownScheduler": shutdown,
     ]
 
-    private static func info(_ request: FlaskRequest) -> Reply {
+    private static func info(_ request: FlaskRequest) -> HTTPResponse {
         .flask([
             "allowed_hosts": ["*"], "current_host": "scheduler0-mock", "running": .bool(request.api.state != .stopped),
         ])
     }
 
     /// Pauses or resumes: what falls due meanwhile waits, and is late then.
-    private static func change(_ request: FlaskRequest, to state: FlaskAPScheduler.State) throws -> Reply {
+    private static func change(_ request: FlaskRequest, to state: FlaskAPScheduler.State) throws -> HTTPResponse {
         guard request.api.state != .stopped else { throw FlaskProblem.notRunning(status: 500) }
         guard request.api.state != state else { return .flaskDone }
         try request.api.enter(state, request.db)
@@ -23,13 +23,13 @@ enum FlaskScheduler {
     }
 
     /// Takes the jobs that were added meanwhile, up to the first that cannot be; then the scheduler stays as it is.
-    private static func start(_ request: FlaskRequest) throws -> Reply {
+    private static func start(_ request: FlaskRequest) throws -> HTTPResponse {
         guard request.api.state == .stopped else { throw FlaskProblem.alreadyRunning }
         for var job in try request.planner.jobs() {
             let conflict = FlaskProblem.pendingJobExists(job.id)
-            guard job.state != .taken else { return conflict.reply }
+            guard job.state != .taken else { return conflict.response }
             do { try request.planner.take(&job, conflict: conflict) } catch let problem as FlaskProblem {
-                return problem.reply
+                return problem.response
             }
         }
         try request.api.enter(.running, request.db)
@@ -38,7 +38,7 @@ enum FlaskScheduler {
     }
 
     /// Forgets all jobs. The body is read leniently: `wait` matters only to who waits in real time.
-    private static func shutdown(_ request: FlaskRequest) throws -> Reply {
+    private static func shutdown(_ request: FlaskRequest) throws -> HTTPResponse {
         let body = PythonJSON.read(request.body) ?? .null
         if body.isTruthy, body.objectValue == nil { throw FlaskProblem.shutdownBody(type: body.pythonType) }
         guard request.api.state != .stopped else { throw FlaskProblem.notRunning(status: 400) }

@@ -39,12 +39,12 @@ enum GateFault: RequestFaultEffect, Hashable {
         return leader.split(separator: "/", maxSplits: 1).last.map { $0.drop { $0 == "/" } }.map(String.init)
     }
 
-    func canMeet(_ route: Route) -> Bool { reply(to: route, HTTPRequest(method: "GET", path: ""), number: 1) != nil }
+    func canMeet(_ route: Route) -> Bool { response(to: route, HTTPRequest(method: "GET", path: ""), number: 1) != nil }
 
-    /// The answer that pre-empts the handler; nil when the request goes through. `number` counts these answers from 1.
-    func reply(to route: Route, _ call: HTTPRequest, number: Int64) -> Reply? {
+    /// The response that pre-empts the handler; nil when the request goes through. `number` counts these answers from 1.
+    func response(to route: Route, _ call: HTTPRequest, number: Int64) -> HTTPResponse? {
         if self == .keyRevoked { return route.isOpen ? nil : .failure("credential expired", status: 401) }
-        if route.bypassesLeaderCheck { return route.writes ? replyOfClusterNode(route) : nil }
+        if route.bypassesLeaderCheck { return route.writes ? responseOfClusterNode(route) : nil }
         if self == .starting { return Self.unavailable("peer cannot accept requests") }
         guard route.writes else { return nil }
         let notReady = "node is the leader but cannot accept requests yet"
@@ -59,7 +59,7 @@ enum GateFault: RequestFaultEffect, Hashable {
     }
 
     /// Calls that change the cluster are not redirected. Observed: server-behaviour 11.2.
-    private func replyOfClusterNode(_ route: Route) -> Reply? {
+    private func responseOfClusterNode(_ route: Route) -> HTTPResponse? {
         switch self {
         case .keyRevoked, .starting, .leaderNotReady: return nil
         case .writeFailure, .leaderChange: return Self.notLeader
@@ -75,29 +75,29 @@ enum GateFault: RequestFaultEffect, Hashable {
         "transferLeadership": ("transfer leadership", 403),
     ]
 
-    fileprivate static let notLeader = Reply.failure("server not raft leader", status: 500)
+    fileprivate static let notLeader = HTTPResponse.failure("server not raft leader", status: 500)
 
-    private static func noService(_ why: String) -> Reply { unavailable("service is unavailable - \(why)") }
+    private static func noService(_ why: String) -> HTTPResponse { unavailable("service is unavailable - \(why)") }
 
-    private static func unavailable(_ words: String) -> Reply { .failure(.string(words), status: 503) }
+    private static func unavailable(_ words: String) -> HTTPResponse { .failure(.string(words), status: 503) }
 
     /// The query is dropped. Callers that are peers get a bare 301, others a 302 with an empty envelope.
-    private static func redirect(to leader: String, _ call: HTTPRequest) -> Reply {
+    private static func redirect(to leader: String, _ call: HTTPRequest) -> HTTPResponse {
         let location = (name: "Location", value: leader + call.path)
-        if call.header("X-Peer") != nil { return Reply(status: 301, headers: [location], body: .empty) }
+        if call.header("X-Peer") != nil { return HTTPResponse(status: 301, headers: [location], body: .empty) }
         return .failure(.null, status: 302, headers: [location])
     }
 }
 
 extension Scheduler0 {
     /// What a fault answers in place of the handler; nil when the request goes through.
-    func gate(_ route: Route, _ call: HTTPRequest) -> Reply? {
+    func gate(_ route: Route, _ call: HTTPRequest) -> HTTPResponse? {
         let met = engine.meet(GateFault.self, call.faultSubject(route.operation)) {
-            $0.reply(to: route, call, number: 1) != nil
+            $0.response(to: route, call, number: 1) != nil
         }
-        guard let met, let reply = met.effect.reply(to: route, call, number: met.number) else { return nil }
+        guard let met, let response = met.effect.response(to: route, call, number: met.number) else { return nil }
         // The redirect's handler goes on all the same. Observed: server-behaviour 2.6, row 4f.
-        guard reply.status == 302, quirks.contains(.followersAnswerTwice) else { return reply }
-        return reply.followed(by: GateFault.notLeader)
+        guard response.status == 302, quirks.contains(.followersAnswerTwice) else { return response }
+        return response.followed(by: GateFault.notLeader)
     }
 }

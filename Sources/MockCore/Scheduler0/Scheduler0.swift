@@ -11,7 +11,7 @@ final class Scheduler0 {
     let differences = Differences()
     /// Advice for the log; the server says each once.
     var hints: [String] = []
-    /// Members of the answer under way that do not depend on how it ends: the headers of the quotas.
+    /// Members of the response under way that do not depend on how it ends: the headers of the quotas.
     var headers: [(name: String, value: String)] = []
     let identifiers: Identifiers
     private(set) var timetables: TimetableCache

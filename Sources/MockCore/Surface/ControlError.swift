@@ -46,24 +46,24 @@ public struct ControlError: Error, Hashable, Sendable {
         ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
     }
 
-    public var reply: Reply {
+    public var response: HTTPResponse {
         let allow = (name: "Allow", value: allowed.joined(separator: ", "))
-        var reply = Reply(
-            status: status, headers: ControlReply.headers + (allowed.isEmpty ? [] : [allow]),
+        var response = HTTPResponse(
+            status: status, headers: ControlResponse.headers + (allowed.isEmpty ? [] : [allow]),
             body: .json(["error": .string(error), "hint": .string(hint)]))
-        // Scripts throw the answer away, and wait for what they never asked for.
-        if status < 500 { reply.notes.hint = "\(error); \(hint)" }
-        return reply
+        // Scripts throw the response away, and wait for what they never asked for.
+        if status < 500 { response.notes.hint = "\(error); \(hint)" }
+        return response
     }
 }
 
-/// Answers of the control API are bare JSON, without the envelope of the API under test.
-public enum ControlReply {
+/// Responses of the control API are bare JSON, without the envelope of the API under test.
+public enum ControlResponse {
     static let headers: [(name: String, value: String)] = [("Content-Type", "application/json")]
 
-    public static func json(_ json: JSON, status: Int = 200) -> Reply {
-        Reply(status: status, headers: headers, body: .json(json))
+    public static func json(_ json: JSON, status: Int = 200) -> HTTPResponse {
+        HTTPResponse(status: status, headers: headers, body: .json(json))
     }
 
-    public static let done = Reply(status: 204, headers: [], body: .empty)
+    public static let done = HTTPResponse(status: 204, headers: [], body: .empty)
 }

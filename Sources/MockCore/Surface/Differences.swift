@@ -14,13 +14,13 @@ public struct Difference: Hashable, Sendable {
 
 /// The differences of a world, told and counted by themselves: a rule only says when one would matter.
 public final class Differences {
-    /// When a difference is one, seen from the answer that was given in the end.
+    /// When a difference is one, seen from the response that was given in the end.
     enum Condition: Hashable {
         /// The real server answers this status.
         case status(Int)
         /// It takes the request as well, and makes something else of it.
         case taken
-        /// Something stays behind there, whatever the answer.
+        /// Something stays behind there, whatever the response.
         case always
 
         func holds(_ status: Int) -> Bool {
@@ -70,7 +70,7 @@ public final class Differences {
 
     func forgetRequest() { pending = nil }
 
-    /// Those that the answer makes true, each name once.
+    /// Those that the response makes true, each name once.
     func endRequest(status: Int) -> [Difference] {
         guard let met = pending else { return [] }
         pending = nil
@@ -147,13 +147,13 @@ extension Differences {
         return false
     }
 
-    /// The answer with what its request has met.
-    func mark(_ reply: Reply) -> Reply {
-        var reply = reply
-        reply.differences = endRequest(status: reply.status)
-        if !reply.differences.isEmpty {
-            reply.headers.append(("X-Mock-Differs", reply.differences.map(\.name).joined(separator: ", ")))
+    /// The response with what its request has met.
+    func mark(_ response: HTTPResponse) -> HTTPResponse {
+        var response = response
+        response.differences = endRequest(status: response.status)
+        if !response.differences.isEmpty {
+            response.headers.append(("X-Mock-Differs", response.differences.map(\.name).joined(separator: ", ")))
         }
-        return reply
+        return response
     }
 }

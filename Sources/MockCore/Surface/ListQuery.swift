@@ -18,8 +18,8 @@ public struct ListQuery: Sendable {
     }
 
     /// The list, once enough rows match; else the rows there are, as soon as the time is over.
-    public func answer(total: Int, _ list: JSON) -> Answer {
-        guard total < atLeast else { return .reply(ControlReply.json(list)) }
-        return .wait(Wait(bound: within, meanwhile: ControlReply.json(list, status: 408)))
+    public func answer(total: Int, _ list: JSON) -> HandlerResult {
+        guard total < atLeast else { return .response(ControlResponse.json(list)) }
+        return .wait(Wait(bound: within, meanwhile: ControlResponse.json(list, status: 408)))
     }
 }

@@ -1,6 +1,6 @@
 public import CivilTime
 
-/// How an answer leaves. Everything but `whole` is what can go wrong on a wire, on demand; the socket does it for real.
+/// How a response leaves. Everything but `whole` is what can go wrong on a wire, on demand; the socket does it for real.
 public enum Manner: Hashable, Sendable {
     case whole
     /// The body comes in pieces of so many bytes, with a pause before each.
@@ -14,10 +14,10 @@ public enum Manner: Hashable, Sendable {
     case reset
     /// Nothing comes, for as long as the client stays.
     case stall
-    /// The answer is whole and the connection stays open; when the client uses it again, it closes without an answer.
+    /// The response is whole and the connection stays open; when the client uses it again, it closes without a response.
     case closedWhenReused
 
-    /// Whether a client sees the status of the answer.
+    /// Whether a client sees the status of the response.
     public var hasStatus: Bool {
         switch self {
         case .whole, .drip, .cut, .closedWhenReused: true

@@ -82,7 +82,7 @@ public enum Quirk: Int, CaseIterable, Sendable {
     case unknownNodesRemoved
     case followersAnswerTwice
 
-    // The form of answers
+    // The form of responses
     case errorObjects
     case doubleBody
     case zeroDates

@@ -48,7 +48,7 @@ public struct WorldOptions: Sendable {
     package var forwardTo: String?
     /// The most events one advance of the clock may run.
     public var maxEvents = 10_000_000
-    /// Answers 500 in place of an answer that breaks the document.
+    /// Answers 500 in place of a response that breaks the document.
     public var strictContract = false
     public var clock = ClockSetting.real
     public var deliveries = Deliveries.live

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// The faults of what an API does behind its answers: models, tasks, runs, webhooks.
+/// The faults of what an API does behind its responses: models, tasks, runs, webhooks.
 extension FaultEntry {
     static let ai: [FaultEntry] = [
         FaultEntry(

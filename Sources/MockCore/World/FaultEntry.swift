@@ -65,9 +65,9 @@ extension FaultEntry {
             "slow", .answer, ["delay": "PT1S", "jitter": nil],
             sees: "The normal response after `delay` in real time, plus a random part of `jitter`."
         ) { values in
-            FaultOnTheWay { reply, chance in
+            FaultOnTheWay { response, chance in
                 let jitter = Double(values.span("jitter")?.milliseconds ?? 0) * chance
-                reply.delay = reply.delay + (values.span("delay") ?? .zero) + .milliseconds(Int64(jitter))
+                response.delay = response.delay + (values.span("delay") ?? .zero) + .milliseconds(Int64(jitter))
             }
         },
         FaultEntry(
@@ -76,7 +76,7 @@ extension FaultEntry {
             there: "possible behind a gateway"
         ) { _ in
             FaultInstead { _ in
-                Reply(
+                HTTPResponse(
                     status: 502, headers: [("Content-Type", "text/html")],
                     body: .text(
                         "<html><head><title>502 Bad Gateway</title></head><body>502 Bad Gateway</body></html>\n"))
@@ -92,13 +92,13 @@ extension FaultEntry {
     private static func instead(_ values: ControlValues) -> any FaultEffect {
         FaultInstead { refuse in
             let status = Int(values.number("status") ?? 503)
-            var reply = refuse("status \(status), injected by a fault", status)
+            var response = refuse("status \(status), injected by a fault", status)
             if let body = values.json["body"], !body.isNull {
-                reply.body = body.stringValue.map { .text($0) } ?? .json(body)
+                response.body = body.stringValue.map { .text($0) } ?? .json(body)
             }
-            if [204, 205, 304].contains(status) { reply.body = .empty }
-            if let seconds = values.number("retryAfter") { reply.headers.append(("Retry-After", String(seconds))) }
-            return reply
+            if [204, 205, 304].contains(status) { response.body = .empty }
+            if let seconds = values.number("retryAfter") { response.headers.append(("Retry-After", String(seconds))) }
+            return response
         }
     }
 

@@ -52,13 +52,13 @@ struct Sinks {
     // MARK: Receiving
 
     /// Keeps the request; answers the next scripted status (the last one repeats) and when.
-    func receive(_ name: String, _ call: HTTPRequest) throws -> SinkAnswer {
+    func receive(_ name: String, _ call: HTTPRequest) throws -> SinkResponse {
         try world.engine.store.access { db in
             try db.transaction {
                 try keep(name, call, db)
                 let (status, delay) = try nextAnswer(name, db)
-                return SinkAnswer(
-                    reply: ControlReply.json(["received": true], status: Int(status)), delay: delay,
+                return SinkResponse(
+                    response: ControlResponse.json(["received": true], status: Int(status)), delay: delay,
                     takesRealTime: !world.engine.clock.isFrozen)
             }
         }
@@ -106,9 +106,9 @@ struct Sinks {
 }
 
 /// What a sink answers, and when.
-public struct SinkAnswer: Sendable {
-    public let reply: Reply
-    /// How long the answer is held back.
+public struct SinkResponse: Sendable {
+    public let response: HTTPResponse
+    /// How long the response is held back.
     public let delay: Span
     /// With a frozen clock nobody waits for it.
     public let takesRealTime: Bool
@@ -116,7 +116,7 @@ public struct SinkAnswer: Sendable {
 
 extension World {
     /// A request to `/__sink/<name>`.
-    public func receive(sink name: String, call: HTTPRequest, wall: Instant) -> SinkAnswer {
+    public func receive(sink name: String, call: HTTPRequest, wall: Instant) -> SinkResponse {
         engine.clock.observe(wall)
         do {
             try loadAwaitedSeed()
@@ -124,12 +124,12 @@ extension World {
         } catch {
             sinkExtent = nil
             engine.failures.append("\(error)")
-            return SinkAnswer(reply: ControlError.ours(error).reply, delay: .zero, takesRealTime: false)
+            return SinkResponse(response: ControlError.ours(error).response, delay: .zero, takesRealTime: false)
         }
     }
 
     /// Hands a webhook to a sink of this world, as if it had come over the wire; nil when it goes elsewhere.
-    public func handToSink(_ delivery: Delivery, wall: Instant) -> SinkAnswer? {
+    public func handToSink(_ delivery: Delivery, wall: Instant) -> SinkResponse? {
         let sinks = baseURL + "/__sink/"
         guard delivery.url.hasPrefix(sinks) else { return nil }
         let name = String(delivery.url.dropFirst(sinks.count).prefix { $0 != "/" })

@@ -69,14 +69,14 @@ extension World {
     }
 
     /// Puts a state in place of all the world holds.
-    public func take(_ state: LoadedState, wall: Instant) throws(ControlError) -> Reply {
+    public func take(_ state: LoadedState, wall: Instant) throws(ControlError) -> HTTPResponse {
         engine.clock.observe(wall)
         try mustNotAdvance()
         do { try replaceContents(with: state.world.engine.store) } catch { throw .ours(error) }
         scheduler0.differences.add(state.world.scheduler0.differences.entries)
         scheduler0.hints += state.world.scheduler0.hints
         engine.catchUp()
-        return ControlReply.done
+        return ControlResponse.done
     }
 
     /// When the store fails, everything is as before.

@@ -147,11 +147,11 @@ public final class World {
     }
 
     /// The call of a webhook was made.
-    public func finish(_ webhook: PendingWebhook, _ result: WebhookResult, wall: Instant) -> Reply {
+    public func finish(_ webhook: PendingWebhook, _ result: WebhookResult, wall: Instant) -> HTTPResponse {
         engine.clock.observe(wall)
         do { return try webhook.finish(engine, result) } catch {
             engine.failures.append("\(error)")
-            return ControlError.ours(error).reply
+            return ControlError.ours(error).response
         }
     }
 

@@ -64,7 +64,7 @@ package final class Database {
         return statement
     }
 
-    /// Runs statements whose answers do not matter, one after the other.
+    /// Runs statements whose responses do not matter, one after the other.
     package func script(_ sql: String) throws {
         let code = sqlite3_exec(connection, sql, nil, nil, nil)
         guard code == SQLITE_OK else { throw failure(code, sql) }

@@ -10,25 +10,25 @@ struct TestControl {
     let worlds: Worlds
     let name: WorldName
 
-    func respond(to call: ControlCall) async throws(ControlError) -> Reply {
+    func respond(to call: ControlCall) async throws(ControlError) -> HTTPResponse {
         switch call.operation.id {
         case "beginTest": return try await begin(call.body)
         case "startReport":
             worlds.statistics.startAudit(with: try Audit.emptyReport())
-            return ControlReply.done
+            return ControlResponse.done
         case "getReport": return try Self.report(worlds.statistics.audit, hint: "PUT /__admin/report starts one")
         case "getTestReport":
-            guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).reply }
+            guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
             return try Self.report(world.audit.own, hint: "PUT /__admin/test with \"report\": true starts one")
         default: return await end(keepingWorld: call.parameters.flag("keep"))
         }
     }
 
-    private func begin(_ body: ControlValues) async throws(ControlError) -> Reply {
+    private func begin(_ body: ControlValues) async throws(ControlError) -> HTTPResponse {
         worlds.reopen(name)
         let actor: WorldActor
         do { actor = try await worlds.open(name, awaitsSeed: true) } catch {
-            return error.adminReply
+            return error.adminResponse
         }
         actor.audit.beginTest(named: body.text("name"), isCounted: body.flag("counted"))
         if body.flag("report") { actor.audit.own.start(with: try Audit.emptyReport()) }
@@ -41,27 +41,27 @@ struct TestControl {
                 document.call(clock == nil ? "GET" : "PUT", "/clock", validBody: clock),
                 document.call("GET", "/login", validBody: nil),
             ]
-        let setUp: @Sendable () async -> Reply = {
-            let reply = await actor.control(untilError: calls)
-            guard reply.status < 400, case .json(let login) = reply.body else { return reply }
-            return ControlReply.json(["login": login, "settings": chosen])
+        let setUp: @Sendable () async -> HTTPResponse = {
+            let response = await actor.control(untilError: calls)
+            guard response.status < 400, case .json(let login) = response.body else { return response }
+            return ControlResponse.json(["login": login, "settings": chosen])
         }
         if worlds.plantsQuickly, await actor.isNew { return await setUp() }
         return await LongWork.run(setUp)
     }
 
-    private func end(keepingWorld: Bool) async -> Reply {
-        guard keepingWorld || name != .default else { return AdminProblem.defaultWorld.reply }
-        guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).reply }
+    private func end(keepingWorld: Bool) async -> HTTPResponse {
+        guard keepingWorld || name != .default else { return AdminProblem.defaultWorld.response }
+        guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
         if !keepingWorld { await worlds.close(name) }
-        return world.audit.own.report.map { ControlReply.json(JSONReport($0).partial) } ?? ControlReply.done
+        return world.audit.own.report.map { ControlResponse.json(JSONReport($0).partial) } ?? ControlResponse.done
     }
 
-    private static func report(_ audit: Audit, hint: String) throws(ControlError) -> Reply {
+    private static func report(_ audit: Audit, hint: String) throws(ControlError) -> HTTPResponse {
         guard let report = audit.report else {
             throw ControlError(status: 409, error: "no report has been started", hint: hint)
         }
-        return ControlReply.json(JSONReport(report).partial)
+        return ControlResponse.json(JSONReport(report).partial)
     }
 }
 
@@ -69,9 +69,9 @@ extension WorldActor {
     fileprivate var isNew: Bool { world.awaitsSeed }
 
     /// The response to the first call that fails, or else to the last.
-    fileprivate func control(untilError calls: [ControlCall]) async -> Reply {
-        var reply = ControlReply.done
-        for call in calls where reply.status < 400 { reply = await control(call) }
-        return reply
+    fileprivate func control(untilError calls: [ControlCall]) async -> HTTPResponse {
+        var response = ControlResponse.done
+        for call in calls where response.status < 400 { response = await control(call) }
+        return response
     }
 }

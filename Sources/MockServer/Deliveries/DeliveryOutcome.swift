@@ -37,14 +37,15 @@ struct Delivered: Sendable {
 
 extension Delivered {
     /// What came of it at a built-in sink, once its delay is over.
-    init(_ handed: SinkAnswer) async {
+    init(_ handed: SinkResponse) async {
         do {
             let delay = min(handed.delay, Delivery.timeLimit)
             if handed.takesRealTime, delay > .zero { try await Task.sleep(for: delay.duration) }
-            let reply = handed.reply
+            let response = handed.response
             self =
                 handed.delay < Delivery.timeLimit
-                ? Delivered(outcome: .answered(status: reply.status), headers: reply.headers, body: reply.bodyBytes())
+                ? Delivered(
+                    outcome: .answered(status: response.status), headers: response.headers, body: response.bodyBytes())
                 : Delivered(outcome: .timedOut)
         } catch {
             self.init(outcome: .cancelled)

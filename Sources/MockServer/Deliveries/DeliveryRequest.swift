@@ -20,10 +20,10 @@ struct DeliveryRequest: Sendable {
     var headers: [(name: String, value: String)]
     var body: [UInt8]
 
-    /// The request to make after an answer with `status`; nil when that answer is the last.
+    /// The request to make after a response with `status`; nil when that answer is the last.
     ///
     /// 307 and 308 repeat the request; 301, 302 and 303 turn it into a GET without a body (a HEAD stays one). Headers
-    /// that carry a secret do not follow to another host. A redirect that names no place is an answer like any other.
+    /// that carry a secret do not follow to another host. A redirect that names no place is a response like any other.
     func following(status: Int, location: String?) throws(RequestError) -> DeliveryRequest? {
         guard [301, 302, 303, 307, 308].contains(status), let location, !location.isEmpty else { return nil }
         let resolved = URLParts(url).resolving(location)

@@ -42,7 +42,7 @@ struct HTTPDeliveryClient: DeliveryClient {
         return (try? coding?.decode(answer.body, limitBytes: bodyLimitBytes)) ?? answer.body
     }
 
-    /// The last answer.
+    /// The last response.
     private func follow(_ first: DeliveryRequest) async throws -> HTTPClient.Answer {
         let clock = WallClock()
         var request = first

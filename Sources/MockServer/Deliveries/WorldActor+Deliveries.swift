@@ -76,7 +76,7 @@ extension WorldActor {
     }
 
     /// Sends a webhook of the log once more, and answers its new row.
-    func sendAgain(_ call: ControlCall) async -> Reply {
+    func sendAgain(_ call: ControlCall) async -> HTTPResponse {
         let generation = world.generation
         let id = call.parameters.number("id") ?? 0
         guard let row = sent.find(id) else {
@@ -84,7 +84,7 @@ extension WorldActor {
                 status: 404, error: "delivery \(id) does not exist",
                 hint: "old entries are evicted; GET /__admin/deliveries lists those remaining"
             )
-            .reply
+            .response
         }
         let delivery = world.again(row.delivery), start = clock.uptime
         let delivered: Delivered
@@ -93,9 +93,9 @@ extension WorldActor {
         } else {
             delivered = await deliver(delivery)
         }
-        guard world.generation == generation else { return ControlError.superseded.reply }
+        guard world.generation == generation else { return ControlError.superseded.response }
         let new = note(delivery, delivered, took: clock.uptime - start)
         worldChanged()
-        return ControlReply.json(sent.find(new).map { .object($0.summary) } ?? .null)
+        return ControlResponse.json(sent.find(new).map { .object($0.summary) } ?? .null)
     }
 }

@@ -12,37 +12,37 @@ struct Admin: Sendable {
 
     /// Answers a call whose path is what follows `/__admin`; nil when there is no control API. A call that is wrong makes
     /// no world.
-    func answer(_ call: HTTPRequest, world name: WorldName) async -> Reply? {
+    func answer(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse? {
         if case .nobody = access { return nil }
         if let problem = pages.problem(host: call.header("Host"), origin: call.header("Origin")) {
-            return problem.reply
+            return problem.response
         }
-        if let problem = access.problem(authorization: call.header("Authorization")) { return problem.reply }
+        if let problem = access.problem(authorization: call.header("Authorization")) { return problem.response }
         do throws(ControlError) {
             let document = try ControlDocument.builtIn
             let read = try document.read(call)
             if read.operation.id == "listenToEvents" { return await listen(read, call, world: name) }
-            let reply = try await answer(read, world: name)
-            return ContractCheck(document.contract, isStrict: false)(reply, to: call, for: read.operation)
+            let response = try await answer(read, world: name)
+            return ContractCheck(document.contract, isStrict: false)(response, to: call, for: read.operation)
         } catch {
-            return error.reply
+            return error.response
         }
     }
 
     /// Browsers and their like say in a header where they go on.
-    private func listen(_ read: ControlCall, _ call: HTTPRequest, world name: WorldName) async -> Reply {
+    private func listen(_ read: ControlCall, _ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
         let since = read.parameters.number("since") ?? call.header("Last-Event-ID").flatMap { Int64($0) }
         do { return try await worlds.open(name).listen(since: since).response } catch {
-            return error.adminReply
+            return error.adminResponse
         }
     }
 
-    private func answer(_ call: ControlCall, world name: WorldName) async throws(ControlError) -> Reply {
+    private func answer(_ call: ControlCall, world name: WorldName) async throws(ControlError) -> HTTPResponse {
         switch call.operation.id {
         case "getHealth": return health
         case "getControlDocument":
             let text = String(decoding: try ControlDocument.builtIn.bytes, as: UTF8.self)
-            return Reply(status: 200, headers: [("Content-Type", "application/json")], body: .text(text))
+            return HTTPResponse(status: 200, headers: [("Content-Type", "application/json")], body: .text(text))
         case let id where TestControl.operations.contains(id):
             return try await TestControl(worlds: worlds, name: name).respond(to: call)
         case "listWorlds": return list
@@ -54,27 +54,27 @@ struct Admin: Sendable {
                     call.operation.id == "resetWorld" && worlds.plantsQuickly && world.lane.withLock { $0 == nil }
                 if isQuick { return await world.control(call) }
                 return await LongWork.run { await world.control(call) }
-            } catch { return error.adminReply }
+            } catch { return error.adminResponse }
         }
     }
 
-    private var health: Reply {
-        ControlReply.json([
+    private var health: HTTPResponse {
+        ControlResponse.json([
             "status": "ok", "version": .string(mockServerVersion),
             "uptimeSeconds": .int(clock.uptime.components.seconds),
         ])
     }
 
-    private var list: Reply {
+    private var list: HTTPResponse {
         let worlds = worlds.names.map { ["name": .string($0.text), "basePath": .string($0.basePath)] as JSON }
-        return ControlReply.json(["worlds": .array(worlds)])
+        return ControlResponse.json(["worlds": .array(worlds)])
     }
 
-    private func drop(_ text: String) async -> Reply {
+    private func drop(_ text: String) async -> HTTPResponse {
         let name = WorldName(text)
-        if name == .default { return AdminProblem.defaultWorld.reply }
-        guard let name else { return AdminProblem.badWorldName(text).reply }
-        guard await worlds.drop(name) else { return AdminProblem.unknownWorld(text).reply }
-        return ControlReply.done
+        if name == .default { return AdminProblem.defaultWorld.response }
+        guard let name else { return AdminProblem.badWorldName(text).response }
+        guard await worlds.drop(name) else { return AdminProblem.unknownWorld(text).response }
+        return ControlResponse.done
     }
 }

@@ -14,9 +14,9 @@ enum AdminProblem {
     case stopping
     case dropped
 
-    var reply: Reply {
+    var response: HTTPResponse {
         let body: JSON = ["error": .string(words.error), "hint": .string(words.hint)]
-        return Reply(
+        return HTTPResponse(
             status: status, headers: [("Content-Type", "application/json")] + extraHeaders, body: .json(body))
     }
 

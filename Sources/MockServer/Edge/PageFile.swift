@@ -8,8 +8,8 @@ enum PageFile: String, CaseIterable {
     case script = "page.js"
     case style = "style.css"
 
-    var response: Reply {
-        Reply(
+    var response: HTTPResponse {
+        HTTPResponse(
             status: 200,
             headers: [
                 ("Content-Type", type), ("Content-Security-Policy", Self.policy),

@@ -11,8 +11,8 @@ struct EventStream: Sendable {
     /// A client that hears nothing for longer may take the connection for dead; so may a network in between.
     private static let longestSilence = Duration.seconds(10)
 
-    var response: Reply {
-        Reply(
+    var response: HTTPResponse {
+        HTTPResponse(
             status: 200,
             headers: [
                 ("Content-Type", "text/event-stream"),

@@ -19,7 +19,7 @@ extension WorldActor {
         return EventStream(feed: events, since: since)
     }
 
-    /// To be called after whatever may have changed the world: tells what is no answer to a call, a job that has run say.
+    /// To be called after whatever may have changed the world: tells what is no response to a call, a job that has run say.
     func tellChanges() {
         guard events.isHeard else { return }
         if let progress = world.advanceProgress {
@@ -36,11 +36,11 @@ extension WorldActor {
 
     /// A call of an API was answered. Whatever it wrote may have changed jobs: their data, or with their project that they
     /// are there.
-    func tell(of call: HTTPRequest, _ reply: Reply) {
-        if reply.notes.fault != nil { events.tell("fault", [:]) }
-        guard call.method != "GET", reply.status < 400 else { return }
+    func tell(of call: HTTPRequest, _ response: HTTPResponse) {
+        if response.notes.fault != nil { events.tell("fault", [:]) }
+        guard call.method != "GET", response.status < 400 else { return }
         events.tell("job", [:])
-        if reply.status == 202 { events.tell("task", [:]) }
+        if response.status == 202 { events.tell("task", [:]) }
     }
 
     /// A control call was carried out.

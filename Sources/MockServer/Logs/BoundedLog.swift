@@ -11,7 +11,7 @@ protocol LogRow: Sendable {
 
 /// The newest requests, or webhooks, of one world, in memory. The oldest are evicted; ids rise and are never used twice.
 ///
-/// A row is written from wherever an answer is ready, without a turn of the world's actor.
+/// A row is written from wherever a response is ready, without a turn of the world's actor.
 final class BoundedLog<Row: LogRow>: Clearable {
     static var mostBytes: Int { 32 << 20 }
 

@@ -4,7 +4,7 @@ import MockCore
 import OpenAPIContract
 import WireJSON
 
-/// A request to the API and its answer.
+/// A request to the API and its response.
 struct RequestRow: LogRow {
     var id: Int64 = 0
     /// Without the world, as the API sees it.
@@ -16,21 +16,21 @@ struct RequestRow: LogRow {
     let operation: String?
     let notes: Notes
     let differences: [Difference]
-    /// Where the answer breaks the document.
+    /// Where the response breaks the document.
     let violations: [Violation]
     let took: Duration
 
-    /// `reply` has been encoded.
-    init(_ call: HTTPRequest, _ reply: Reply, took: Duration) {
+    /// `response` has been encoded.
+    init(_ call: HTTPRequest, _ response: HTTPResponse, took: Duration) {
         self.call = call
-        answerHeaders = reply.headers
-        if case .bytes(let bytes) = reply.encoded { answerBody = bytes } else { answerBody = [] }
-        let isCutWhole = if case .cut = reply.manner { answerBody.isEmpty } else { false }
-        status = reply.manner.hasStatus && !isCutWhole ? reply.status : 0
-        operation = reply.operationID
-        notes = reply.notes
-        differences = reply.differences
-        violations = reply.violations
+        answerHeaders = response.headers
+        if case .bytes(let bytes) = response.encoded { answerBody = bytes } else { answerBody = [] }
+        let isCutWhole = if case .cut = response.manner { answerBody.isEmpty } else { false }
+        status = response.manner.hasStatus && !isCutWhole ? response.status : 0
+        operation = response.operationID
+        notes = response.notes
+        differences = response.differences
+        violations = response.violations
         self.took = took
     }
 
@@ -96,7 +96,7 @@ extension Difference {
 
 extension Violation {
     fileprivate var note: JSON {
-        let isInAnswer =
+        let isInResponse =
             switch location {
             case .status, .responseBody, .responseHeader: true
             case .value, .requestBody, .pathParameter, .queryParameter, .requestHeader, .cookie: false
@@ -104,7 +104,7 @@ extension Violation {
         let isBody = location == .requestBody || location == .responseBody
         let sentence = "expected \(expected), found \(SecretMask.shown(found: found, at: pointer))"
         return [
-            "in": isInAnswer ? "answer" : "request", "pointer": .string(pointer),
+            "in": isInResponse ? "answer" : "request", "pointer": .string(pointer),
             "sentence": .string(isBody ? sentence : "\(location): \(sentence)"),
         ]
     }

@@ -7,7 +7,7 @@ import WireJSON
 /// What happened in a world: the calls of the control API that no world has to be asked for.
 extension WorldActor {
     /// nil for all other calls.
-    func recorded(_ call: ControlCall) -> Answer? {
+    func recorded(_ call: ControlCall) -> HandlerResult? {
         let document = world.document.contract
         switch call.operation.id {
         case "listRequests":
@@ -15,7 +15,7 @@ extension WorldActor {
                 // Requests to unknown paths are logged too, and a test may look or wait for one.
                 let isWaiting = call.parameters.number("atLeast") ?? 0 > 0 && !call.parameters.has("operation")
                 guard isWaiting || requests.all.contains(where: { Self.passes($0, call.parameters) }) else {
-                    return .reply(error.reply)
+                    return .response(error.response)
                 }
             }
             return list(requests, "requests", call.parameters, { Self.passes($0, call.parameters) }) {
@@ -24,10 +24,10 @@ extension WorldActor {
         case "getRequest": return find(requests, call.parameters, "request") { $0.whole(document) }
         case "getRequestsAsHAR":
             let archive = HARWriter(creator: "scheduler0-mock", version: mockServerVersion)
-            return .reply(ControlReply.json(archive.json(requests.all.map(\.recorded))))
+            return .response(ControlResponse.json(archive.json(requests.all.map(\.recorded))))
         case "forgetRequests":
             requests.clear()
-            return .reply(ControlReply.done)
+            return .response(ControlResponse.done)
         case "listDeliveries": return listDeliveries(call.parameters)
         case "getDelivery": return find(sent, call.parameters, "delivery", \.whole)
         default: return nil
@@ -43,7 +43,7 @@ extension WorldActor {
     }
 
     /// `near` chooses among the runs of one job; what was asked for then is that run, with all its attempts.
-    private func listDeliveries(_ filters: ControlValues) -> Answer {
+    private func listDeliveries(_ filters: ControlValues) -> HandlerResult {
         let hidden = watch?.repeatedRows ?? []
         guard let near = filters.instant("near") else {
             return list(sent, "deliveries", filters, { $0.passes(filters) && !hidden.contains($0.id) }) {
@@ -51,9 +51,9 @@ extension WorldActor {
             }
         }
         guard filters.has("job") else {
-            return .reply(
+            return .response(
                 ControlError(status: 400, error: "near needs a job", hint: "as in ?job=7&near=2026-01-01T09:00:00Z")
-                    .reply)
+                    .response)
         }
         let runs = sent.all.filter { $0.passes(filters) }.map(\.delivery.cause.runAt)
         let run = runs.min { abs(($0 - near).milliseconds) < abs(($1 - near).milliseconds) }
@@ -65,7 +65,7 @@ extension WorldActor {
     private func list<Row>(
         _ record: BoundedLog<Row>, _ name: String, _ parameters: ControlValues, _ passes: (Row) -> Bool,
         _ json: (Row) -> JSON
-    ) -> Answer {
+    ) -> HandlerResult {
         let query = ListQuery(parameters)
         let page = record.page(since: query.since, limit: query.limit, atLeast: query.atLeast, where: passes)
         return query.answer(
@@ -74,16 +74,16 @@ extension WorldActor {
 
     private func find<Row>(
         _ record: BoundedLog<Row>, _ parameters: ControlValues, _ what: String, _ json: (Row) -> JSON
-    ) -> Answer {
+    ) -> HandlerResult {
         let id = parameters.number("id") ?? 0
         guard let row = record.find(id) else {
-            return .reply(
+            return .response(
                 ControlError(
                     status: 404, error: "\(what) \(id) does not exist",
                     hint: "old entries are evicted; the same path without the ID lists those remaining"
-                ).reply)
+                ).response)
         }
-        return .reply(ControlReply.json(json(row)))
+        return .response(ControlResponse.json(json(row)))
     }
 
     /// An empty record; ids go on.

@@ -52,9 +52,10 @@ final class Recorder: Clearable {
         }
     }
 
-    func respond(to step: Int?, _ reply: Reply, _ actor: isolated WorldActor) {
+    func respond(to step: Int?, _ response: HTTPResponse, _ actor: isolated WorldActor) {
         if step != nil {
-            respond(to: step, Delivered(outcome: .answered(status: reply.status), body: reply.recordedBody), actor)
+            respond(
+                to: step, Delivered(outcome: .answered(status: response.status), body: response.recordedBody), actor)
         }
     }
 
@@ -106,7 +107,7 @@ final class Recorder: Clearable {
     }
 }
 
-extension Reply {
+extension HTTPResponse {
     /// A streamed body can be read only once, by the client.
     var recordedBody: [UInt8] {
         if case .bytes(let bytes)? = encoded { return bytes }

@@ -21,42 +21,42 @@ extension WorldActor {
     ]
 
     /// Responds to a call of a mocked API.
-    func answer(_ call: HTTPRequest) async -> Reply {
+    func answer(_ call: HTTPRequest) async -> HTTPResponse {
         enter()
         let step = recorder.append(.request(.api, call), self), place = trace(call)
-        var reply = await respond(to: call)
+        var response = await respond(to: call)
         // The recording, the request log and the socket then share the bytes.
-        if step != nil { reply.encode() }
-        trace(reply, at: place, since: reply.notes.at)
-        recorder.respond(to: step, reply, self)
-        return reply
+        if step != nil { response.encode() }
+        trace(response, at: place, since: response.notes.at)
+        recorder.respond(to: step, response, self)
+        return response
     }
 
     /// Carries out a control call.
-    func control(_ call: ControlCall) async -> Reply {
+    func control(_ call: ControlCall) async -> HTTPResponse {
         readClock()
-        if call.operation.id == "getRecording" { return ControlReply.json(recorder.recording.json) }
+        if call.operation.id == "getRecording" { return ControlResponse.json(recorder.recording.json) }
         // `exec` and `sweep` ask this themselves; it is no use of the world.
         if call.operation.id == "getLogin" { return await carryOut(call) }
-        if let reply = sweepControl(call) { return reply }
+        if let response = sweepControl(call) { return response }
         let isReset = call.operation.id == "resetWorld"
         if isReset, instruments.sweep != nil { _ = endWatch() } else { enter() }
         let isRecorded = recorder.isRecording && !Self.unrecorded.contains(call.operation.id)
         let step = isRecorded ? recorder.append(.request(.control, HTTPRequest(repeating: call)), self) : nil
         let place = trace(control: call), before = world.now(wall: wall)
-        let reply = await carryOut(call)
-        trace(reply, at: place, since: before)
-        recorder.respond(to: step, reply, self)
-        if isReset, reply.status < 400 { recorder.worldWasReset(to: world.options, wall: wall) }
-        return reply
+        let response = await carryOut(call)
+        trace(response, at: place, since: before)
+        recorder.respond(to: step, response, self)
+        if isReset, response.status < 400 { recorder.worldWasReset(to: world.options, wall: wall) }
+        return response
     }
 
     /// Takes in a request to a built-in sink.
-    func receive(sink: String, _ call: HTTPRequest) -> SinkAnswer {
+    func receive(sink: String, _ call: HTTPRequest) -> SinkResponse {
         enter()
         let step = recorder.append(.request(.sink, call), self)
         let answer = world.receive(sink: sink, call: call, wall: wall)
-        recorder.respond(to: step, answer.reply, self)
+        recorder.respond(to: step, answer.response, self)
         worldChanged()
         return answer
     }
@@ -74,7 +74,7 @@ extension WorldActor {
     }
 
     /// - Parameter handed: The response of the built-in sink that has the webhook already.
-    func exchange(_ delivery: Delivery, handed: SinkAnswer?) async -> Delivered {
+    func exchange(_ delivery: Delivery, handed: SinkResponse?) async -> Delivered {
         // Under a frozen clock nothing about a sink depends on the outside.
         if let handed, !handed.takesRealTime { return await Delivered(handed) }
         let step = recorder.append(.webhook(id: delivery.id, url: delivery.url, body: delivery.body), self)

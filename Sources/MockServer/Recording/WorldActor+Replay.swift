@@ -8,7 +8,7 @@ struct ReplayState {
     var callsBegun = 0
     /// By the index of their step.
     fileprivate var calls: [Int: Task<Void, Never>] = [:]
-    fileprivate var replies: [Int: Reply] = [:]
+    fileprivate var responses: [Int: HTTPResponse] = [:]
     /// Webhooks that wait for their recorded outcome.
     fileprivate var webhooks: [Delivery.ID: (body: [UInt8], waiter: CheckedContinuation<Delivered, Never>)] = [:]
     /// Webhooks that have their outcome and have not reached the world with it yet.
@@ -16,31 +16,31 @@ struct ReplayState {
 }
 
 extension WorldActor {
-    typealias APICaller = @Sendable (HTTPRequest) async -> Reply
+    typealias APICaller = @Sendable (HTTPRequest) async -> HTTPResponse
 
     /// Repeats the first `count` steps; returns the first difference, or nil.
     ///
     /// - Parameter callAPI: Calls this world through the request log.
     func replaySteps(of recording: Recording, count: Int, _ callAPI: @escaping APICaller) async -> String? {
-        var events: [(order: Int, index: Int, response: Recording.Response?)] = []
+        var events: [(order: Int, index: Int, recorded: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {
             events.append((step.order, index, nil))
-            if let response = step.response { events.append((response.order, index, response)) }
+            if let recorded = step.response { events.append((recorded.order, index, recorded)) }
         }
         let last = recording.steps.dropFirst(count).first?.order ?? .max
         var difference: String?
         for event in events.sorted(by: { $0.order < $1.order }) where event.order < last && difference == nil {
             let step = recording.steps[event.index]
             let found: String?
-            if let response = event.response {
-                found = await complete(step, event.index, response)
+            if let recorded = event.recorded {
+                found = await complete(step, event.index, recorded)
             } else {
                 found = await begin(step, event.index, callAPI)
             }
             difference = found.map { "step \(event.index + 1) (\(step.action.title), at \(step.at)): \($0)" }
         }
         // An advance that was cut short stops at its next webhook.
-        _ = await waitUntil { $0.calls.count == $0.replies.count || !$0.webhooks.isEmpty || polls.hasWaiters }
+        _ = await waitUntil { $0.calls.count == $0.responses.count || !$0.webhooks.isEmpty || polls.hasWaiters }
         if world.isAdvancing { _ = await endAdvance() }
         let rest = replay
         replay = nil
@@ -75,11 +75,11 @@ extension WorldActor {
             _ = await waitUntil { deliveries.openCount <= $0.webhooks.count }
             let begun = replay?.callsBegun
             let task = Task {
-                let reply = await self.repeatCall(call, to: target, callAPI)
-                self.replay?.replies[index] = reply
+                let response = await self.repeatCall(call, to: target, callAPI)
+                self.replay?.responses[index] = response
             }
             replay?.calls[index] = task
-            _ = await waitUntil { $0.callsBegun != begun || $0.replies[index] != nil }
+            _ = await waitUntil { $0.callsBegun != begun || $0.responses[index] != nil }
         }
         return nil
     }
@@ -89,41 +89,44 @@ extension WorldActor {
         worldChanged()
     }
 
-    private func repeatCall(_ call: HTTPRequest, to target: Recording.Target, _ callAPI: APICaller) async -> Reply {
+    private func repeatCall(_ call: HTTPRequest, to target: Recording.Target, _ callAPI: APICaller) async
+        -> HTTPResponse
+    {
         switch target {
         case .api: return await callAPI(call)
         case .sink:
-            return receive(sink: PercentEncoding.decoded(call.path.split(separator: "/").last ?? ""), call).reply
+            return receive(sink: PercentEncoding.decoded(call.path.split(separator: "/").last ?? ""), call).response
         case .control:
             do throws(ControlError) { return await control(try ControlDocument.builtIn.read(call)) } catch {
-                return error.reply
+                return error.response
             }
         }
     }
 
-    private func complete(_ step: Recording.Step, _ index: Int, _ response: Recording.Response) async -> String? {
+    private func complete(_ step: Recording.Step, _ index: Int, _ recorded: Recording.Response) async -> String? {
         switch step.action {
         case .tick, .variant: return nil
         case .webhook(let id, _, _):
-            wall = max(wall, response.wall)
+            wall = max(wall, recorded.wall)
             guard let webhook = replay?.webhooks.removeValue(forKey: id) else { return "the webhook was not sent" }
             replay?.returning += 1
-            webhook.waiter.resume(returning: Delivered(outcome: response.outcome, body: response.body))
+            webhook.waiter.resume(returning: Delivered(outcome: recorded.outcome, body: recorded.body))
             _ = await waitUntil { $0.returning == 0 }
             return nil
         case .request(_, let call):
             // A long poll had ended by now.
             if call.method == "GET" {
-                wall = max(wall, response.wall)
+                wall = max(wall, recorded.wall)
                 replay?.calls[index]?.cancel()
             }
-            guard await waitUntil({ $0.replies[index] != nil }), let reply = replay?.replies.removeValue(forKey: index)
+            guard await waitUntil({ $0.responses[index] != nil }),
+                let response = replay?.responses.removeValue(forKey: index)
             else { return "no response; the call waits for a webhook that was not recorded" }
             replay?.calls[index] = nil
-            if case .answered(let status) = response.outcome, status != reply.status {
-                return "the status is \(reply.status), but \(status) was recorded"
+            if case .answered(let status) = recorded.outcome, status != response.status {
+                return "the status is \(response.status), but \(status) was recorded"
             }
-            return BodyComparison.difference(recorded: response.body, replayed: reply.recordedBody)
+            return BodyComparison.difference(recorded: recorded.body, replayed: response.recordedBody)
         }
     }
 

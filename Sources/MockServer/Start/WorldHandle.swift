@@ -62,16 +62,16 @@ public struct WorldHandle: Sendable {
         do { actor = try await place.finished() } catch {
             throw ControlError(status: 500, error: error.error, hint: error.hint)
         }
-        let reply = await actor.control(try ControlDocument.builtIn.read(call))
+        let response = await actor.control(try ControlDocument.builtIn.read(call))
         let json: JSON
-        switch reply.body {
+        switch response.body {
         case .empty, .text: return .null
         case .json(let whole): json = whole
-        case .pieces: do { json = try JSON.parse(reply.bodyBytes()) } catch { throw .ours(error) }
+        case .pieces: do { json = try JSON.parse(response.bodyBytes()) } catch { throw .ours(error) }
         }
-        guard reply.status < 400 else {
+        guard response.status < 400 else {
             throw ControlError(
-                status: reply.status, error: json["error"]?.stringValue ?? "", hint: json["hint"]?.stringValue ?? "")
+                status: response.status, error: json["error"]?.stringValue ?? "", hint: json["hint"]?.stringValue ?? "")
         }
         return json
     }

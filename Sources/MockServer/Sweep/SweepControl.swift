@@ -12,21 +12,21 @@ import WireJSON
 /// `/__admin/sweep`: the planner for front ends in other processes.
 extension WorldActor {
     /// Nil for all other control calls.
-    func sweepControl(_ call: ControlCall) -> Reply? {
+    func sweepControl(_ call: ControlCall) -> HTTPResponse? {
         func field<Value: Decodable>(_ name: String) throws -> Value {
             try JSONDecoder().decode(Value.self, from: Data((call.body.json[name] ?? []).serialized()))
         }
-        func respond(_ value: some Encodable) throws -> Reply {
+        func respond(_ value: some Encodable) throws -> HTTPResponse {
             let encoder = JSONEncoder()
             encoder.outputFormatting = .sortedKeys
-            return ControlReply.json(try JSON.parse(Array(try encoder.encode(value))))
+            return ControlResponse.json(try JSON.parse(Array(try encoder.encode(value))))
         }
         do {
             switch call.operation.id {
             case "beginSweepRun":
                 let id = call.body.text("variant") ?? ""
                 beginWatch(id.isEmpty ? nil : try Variant(id: id, .builtIn))
-                return ControlReply.done
+                return ControlResponse.done
             case "endSweepRun": return try respond(endWatch() ?? Trace())
             case "planSweep":
                 try FaultCatalogue.builtIn.validate(accepted: try field("accept"))
@@ -43,7 +43,7 @@ extension WorldActor {
             }
         } catch {
             let hint = error is SweepError ? "see docs/sweep.md" : "send traces and results as the server returned them"
-            return ControlError(status: 400, error: "\(error)", hint: hint).reply
+            return ControlError(status: 400, error: "\(error)", hint: hint).response
         }
     }
 }

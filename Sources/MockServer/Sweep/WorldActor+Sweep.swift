@@ -69,7 +69,7 @@ extension WorldActor {
             let body: JSON = ["mode": world.hasFrozenClock ? "frozen" : "ticking", "now": .string(start.rfc3339())]
             let call = HTTPRequest(method: "PUT", path: "/clock", body: body.serialized())
             let step = recorder.append(.request(.control, call), self)
-            recorder.respond(to: step, ControlReply.json(controlDirectly(call) ?? .null), self)
+            recorder.respond(to: step, ControlResponse.json(controlDirectly(call) ?? .null), self)
         }
         beginWatch(variant)
         watch?.index = index
@@ -77,8 +77,8 @@ extension WorldActor {
 
     private func controlDirectly(_ call: HTTPRequest) -> JSON? {
         guard let read = try? ControlDocument.builtIn.read(call),
-            case .reply(let reply) = world.control(read, wall: wall),
-            case .json(let json) = reply.body
+            case .response(let response) = world.control(read, wall: wall),
+            case .json(let json) = response.body
         else { return nil }
         return json
     }
@@ -116,14 +116,14 @@ extension WorldActor {
     }
 
     /// - Parameter before: The world's time before the call.
-    func trace(_ reply: Reply, at place: Int?, since before: Instant) {
+    func trace(_ response: HTTPResponse, at place: Int?, since before: Instant) {
         noteInjection()
         guard let place, place < watch?.trace.calls.count ?? 0 else { return }
-        watch?.trace.calls[place].status = reply.status
+        watch?.trace.calls[place].status = response.status
         if world.hasOtherFaults { watch?.trace.setsFaults = true }
         let operation = watch?.trace.calls[place].operation, after = world.now(wall: wall)
         if operation == "setState", !Self.isNear(before, after) { watch?.trace.setsClock = true }
-        if operation == "advanceClock", case .json(let json) = reply.body, let fired = json["fired"]?.intValue {
+        if operation == "advanceClock", case .json(let json) = response.body, let fired = json["fired"]?.intValue {
             watch?.trace.firedByStop.append(Int(fired))
             watch?.trace.stops.append(after.milliseconds)
         }

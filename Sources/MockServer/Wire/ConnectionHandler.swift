@@ -14,7 +14,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     typealias OutboundOut = HTTPServerResponsePart
 
     /// Answers one request; cancelled when the client has gone.
-    typealias Respond = @Sendable (HTTPRequest) async -> Reply
+    typealias Respond = @Sendable (HTTPRequest) async -> HTTPResponse
 
     enum Phase {
         /// Between two requests: no byte of the next one is here.
@@ -25,11 +25,11 @@ final class ConnectionHandler: ChannelDuplexHandler {
         case body
         /// A complete request is with the responder.
         case answering
-        /// The answer is on its way out.
+        /// The response is on its way out.
         case writing
         /// The request is never answered, because a test wants it so.
         case stalled
-        /// The last answer is out; what still comes in is thrown away until the client closes.
+        /// The last response is out; what still comes in is thrown away until the client closes.
         case lingering
         case closed
     }
@@ -54,9 +54,9 @@ final class ConnectionHandler: ChannelDuplexHandler {
     private var waitingRefusal: Refusal?
     private var isReadHeldBack = false
     private var sawPartInThisRead = false
-    /// The responder at work, or the producer of an answer that comes in pieces.
+    /// The responder at work, or the producer of a response that comes in pieces.
     var task: Task<Void, Never>?
-    /// Of the request in hand: what its answer depends on.
+    /// Of the request in hand: what its response depends on.
     var method = HTTPMethod.GET
     var version = HTTPVersion.http1_1
     var keepsConnection = true
@@ -66,7 +66,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     private var isWindingDown = false
     /// The next byte of the client closes the connection, because a test wants it so.
     var closesWhenReused = false
-    /// What the system had not taken of the answer when this was last looked at.
+    /// What the system had not taken of the response when this was last looked at.
     var unsentBytes = 0
 
     init(
@@ -89,7 +89,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         decoderLimits.maxHeaderListSize = limits.headBytes
         decoderLimits.maxHeaderFieldCount = limits.headFields
         var encoding = HTTPResponseEncoder.Configuration()
-        // It frames the answer to a HEAD as if a body followed.
+        // It frames the response to a HEAD as if a body followed.
         encoding.automaticallySetFramingHeaders = false
         let pipeline = channel.pipeline.syncOperations
         try pipeline.configureHTTPServerPipeline(
@@ -169,7 +169,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
             isInputClosed = true
             switch phase {
             case .idle, .head, .body, .stalled, .lingering: context.close(promise: nil)
-            // The client may be gone for good or only done with sending: a long poll ends, and its answer is tried; a
+            // The client may be gone for good or only done with sending: a long poll ends, and its response is tried; a
             // producer hears of it, and what it still gives is tried.
             case .answering, .writing: task?.cancel()
             case .closed: break
@@ -231,14 +231,14 @@ final class ConnectionHandler: ChannelDuplexHandler {
 
     // MARK: - From one request to the next
 
-    /// Whether the connection ends with the answer that is written now.
-    var isLastAnswer: Bool {
+    /// Whether the connection ends with the response that is written now.
+    var isLastResponse: Bool {
         let isAtItsEnd = isInputClosed || isWindingDown || connection.isWantedByOthers
         let nothingFollows = isAtItsEnd && waitingParts.isEmpty && waitingRefusal == nil
         return !keepsConnection || nothingFollows
     }
 
-    /// To be called when an answer is out.
+    /// To be called when a response is out.
     func written(isLast: Bool) {
         guard case .writing = phase else { return }
         defer { beginLimit() }
@@ -283,7 +283,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
     }
 
-    /// The limit is for the client's next step, not for the whole of an answer, which may be long or have no end.
+    /// The limit is for the client's next step, not for the whole of a response, which may be long or have no end.
     func awaitProgress() {
         unsentBytes = bufferedBytes
         if unsentBytes > 0 { timeout.begin(limits.write) } else { timeout.end() }

@@ -44,9 +44,9 @@ enum Refusal: Error, Equatable {
 
     /// The refusal in the API's envelope. What follows the refused part of the connection cannot be told apart from the
     /// next request, so the connection ends.
-    var response: Reply {
+    var response: HTTPResponse {
         let body: JSON = ["data": .string(message), "success": false]
-        return Reply(status: status, headers: [("Content-Type", "application/json")], body: .json(body))
+        return HTTPResponse(status: status, headers: [("Content-Type", "application/json")], body: .json(body))
     }
 }
 

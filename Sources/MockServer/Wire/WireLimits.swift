@@ -20,10 +20,10 @@ public struct WireLimits: Sendable {
     public var head = Duration.seconds(10)
     /// How long a request's body may take from the end of its head, however steadily it drips.
     public var body = Duration.seconds(30)
-    /// How long a client may take nothing of an answer; as long as it takes some, an answer may last for ever.
+    /// How long a client may take nothing of a response; as long as it takes some, a response may last for ever.
     public var write = Duration.seconds(30)
-    /// How long what a client still sends is thrown away after an answer that ends the connection. Closing at once would
-    /// reset the connection, and the client could lose the answer.
+    /// How long what a client still sends is thrown away after a response that ends the connection. Closing at once would
+    /// reset the connection, and the client could lose the response.
     public var linger = Duration.seconds(2)
     @available(*, deprecated, message: "has no effect: timeouts are no longer rounded")
     public var tick = Duration.milliseconds(500)

@@ -12,7 +12,7 @@ struct AdvanceQueue {
     /// Those that are to end where they stand.
     fileprivate var ended: Set<Number> = []
     /// Who has ended the current one, and waits to hear how far it came.
-    fileprivate var enders: [CheckedContinuation<Reply, Never>] = []
+    fileprivate var enders: [CheckedContinuation<HTTPResponse, Never>] = []
 
     /// To be called when a delivery may have completed, and when nobody is to wait for it any longer.
     mutating func deliveryCompleted() {
@@ -23,24 +23,24 @@ struct AdvanceQueue {
 
 extension WorldActor {
     /// Carries out a control call that moves the clock, or needs it to stand.
-    func moveClock(_ call: ControlCall) async -> Reply {
+    func moveClock(_ call: ControlCall) async -> HTTPResponse {
         let generation = world.generation
         return await inTurn { world, number in
-            guard world.world.generation == generation else { return ControlError.superseded.reply }
+            guard world.world.generation == generation else { return ControlError.superseded.response }
             let answer = world.controlNow(call)
             if case .advance = answer { return await world.finishAdvance(number) }
-            let reply = await world.reply { answer }
-            guard call.operation.id == "setClock", reply.status < 400 else { return reply }
-            // Set forward, the clock has passed runs: their webhooks complete before the answer, as after an advance.
+            let response = await world.response { answer }
+            guard call.operation.id == "setClock", response.status < 400 else { return response }
+            // Set forward, the clock has passed runs: their webhooks complete before the response, as after an advance.
             await world.awaitDeliveries(for: number)
-            return ControlReply.json(world.world.clockOverview)
+            return ControlResponse.json(world.world.clockOverview)
         }
     }
 
     /// Ends the move of the clock under way between two instants; answers as it does, with how far it came. Deliveries on
     /// their way complete later, and the next move waits for them.
-    func endAdvance() async -> Reply {
-        guard let current = advances.current else { return AdminProblem.noAdvance.reply }
+    func endAdvance() async -> HTTPResponse {
+        guard let current = advances.current else { return AdminProblem.noAdvance.response }
         return await withCheckedContinuation { ender in
             advances.enders.append(ender)
             end(current)
@@ -56,8 +56,8 @@ extension WorldActor {
     ///
     /// Other calls are answered meanwhile. The task is one of its own, apart from the threads that serve connections.
     private func inTurn(
-        _ move: @escaping @Sendable (isolated WorldActor, AdvanceQueue.Number) async -> Reply
-    ) async -> Reply {
+        _ move: @escaping @Sendable (isolated WorldActor, AdvanceQueue.Number) async -> HTTPResponse
+    ) async -> HTTPResponse {
         advances.count += 1
         let number = advances.count
         // Whoever sets up a test has chosen a thread that suits its seed.
@@ -72,18 +72,18 @@ extension WorldActor {
 
     private func take(
         _ number: AdvanceQueue.Number,
-        _ move: @Sendable (isolated WorldActor, AdvanceQueue.Number) async -> Reply
-    ) async -> Reply {
+        _ move: @Sendable (isolated WorldActor, AdvanceQueue.Number) async -> HTTPResponse
+    ) async -> HTTPResponse {
         while advances.current != nil { await withCheckedContinuation { advances.turns.append($0) } }
         advances.current = number
         await awaitDeliveries(for: number)
-        let reply = if let end { end.reply } else { await move(self, number) }
-        finish(number, reply)
-        return reply
+        let response = if let end { end.response } else { await move(self, number) }
+        finish(number, response)
+        return response
     }
 
-    private func finish(_ number: AdvanceQueue.Number, _ reply: Reply) {
-        for ender in advances.enders { ender.resume(returning: reply) }
+    private func finish(_ number: AdvanceQueue.Number, _ response: HTTPResponse) {
+        for ender in advances.enders { ender.resume(returning: response) }
         advances.enders = []
         advances.ended.remove(number)
         advances.current = nil
@@ -98,7 +98,7 @@ extension WorldActor {
 
     /// Moves a frozen clock: the world runs up to the next instant that has to wait for deliveries, these are carried
     /// out, and so on until all has settled, or until the client goes away or ``endAdvance()`` is called.
-    private func finishAdvance(_ number: AdvanceQueue.Number) async -> Reply {
+    private func finishAdvance(_ number: AdvanceQueue.Number) async -> HTTPResponse {
         while end == nil {
             if advances.ended.contains(number) { return world.endAdvance() }
             let step = world.stepAdvance()
@@ -107,9 +107,9 @@ extension WorldActor {
             case .more: await Task.yield()
             case .pause(let pause): try? await Task.sleep(for: pause.duration)
             case .deliveries: await awaitDeliveries(for: number)
-            case .finished(let reply): return reply
+            case .finished(let response): return response
             }
         }
-        return end?.reply ?? world.endAdvance()
+        return end?.response ?? world.endAdvance()
     }
 }

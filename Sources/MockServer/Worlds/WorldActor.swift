@@ -76,18 +76,18 @@ actor WorldActor {
     }
 
     /// Answers a call of an API.
-    func respond(to call: HTTPRequest) async -> Reply {
-        let reply = await reply(afterWaiting: { world.answer(call, after: $0, wall: wall) }) {
+    func respond(to call: HTTPRequest) async -> HTTPResponse {
+        let response = await response(afterWaiting: { world.answer(call, after: $0, wall: wall) }) {
             let answer = world.answer(call, wall: wall)
             if call.method == "GET" { worldRead() } else { worldChanged() }
             return answer
         }
-        tell(of: call, reply)
-        return reply
+        tell(of: call, response)
+        return response
     }
 
     /// Carries out a control call.
-    func carryOut(_ call: ControlCall) async -> Reply {
+    func carryOut(_ call: ControlCall) async -> HTTPResponse {
         switch call.operation.id {
         case "endAdvance": return await endAdvance()
         case "sendDelivery": return await sendAgain(call)
@@ -96,30 +96,30 @@ actor WorldActor {
             while world.isAdvancing { _ = await endAdvance() }
         default: break
         }
-        let reply = call.movesClock ? await moveClock(call) : await reply { controlNow(call) }
-        if reply.status < 400, call.operation.id == "resetWorld" { forget() }
-        if reply.status < 400 { tell(of: call.operation) }
-        return reply
+        let response = call.movesClock ? await moveClock(call) : await response { controlNow(call) }
+        if response.status < 400, call.operation.id == "resetWorld" { forget() }
+        if response.status < 400 { tell(of: call.operation) }
+        return response
     }
 
     /// The document is read beside the world, which is served meanwhile.
-    private func load(_ call: ControlCall) async -> Reply {
+    private func load(_ call: ControlCall) async -> HTTPResponse {
         let generation = world.generation
         do throws(ControlError) {
             let load = try world.load(call.rawBody, overrides: call.parameters.text("settings"), wall: wall)
             let state = try await LongWork.run { Result { () throws(ControlError) in try load.read() } }.get()
             guard world.generation == generation else { throw ControlError.superseded }
-            let reply = try world.take(state, wall: wall)
+            let response = try world.take(state, wall: wall)
             worldChanged()
             tell(of: call.operation)
-            return reply
+            return response
         } catch {
             if error.status == 500 { logger.error("\(error.error)", metadata: ["world": "\(name)"]) }
-            return error.reply
+            return error.response
         }
     }
 
-    func controlNow(_ call: ControlCall) -> Answer {
+    func controlNow(_ call: ControlCall) -> HandlerResult {
         let answer = recorded(call) ?? world.control(call, wall: wall)
         if call.operation.method == "GET" {
             worldRead()
@@ -129,12 +129,14 @@ actor WorldActor {
         return answer
     }
 
-    /// Does what an answer asks for, until there is a reply.
-    func reply(afterWaiting: (Wait) -> Reply = { $0.meanwhile }, _ ask: () -> Answer) async -> Reply {
+    /// Does what a response asks for, until there is a response.
+    func response(afterWaiting: (Wait) -> HTTPResponse = { $0.meanwhile }, _ ask: () -> HandlerResult) async
+        -> HTTPResponse
+    {
         var answer = ask()
         if case .wait(let wait) = answer { answer = await longPoll(wait, ask) }
         switch answer {
-        case .reply(let reply): return reply
+        case .response(let response): return response
         case .wait(let wait): return afterWaiting(wait)
         case .webhook(let webhook): return await run(webhook)
         // Begun out of turn, which no call does: see `moveClock`.
@@ -142,8 +144,8 @@ actor WorldActor {
         }
     }
 
-    /// Makes a call that a reply waits for.
-    private func run(_ webhook: PendingWebhook) async -> Reply {
+    /// Makes a call that a response waits for.
+    private func run(_ webhook: PendingWebhook) async -> HTTPResponse {
         let generation = world.generation
         let start = clock.uptime
         let delivered = await deliver(webhook.delivery)
@@ -206,8 +208,8 @@ actor WorldActor {
         world.failures = []
     }
 
-    /// Asks again whenever the world has changed, until there is another answer or the wait is over.
-    private func longPoll(_ wait: Wait, _ ask: () -> Answer) async -> Answer {
+    /// Asks again whenever the world has changed, until there is another response or the wait is over.
+    private func longPoll(_ wait: Wait, _ ask: () -> HandlerResult) async -> HandlerResult {
         let id = polls.begin(), generation = world.generation
         let expiry = Task {
             let end = clock.uptime + wait.bound.duration

@@ -35,14 +35,14 @@ enum WorldProblem: Error, Equatable {
     }
 
     /// The problem in the API's envelope.
-    var envelope: Reply {
-        Reply(
+    var envelope: HTTPResponse {
+        HTTPResponse(
             status: status, headers: [("Content-Type", "application/json")],
             body: .json(["data": .string("\(error); \(hint)"), "success": false]))
     }
 
     /// The problem as the control API tells it.
-    var adminReply: Reply {
-        ControlError(status: status, error: error, hint: hint).reply
+    var adminResponse: HTTPResponse {
+        ControlError(status: status, error: error, hint: hint).response
     }
 }

@@ -6,7 +6,7 @@ public struct MediaTypeName: Hashable, Sendable, CustomStringConvertible {
 
     /// Reads `Application/JSON; charset=utf-8`; a text without slash becomes a type that matches nothing else.
     public init(_ text: String) {
-        // Nearly every answer says this, and taking it apart costs as much as checking a small one.
+        // Nearly every response says this, and taking it apart costs as much as checking a small one.
         if text == "application/json" {
             (type, subtype) = ("application", "json")
             return

@@ -38,7 +38,7 @@ public struct RequestBody: Sendable {
     public let pointer: String
 }
 
-/// An answer an operation may give.
+/// A response an operation may give.
 public struct Response: Sendable {
     public let status: StatusRange
     public let headers: [Parameter]

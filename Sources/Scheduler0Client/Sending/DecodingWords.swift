@@ -1,4 +1,4 @@
-/// What is wrong with an answer, for the person who reads the error.
+/// What is wrong with a response, for the person who reads the error.
 enum DecodingWords {
     static func words(for error: any Error) -> String {
         guard let error = error as? DecodingError else { return "\(error)" }

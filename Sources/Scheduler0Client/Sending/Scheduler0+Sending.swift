@@ -16,7 +16,7 @@ extension Scheduler0 {
 
     typealias Query = [(name: String, value: String?)]
 
-    /// Makes a call whose answer carries something in `data`.
+    /// Makes a call whose response carries something in `data`.
     ///
     /// - Parameter operation: The calling method; its name is the operation's.
     func receive<Answer: Decodable>(
@@ -27,7 +27,7 @@ extension Scheduler0 {
         return try Self.decoded(try await exchange(request))
     }
 
-    /// Makes a call whose answer says no more than that it is done.
+    /// Makes a call whose response says no more than that it is done.
     func send(
         _ method: Method, _ path: String, query: Query = [], body: (any Encodable)? = nil, account: Int64?,
         operation: String = #function
@@ -131,7 +131,7 @@ extension Scheduler0 {
     }
 }
 
-/// What is around every answer. Observed: server-behaviour 0.1.
+/// What is around every response. Observed: server-behaviour 0.1.
 private enum Envelope<Content: Decodable>: Decodable {
     case content(Content)
     /// `success` is false, as older servers say also under a status of success (sdk-behaviour 3).

@@ -1,6 +1,6 @@
-/// Carries one request and brings back its answer: HTTP by default, anything else in tests.
+/// Carries one request and brings back its response: HTTP by default, anything else in tests.
 public protocol Transport: Sendable {
-    /// Returns the answer whatever its status, and follows no redirect.
+    /// Returns the response whatever its status, and follows no redirect.
     ///
     /// - Throws: ``TransportError``; within `timeout` in any case.
     func exchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse
@@ -55,7 +55,7 @@ public struct HeaderField: Hashable, Sendable {
 }
 
 public enum TransportError: Error, Hashable, Sendable {
-    /// Why there is no answer, in words.
+    /// Why there is no response, in words.
     case unreachable(String)
     case timedOut
     case cancelled

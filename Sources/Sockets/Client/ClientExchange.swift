@@ -13,7 +13,7 @@ final class ClientExchange {
     private var connection: ExchangeConnection?
     /// Whether the connection has carried another call before: its end may then only mean that the server had closed it.
     private var isOnKeptConnection = false
-    /// There once the head of the answer is.
+    /// There once the head of the response is.
     private var answer: HTTPClient.Answer?
     private var isOver = false
     private var holdsSlot = false
@@ -97,12 +97,12 @@ final class ClientExchange {
         connection.send(self)
     }
 
-    // MARK: - The answer
+    // MARK: - The response
 
     func take(_ head: HTTPResponseHead) {
         switch head.status.code {
         case ..<100: end(.failure(.unanswered("answered with \(head.status.code), which is no status")))
-        // Interim answers: the one that counts follows.
+        // Interim responses: the one that counts follows.
         case 100, 102..<200: break
         default:
             answer = HTTPClient.Answer(
@@ -117,7 +117,7 @@ final class ClientExchange {
         if bytes.readableBytes > room { end(whatIsHere) }
     }
 
-    /// Of an answer that is longer than wanted, or does not come to its end.
+    /// Of a response that is longer than wanted, or does not come to its end.
     private var whatIsHere: Result<HTTPClient.Answer, HTTPClient.Failure> {
         switch (reading, answer) {
         case (.beginning, let answer?): .success(answer)
@@ -126,7 +126,7 @@ final class ClientExchange {
         }
     }
 
-    /// The answer is complete; its connection is the next call's.
+    /// The response is complete; its connection is the next call's.
     func takeEnd() {
         connection = nil
         if let answer { end(.success(answer)) }
@@ -144,7 +144,7 @@ final class ClientExchange {
         end(.failure(.unanswered(words)))
     }
 
-    /// The first end counts. A connection that still belongs to the call is closed: the rest of the answer is in it.
+    /// The first end counts. A connection that still belongs to the call is closed: the rest of the response is in it.
     func end(_ result: Result<HTTPClient.Answer, HTTPClient.Failure>) {
         guard !isOver else { return }
         isOver = true

@@ -36,7 +36,7 @@ public final class Dialer: Sendable {
     /// Connects on the event loop of whoever needs the connection, without a hop between the two. Framing and interim
     /// answers pass as they come.
     ///
-    /// - Parameter setUp: Adds what is to read the answers; called on the event loop.
+    /// - Parameter setUp: Adds what is to read the responses; called on the event loop.
     public func connect(
         to server: HTTPAddress.Server, on eventLoop: any EventLoop, within limit: TimeAmount,
         setUp: @escaping @Sendable (any Channel) throws -> Void

@@ -77,7 +77,7 @@ final class ExchangeConnection: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // The end of TLS without a goodbye: whether the answer was complete is for HTTP to say.
+        // The end of TLS without a goodbye: whether the response was complete is for HTTP to say.
         if case NIOSSLError.uncleanShutdown = error { return }
         // The first one is the cause.
         if self.error == nil { self.error = Self.cause(of: error, context) }

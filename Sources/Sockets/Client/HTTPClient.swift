@@ -26,7 +26,7 @@ public final class HTTPClient: Sendable {
         }
     }
 
-    /// How much of an answer's body counts.
+    /// How much of a response's body counts.
     public enum Reading: Sendable {
         /// All of it: a longer one, or one that breaks off, is a failure.
         case whole(limitBytes: Int)
@@ -51,7 +51,7 @@ public final class HTTPClient: Sendable {
         }
     }
 
-    /// Why there is no answer.
+    /// Why there is no response.
     public enum Failure: Error, Hashable, CustomStringConvertible {
         case timedOut
         case cancelled
@@ -84,9 +84,9 @@ public final class HTTPClient: Sendable {
     /// Closes the connections that are kept, and keeps none from now on.
     public func close() { idle.close() }
 
-    /// Sends a request and reads its answer, whatever its status.
+    /// Sends a request and reads its response, whatever its status.
     ///
-    /// - Parameter limit: From now to the end of the answer.
+    /// - Parameter limit: From now to the end of the response.
     public func send(_ request: Request, within limit: Duration) async throws(Failure) -> Answer {
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
         guard let head = request.head(to: address, closes: pacer != nil) else {

@@ -18,10 +18,10 @@ public final class AcceptedConnection: Sendable {
     /// To be called with the first byte of a request: the connection is needed until it is answered.
     public func becameBusy() { idleSince.store(0, ordering: .relaxed) }
 
-    /// To be called when an answer is out: from now on the connection may give way to another.
+    /// To be called when a response is out: from now on the connection may give way to another.
     public func becameIdle() { idleSince.store(NIODeadline.now().uptimeNanoseconds, ordering: .relaxed) }
 
-    /// Whether others wait for its place. The next answer should say that it is the last: a client that is told loses no
+    /// Whether others wait for its place. The next response should say that it is the last: a client that is told loses no
     /// request.
     public var isWantedByOthers: Bool { all.isCrowded }
 
@@ -52,7 +52,7 @@ final class OpenConnections: Sendable {
 
     private let limit: Int
     private let state = Mutex(State())
-    /// Whether the listener waits, and nobody has been idle for long. It is looked at for each answer, the state is not.
+    /// Whether the listener waits, and nobody has been idle for long. It is looked at for each response, the state is not.
     private let isWaitedFor = Atomic(false)
 
     init(limit: Int) { self.limit = max(1, limit) }

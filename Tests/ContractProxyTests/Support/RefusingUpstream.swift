@@ -15,13 +15,13 @@ enum RefusingUpstream {
         typealias OutboundOut = ByteBuffer
 
         private let answer: String
-        private var hasAnswered = false
+        private var hasResponded = false
 
         init(_ answer: String) { self.answer = answer }
 
         func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-            guard !hasAnswered else { return }
-            hasAnswered = true
+            guard !hasResponded else { return }
+            hasResponded = true
             context.writeAndFlush(wrapOutboundOut(ByteBuffer(string: answer)), promise: nil)
             context.close(mode: .output, promise: nil)
         }

@@ -60,7 +60,7 @@ func withProxy<Value>(
     }
 }
 
-/// An answer as a server writes it.
+/// A response as a server writes it.
 func answer(_ status: String, _ headers: [String] = [], body: String) -> String {
     (["HTTP/1.1 \(status)", "Content-Type: application/json", "Content-Length: \(body.utf8.count)"] + headers)
         .joined(separator: "\r\n") + "\r\n\r\n" + body
@@ -71,7 +71,7 @@ let spoiledPage = answer("200 OK", body: #"{"data":null}"#)
 let getJobs = "GET /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\n\r\n"
 
 extension RunningProxy {
-    /// Sends one request on a connection of its own, and waits for an answer that ends with `end`.
+    /// Sends one request on a connection of its own, and waits for a response that ends with `end`.
     func exchange(_ request: String, until end: String = "}") async throws -> String {
         let client = try await RawClient.open(port: port)
         try await client.send(request)

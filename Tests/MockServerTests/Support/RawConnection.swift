@@ -86,9 +86,9 @@ final class RawConnection: Sendable {
     /// Whether what arrives is taken at all.
     func setReading(_ isReading: Bool) async throws { try await channel.setOption(.autoRead, value: isReading).get() }
 
-    /// Takes the next whole answer.
+    /// Takes the next whole response.
     ///
-    /// - Parameter hasBody: False after a HEAD, whose answer tells a length and sends nothing.
+    /// - Parameter hasBody: False after a HEAD, whose response tells a length and sends nothing.
     func response(hasBody: Bool = true, within limit: Duration = .seconds(10)) async throws -> RawResponse {
         try await eventually("an answer; so far: \(text.prefix(200))", within: limit) {
             collector.received.withLock { received in

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// An answer as it came off the socket.
+/// A response as it came off the socket.
 struct RawResponse: Equatable {
     var status: Int
     /// The status line and the headers, as sent.
@@ -20,7 +20,7 @@ struct RawResponse: Equatable {
 
     var json: JSON? { try? JSON.parse(body) }
 
-    /// Nil while the answer is not complete; else the answer and the number of its bytes.
+    /// Nil while the response is not complete; else the response and the number of its bytes.
     static func parse(_ bytes: [UInt8], hasBody: Bool) -> (RawResponse, length: Int)? {
         guard let end = bytes.firstRange(of: Array("\r\n\r\n".utf8)) else { return nil }
         let head = String(decoding: bytes[..<end.lowerBound], as: UTF8.self)

@@ -5,7 +5,7 @@ import Sockets
 
 /// Answers on real sockets, given by a responder of the test's own.
 func withResponder(
-    _ respond: @escaping @Sendable (HTTPRequest) async -> Reply, limits: WireLimits = WireLimits(),
+    _ respond: @escaping @Sendable (HTTPRequest) async -> HTTPResponse, limits: WireLimits = WireLimits(),
     _ body: (_ port: Int) async throws -> Void
 ) async throws {
     let listener = try await Listener.bind(.tcp(host: "127.0.0.1", port: 0), connectionLimit: 100)

@@ -15,7 +15,7 @@ func withServer<Value>(
     do {
         let value = try await body(server)
         try await server.stop()
-        // Every answer is held against its document while it is served.
+        // Every response is held against its document while it is served.
         #expect(server.statistics.contractViolations == 0)
         return value
     } catch {

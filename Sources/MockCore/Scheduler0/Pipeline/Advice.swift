@@ -8,7 +8,7 @@ enum Advice: Equatable {
     case spec(String)
 }
 
-/// What a refused call probably meant, for the log and the record. The answers keep the real server's words.
+/// What a refused call probably meant, for the log and the record. The responses keep the real server's words.
 extension Scheduler0 {
     func hint(_ advice: Advice, _ call: HTTPRequest) -> String? {
         switch advice {

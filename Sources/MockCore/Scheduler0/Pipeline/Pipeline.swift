@@ -7,20 +7,20 @@ extension Scheduler0 {
     /// envelope. The contract check that follows is `ContractCheck`.
     ///
     /// Observed: server-behaviour 2.2; an unknown path is a 404 before anything is asked of the caller.
-    func answer(_ call: HTTPRequest) -> Answer {
+    func answer(_ call: HTTPRequest) -> HandlerResult {
         headers = []
         differences.beginRequest()
         let answer = route(call)
-        guard case .reply(var reply) = answer else {
+        guard case .response(var response) = answer else {
             // It will be asked again, or a call has to be made first.
             differences.forgetRequest()
             return answer
         }
-        reply.headers += headers
-        return .reply(differences.mark(reply))
+        response.headers += headers
+        return .response(differences.mark(response))
     }
 
-    private func route(_ call: HTTPRequest) -> Answer {
+    private func route(_ call: HTTPRequest) -> HandlerResult {
         let method = call.method == "HEAD" ? "GET" : call.method
         var match = document.contract.match(method: method, path: call.path)
         var handlers: [String: Handler]?
@@ -33,33 +33,33 @@ extension Scheduler0 {
         }
         switch match {
         case .unknownPath:
-            var reply = Reply.pageNotFound
+            var response = HTTPResponse.pageNotFound
             let similar = document.contract.lookalikes(method: method, path: call.path)
-            reply.notes.hint = similar.first.map { "did you mean \($0)" }
-            return .reply(reply)
+            response.notes.hint = similar.first.map { "did you mean \($0)" }
+            return .response(response)
         case .methodNotAllowed(let allowed):
-            return .reply(Problem.methodNotAllowed(allowed: allowed).reply(under: quirks))
+            return .response(Problem.methodNotAllowed(allowed: allowed).response(under: quirks))
         case .operation(let operation, let parameters):
-            guard var route = document.routes.byID[operation.id] else { return .reply(.pageNotFound) }
+            guard var route = document.routes.byID[operation.id] else { return .response(.pageNotFound) }
             if let handlers {
                 guard let handler = handlers[method] else {
-                    return .reply(Problem.methodNotAllowed(allowed: handlers.keys.sorted()).reply(under: quirks))
+                    return .response(Problem.methodNotAllowed(allowed: handlers.keys.sorted()).response(under: quirks))
                 }
                 route.handler = handler
             }
             let answer = answer(call, route: route, parameters: parameters)
-            guard case .reply(var reply) = answer else { return answer }
-            if handlers == nil { reply.operation = operation }
-            return .reply(reply)
+            guard case .response(var response) = answer else { return answer }
+            if handlers == nil { response.operation = operation }
+            return .response(response)
         }
     }
 
-    private func answer(_ call: HTTPRequest, route: Route, parameters: [String: String]) -> Answer {
+    private func answer(_ call: HTTPRequest, route: Route, parameters: [String: String]) -> HandlerResult {
         do {
             return try engine.store.access { db in
                 let request: Request
                 switch try admit(call, route: route, parameters: parameters, db: db) {
-                case .refused(let reply): return .reply(reply)
+                case .refused(let response): return .response(response)
                 case .admitted(let admitted): request = admitted
                 }
                 guard route.writes else { return try route.handler(request).answer }
@@ -70,9 +70,9 @@ extension Scheduler0 {
                 let words = "the real server returns \(there.status): \(there.words)"
                 _ = follows(there.quirk, when: .status(there.status), words)
             }
-            var reply = problem.reply(under: quirks)
-            reply.notes.hint = problem.advice.flatMap { hint($0, call) }
-            return .reply(reply)
+            var response = problem.response(under: quirks)
+            response.notes.hint = problem.advice.flatMap { hint($0, call) }
+            return .response(response)
         } catch {
             return failure(error)
         }
@@ -80,7 +80,7 @@ extension Scheduler0 {
 
     private enum Admission {
         case admitted(Request)
-        case refused(Reply)
+        case refused(HTTPResponse)
     }
 
     /// Authenticates, checks the scope, asks the cluster, finds the account.
@@ -93,7 +93,7 @@ extension Scheduler0 {
             caller = try Authentication(api: self, db: db, call: call, now: now).caller()
             if let scope = route.scope, !caller.may(scope) { throw Problem.missingScope(scope) }
         }
-        if let reply = gate(route, call) { return .refused(reply) }
+        if let response = gate(route, call) { return .refused(response) }
         let account = try account(of: call, for: route, db: db)
         return .admitted(
             Request(
@@ -117,10 +117,10 @@ extension Scheduler0 {
     }
 
     /// A write: one transaction, and an entry of the raft log when it succeeds.
-    private func write(_ route: Route, _ request: Request) throws -> Answer {
+    private func write(_ route: Route, _ request: Request) throws -> HandlerResult {
         try engine.transaction(request.db) {
             let answer = try route.handler(request).answer
-            if case .reply(let reply) = answer, reply.status >= 400 { return answer }
+            if case .response(let response) = answer, response.status >= 400 { return answer }
             try countWrite(request.db)
             return answer
         }
@@ -128,13 +128,13 @@ extension Scheduler0 {
 
     /// A failing statement is our fault: 500, and the reason in the log. When another process holds the file, the request is
     /// tried again for a while first.
-    private func failure(_ error: any Error) -> Answer {
-        let reply = Reply.failure(.string("internal error: \(Self.summary(of: error))"), status: 500)
+    private func failure(_ error: any Error) -> HandlerResult {
+        let response = HTTPResponse.failure(.string("internal error: \(Self.summary(of: error))"), status: 500)
         if (error as? DatabaseError)?.isBusy == true {
-            return .wait(Wait(bound: .seconds(10), retry: Span(milliseconds: 50), meanwhile: reply))
+            return .wait(Wait(bound: .seconds(10), retry: Span(milliseconds: 50), meanwhile: response))
         }
         engine.failures.append("\(error)")
-        return .reply(reply)
+        return .response(response)
     }
 
     private static func summary(of error: any Error) -> String {

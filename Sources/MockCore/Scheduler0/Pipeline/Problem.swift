@@ -49,36 +49,36 @@ struct Problem: Error, Equatable {
 }
 
 extension Problem {
-    func reply(under quirks: Set<Quirk>) -> Reply {
+    func response(under quirks: Set<Quirk>) -> HTTPResponse {
         if self == .noAnswer { return .silence }
         if let allowed {
             // HEAD works where GET does.
             let methods = allowed.contains("GET") ? Set(allowed).union(["HEAD"]).sorted() : allowed
             let allow = (name: "Allow", value: methods.joined(separator: ", "))
-            return Reply(status: status, headers: quirks.contains(.noAllowHeader) ? [] : [allow], body: .empty)
+            return HTTPResponse(status: status, headers: quirks.contains(.noAllowHeader) ? [] : [allow], body: .empty)
         }
         if let there, quirks.contains(there.quirk) { return .failure(.string(there.words), status: there.status) }
         let shown = object ?? (quirks.contains(.errorObjects) ? objectThere : nil) ?? .string(words)
-        let reply = Reply.failure(shown, status: status)
-        guard let second, quirks.contains(.doubleBody) else { return reply }
-        return reply.followed(by: .failure(.string(second), status: status))
+        let response = HTTPResponse.failure(shown, status: status)
+        guard let second, quirks.contains(.doubleBody) else { return response }
+        return response.followed(by: .failure(.string(second), status: status))
     }
 }
 
-extension Reply {
+extension HTTPResponse {
     /// The connection ends in its place.
-    fileprivate static var silence: Reply {
-        var reply = Reply(status: Problem.noAnswer.status, body: .empty)
-        reply.manner = .cut(bytes: 0)
-        reply.notes.isBeyondTheDocument = true
-        return reply
+    fileprivate static var silence: HTTPResponse {
+        var response = HTTPResponse(status: Problem.noAnswer.status, body: .empty)
+        response.manner = .cut(bytes: 0)
+        response.notes.isBeyondTheDocument = true
+        return response
     }
 
     /// Two JSON documents without separator, the status of the first, as the real server answers when a handler goes on
     /// after its refusal. Observed: server-behaviour 0.3 and 2.6.
-    func followed(by second: Reply) -> Reply {
+    func followed(by second: HTTPResponse) -> HTTPResponse {
         let text = String(decoding: bodyBytes() + second.bodyBytes(), as: UTF8.self)
-        var both = Reply(status: status, headers: headers, body: .text(text))
+        var both = HTTPResponse(status: status, headers: headers, body: .text(text))
         both.notes.isBeyondTheDocument = true
         return both
     }

@@ -3,7 +3,7 @@ import Scheduler0API
 import WireJSON
 
 /// Answers one operation. A thrown `Problem` undoes what it wrote; a returned answer keeps it, whatever its status.
-typealias Handler = @Sendable (Request) throws -> any Answering
+typealias Handler = @Sendable (Request) throws -> any HandlerReturn
 
 /// An operation of the document bound to its handler, with what the document says of it.
 struct Route {

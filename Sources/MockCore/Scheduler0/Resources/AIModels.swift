@@ -16,7 +16,7 @@ enum AIModels {
         }
     }
 
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         .success(.object(JSONObject(catalogue.map { ($0.provider, .array($0.models.map(json))) })))
     }
 

@@ -46,7 +46,7 @@ struct AIQuota {
         ]
     }
 
-    /// From here on the answer says how the quota stands, whatever becomes of the request.
+    /// From here on the response says how the quota stands, whatever becomes of the request.
     /// Observed: server-behaviour 9.4.
     func check(_ request: Request) throws {
         let isUsedUp = remaining == 0 || request.fault(.quota) != nil
@@ -64,7 +64,7 @@ extension AIQuota {
             "GET": { request in
                 let account = try Accounts.pathAccount(request)
                 let quota = try AIQuota(kind, account: account, request)
-                return Reply.success([
+                return HTTPResponse.success([
                     "id": .int(account), "accountId": .int(account), "requestCount": .int(quota.remaining),
                     "monthlyLimit": .int(quota.limit), "dateCreated": .string(quota.periodStart.rfc3339()),
                     "dateModified": nil, "nextResetDate": .string(quota.reset.rfc3339()),
@@ -74,7 +74,7 @@ extension AIQuota {
                 let account = try Accounts.pathAccount(request)
                 let count = try Accounts.accountFields(request).uint("count") ?? 0
                 try Accounts.add(count, to: "extra_\(kind.rawValue)", of: account, request)
-                return Reply.success([name: .int(try AIQuota(kind, account: account, request).remaining)])
+                return HTTPResponse.success([name: .int(try AIQuota(kind, account: account, request).remaining)])
             },
         ]
     }

@@ -10,7 +10,7 @@ enum AISettings {
         "openai_api_key", "anthropic_api_key", "bedrock_access_key_id", "bedrock_secret_key", "openrouter_api_key",
     ]
 
-    private static func get(_ request: Request) throws -> Reply {
+    private static func get(_ request: Request) throws -> HTTPResponse {
         let account = try request.accountID
         let stored = try StoredAISettings.find(account, request.db)
         var members = Members(request.api.quirks)
@@ -27,7 +27,7 @@ enum AISettings {
         return .success(members.json)
     }
 
-    private static func update(_ request: Request) throws -> Reply {
+    private static func update(_ request: Request) throws -> HTTPResponse {
         let json = try request.json()
         if json.isNull { throw Problem.bodyRequired(second: nil) }
         let fields = try Fields(json, structName: "AISettings")

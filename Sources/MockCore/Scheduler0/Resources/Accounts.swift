@@ -38,7 +38,7 @@ enum Accounts {
 
     // MARK: Account
 
-    private static func create(_ request: Request) throws -> Reply {
+    private static func create(_ request: Request) throws -> HTTPResponse {
         let name = try name(request)
         let now = request.now
         let reset = now.addingMonth()
@@ -51,11 +51,11 @@ enum Accounts {
         return .success(try json(id, request), status: 201)
     }
 
-    private static func get(_ request: Request) throws -> Reply {
+    private static func get(_ request: Request) throws -> HTTPResponse {
         .success(try json(try pathAccount(request), request))
     }
 
-    private static func update(_ request: Request) throws -> Reply {
+    private static func update(_ request: Request) throws -> HTTPResponse {
         let id = try pathID(request)
         let name = try name(request)
         try mustExist(id, request)
@@ -89,7 +89,7 @@ enum Accounts {
     // MARK: Execution count and tokens
 
     /// The count is what remains. Observed: server-behaviour 9.3.
-    private static func executionCount(_ request: Request) throws -> Reply {
+    private static func executionCount(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
         request.api.fewerExecutions.reportCount(request.api, account: id)
         reportSpentTokens(id, request)
@@ -107,7 +107,7 @@ enum Accounts {
         return .success(json ?? .null)
     }
 
-    private static func increaseExecutionCount(_ request: Request) throws -> Reply {
+    private static func increaseExecutionCount(_ request: Request) throws -> HTTPResponse {
         let id = try pathID(request)
         let count = try accountFields(request).uint("count") ?? 0
         try mustExist(id, request)
@@ -115,13 +115,13 @@ enum Accounts {
         return .success(["newExecutionCount": .int(try add(count, to: "execution_count", of: id, request))])
     }
 
-    private static func tokens(_ request: Request) throws -> Reply {
+    private static func tokens(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
         reportSpentTokens(id, request)
         return .success(["tokens": .int(try request.db.count("SELECT tokens FROM accounts WHERE id = ?", [id]))])
     }
 
-    private static func addTokens(_ request: Request) throws -> Reply {
+    private static func addTokens(_ request: Request) throws -> HTTPResponse {
         let id = try pathID(request)
         guard let amount = try accountFields(request).uint("amount"), amount > 0 else {
             throw Problem.amountNotPositive
@@ -147,7 +147,7 @@ enum Accounts {
         return sum
     }
 
-    private static func usage(_ request: Request) throws -> Reply {
+    private static func usage(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
         let prompt = try AIQuota(.prompt, account: id, request)
         let classify = try AIQuota(.classify, account: id, request)

@@ -12,17 +12,18 @@ enum AsyncTasks {
     static let services = [createJob, backup, restore]
 
     /// A task that has not ended is waited for. Documented: product decisions, Async task.
-    private static func get(_ request: Request) throws -> any Answering {
+    private static func get(_ request: Request) throws -> any HandlerReturn {
         guard let task = try StoredTask.find(request.parameters["requestId"] ?? "", request.db),
             try mayRead(task, request)
         else { throw Problem.taskUnknown }
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
         if let state = request.api.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.taskEvents[task.id] = state == .inProgress ? .success : nil
-            return Reply.success(task.event(state))
+            return HTTPResponse.success(task.event(state))
         }
-        let reply = Reply.success(task.json)
-        return task.state.hasEnded ? reply : Answer.wait(Wait(bound: try bound(task, request), meanwhile: reply))
+        let response = HTTPResponse.success(task.json)
+        return task.state.hasEnded
+            ? response : HandlerResult.wait(Wait(bound: try bound(task, request), meanwhile: response))
     }
 
     /// 30 s while the task goes on by itself. When only the test can move it (manual pace, or a pace on a frozen clock, or

@@ -11,17 +11,17 @@ enum Backups {
         "getBackupRestoreProgress": progress,
     ]
 
-    private static func backup(_ request: Request) throws -> Reply {
+    private static func backup(_ request: Request) throws -> HTTPResponse {
         try start(AsyncTasks.backup, file: try fileName(request), words: "backup initiated", request)
     }
 
     /// As the Go client 1.4.0 calls it: `{"destPath": "…"}`.
-    private static func backupToFile(_ request: Request) throws -> Reply {
+    private static func backupToFile(_ request: Request) throws -> HTTPResponse {
         try start(AsyncTasks.backup, file: try path(request, ["destPath"]), words: "backup initiated", request)
     }
 
     /// `{"filePath": "…"}`, or `backupPath` from the Go client 1.4.0.
-    private static func restore(_ request: Request) throws -> Reply {
+    private static func restore(_ request: Request) throws -> HTTPResponse {
         let file = try path(request, ["filePath", "backupPath"])
         return try start(AsyncTasks.restore, file: file, words: "restore initiated", request)
     }
@@ -40,7 +40,8 @@ enum Backups {
         return path
     }
 
-    private static func start(_ service: String, file: String, words: String, _ request: Request) throws -> Reply {
+    private static func start(_ service: String, file: String, words: String, _ request: Request) throws -> HTTPResponse
+    {
         let account = request.account?.id ?? Accounts.systemID
         let requestID = try AsyncTasks.enqueue(
             service: service, input: ["file": .string(file)], account: account, request)
@@ -57,7 +58,7 @@ enum Backups {
     }
 
     /// The last backup or restore. Documented: sdk-behaviour 2 (Go client 1.4.0).
-    private static func progress(_ request: Request) throws -> Reply {
+    private static func progress(_ request: Request) throws -> HTTPResponse {
         let last = try request.db.first(
             """
             SELECT \(StoredTask.columns) FROM tasks WHERE service IN (?, ?) ORDER BY id DESC LIMIT 1

@@ -11,13 +11,13 @@ enum Cluster {
         "transferLeadership": { _ in status("leadership transferred") }, "forceRebuild": forceRebuild,
         "addSelf": { _ in status("added") }, "removeSelf": { _ in status("removed") },
         "resetRaft": { _ in status("raft reset") }, "dumpScheduleQueue": scheduleQueue,
-        "dumpJobExecutionsCache": { _ in Reply.success([:]) }, "dumpJobQueues": jobQueues,
+        "dumpJobExecutionsCache": { _ in HTTPResponse.success([:]) }, "dumpJobQueues": jobQueues,
         "dumpJobQueueVersions": jobQueueVersions,
     ]
 
-    private static func status(_ text: String) -> Reply { .success(["status": .string(text)]) }
+    private static func status(_ text: String) -> HTTPResponse { .success(["status": .string(text)]) }
 
-    private static func nodes(_ request: Request) throws -> Reply {
+    private static func nodes(_ request: Request) throws -> HTTPResponse {
         let own: JSON = [
             "clientAddress": .string(request.api.options.baseURL), "nodeAddress": .string(request.api.options.address),
             "nodeId": 1,
@@ -29,7 +29,7 @@ enum Cluster {
         return .success(.array([own] + others))
     }
 
-    private static func addNode(_ request: Request) throws -> Reply {
+    private static func addNode(_ request: Request) throws -> HTTPResponse {
         for name in ["nodeId", "nodeAddress", "clientAddress"] where request.call.query(name) == nil {
             throw Problem.nodeParameterRequired(name)
         }
@@ -42,7 +42,7 @@ enum Cluster {
         return status("node added")
     }
 
-    private static func removeNode(_ request: Request) throws -> Reply {
+    private static func removeNode(_ request: Request) throws -> HTTPResponse {
         let id = try nodeID(request)
         let there = "the real server returns 200 although there is no such node"
         guard try isKnown(id, request) || request.api.follows(.unknownNodesRemoved, when: .status(200), there) else {
@@ -56,7 +56,7 @@ enum Cluster {
         try id == 1 || request.db.count("SELECT COUNT(*) FROM nodes WHERE id = ?", [id]) > 0
     }
 
-    private static func known(_ request: Request, says text: String) throws -> Reply {
+    private static func known(_ request: Request, says text: String) throws -> HTTPResponse {
         let id = try nodeID(request)
         guard try isKnown(id, request) else { throw Problem.nodeUnknown(String(id)) }
         return status(text)
@@ -68,7 +68,7 @@ enum Cluster {
         return id
     }
 
-    private static func forceRebuild(_ request: Request) throws -> Reply {
+    private static func forceRebuild(_ request: Request) throws -> HTTPResponse {
         let seed = try nodeID(request, "seedNodeId")
         guard seed == 1 else { throw Problem.notSeedNode(own: "1", seed: String(seed)) }
         return status("rebuild initiated")
@@ -77,13 +77,13 @@ enum Cluster {
     // MARK: Dumps (server-behaviour 11.3)
 
     /// What is due next, in the order in which it will run.
-    private static func scheduleQueue(_ request: Request) throws -> Reply {
+    private static func scheduleQueue(_ request: Request) throws -> HTTPResponse {
         let queue = try Schedules(engine: request.api.engine, db: request.db, source: JobRuns.number).queue(limit: 1000)
         return .success(.array(queue.map { ["jobId": .int($0.job), "executionTime": .string($0.dueAt.rfc3339())] }))
     }
 
     /// One node has all jobs, in one queue.
-    private static func jobQueues(_ request: Request) throws -> Reply {
+    private static func jobQueues(_ request: Request) throws -> HTTPResponse {
         let bounds = try request.db.first("SELECT MIN(id), MAX(id) FROM jobs WHERE date_deleted IS NULL") {
             ($0[0] as Int64?, $0[1] as Int64?)
         }
@@ -95,7 +95,7 @@ enum Cluster {
         ])
     }
 
-    private static func jobQueueVersions(_ request: Request) -> Reply {
+    private static func jobQueueVersions(_ request: Request) -> HTTPResponse {
         .success([["id": 1, "version": 1, "numberOfActiveNodes": 1, "dateCreated": created(request)]])
     }
 

@@ -13,7 +13,7 @@ enum Credentials {
         "id", "date_created", "date_modified", "created_by", "modified_by", "deleted_by", "expires_at",
     ]
 
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         let total = try request.liveCount("credentials")
         let page = try ListPage.ofRows(
             total, request, plural: "credentials", columns: orderColumns, index: ListIndex.credentials(by:))
@@ -22,19 +22,19 @@ enum Credentials {
             SELECT \(StoredCredential.columns) FROM credentials
             WHERE account_id = ? AND date_deleted IS NULL AND archived = 0 \(page.clause)
             """, page.arguments(try request.accountID), StoredCredential.init)
-        return page.reply(
+        return page.response(
             total: total, plural: "credentials",
             rows.map { $0.members(request.api.quirks).json })
     }
 
-    private static func get(_ request: Request) throws -> Reply {
+    private static func get(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         return .success(try find(id, request).members(request.api.quirks).json)
     }
 
     // MARK: Create
 
-    private static func create(_ request: Request) throws -> Reply {
+    private static func create(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("Credential")
         let archived = try fields.bool("archived") ?? false
         let scopeWords = try fields.strings("scopes") ?? []
@@ -89,7 +89,7 @@ enum Credentials {
     // MARK: Change
 
     /// Only `archived` and `modifiedBy` change; an omitted `archived` means false.
-    private static func update(_ request: Request) throws -> Reply {
+    private static func update(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("Credential")
         let id = try request.changedID(fields)
         let archived = try fields.bool("archived") ?? false
@@ -104,7 +104,7 @@ enum Credentials {
         return .success(try find(id, request).members(request.api.quirks).json)
     }
 
-    private static func delete(_ request: Request) throws -> Reply {
+    private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let deletedBy = try request.signature("deletedBy", empty: .invalidDeleteBody)
         _ = try find(id, request)
@@ -112,7 +112,7 @@ enum Credentials {
         return .noContent
     }
 
-    private static func archive(_ request: Request) throws -> Reply {
+    private static func archive(_ request: Request) throws -> HTTPResponse {
         guard let id = Int64(request.parameters["id"] ?? "") else { throw Problem.credentialIDRequired }
         let archivedBy = try request.signature("archivedBy", empty: .invalidDeleteBody)
         if try request.accountID == Accounts.systemID { throw Problem.systemCredential }

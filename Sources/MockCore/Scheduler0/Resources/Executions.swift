@@ -9,7 +9,7 @@ enum Executions {
         "cleanupOldExecutionLogs": cleanup,
     ]
 
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         let query = try ExecutionQuery(request)
         let condition = query.condition
         let total = try request.db.count(
@@ -47,7 +47,7 @@ enum Executions {
         if matches > 0 { _ = request.api.follows(.localJobsLogFirstRun, localJobDifference) }
     }
 
-    private static func totals(_ request: Request) throws -> Reply {
+    private static func totals(_ request: Request) throws -> HTTPResponse {
         let account = try request.accountID
         try reportLocalJobs(where: "account_id = ?", [account], request)
         try ListIndex.executionsOfState.make(request)
@@ -62,7 +62,7 @@ enum Executions {
         ])
     }
 
-    private static func analytics(_ request: Request) throws -> Reply {
+    private static func analytics(_ request: Request) throws -> HTTPResponse {
         let bucket: Int64 = request.has(.hourlyAnalytics) ? 3_600_000 : 60_000
         let window = try AnalyticsWindow(request, bucket: bucket)
         let rows = try request.db.all(
@@ -79,7 +79,7 @@ enum Executions {
     }
 
     /// Observed: server-behaviour 7.4.
-    private static func cleanup(_ request: Request) throws -> Reply {
+    private static func cleanup(_ request: Request) throws -> HTTPResponse {
         guard !request.call.body.isEmpty else { throw Problem.bodyRequired(second: "request body is required") }
         guard let json = try? JSON.parse(request.call.body), let fields = try? Fields(json, structName: "Cleanup"),
             let named = try? fields.string("accountId") ?? "", let months = try? fields.int("retentionMonths") ?? 0

@@ -13,7 +13,7 @@ enum Executors {
         "id", "date_created", "date_modified", "created_by", "modified_by", "deleted_by",
     ]
 
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         let total = try request.liveCount("executors")
         let page = try page(request, total: total)
         if total == 0, request.has(.emptyExecutorListIsShort) {
@@ -25,7 +25,7 @@ enum Executors {
             SELECT \(StoredExecutor.columns) FROM executors
             WHERE account_id = ? AND date_deleted IS NULL \(page.clause)
             """, page.arguments(try request.accountID), StoredExecutor.init)
-        return page.reply(total: total, plural: "executors", rows.map { $0.members(request.api).json })
+        return page.response(total: total, plural: "executors", rows.map { $0.members(request.api).json })
     }
 
     private static func page(_ request: Request, total: Int64) throws -> ListPage {
@@ -38,7 +38,7 @@ enum Executors {
         }
     }
 
-    private static func get(_ request: Request) throws -> Reply {
+    private static func get(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let stored = try StoredExecutor.find(id, account: request.accountID, in: request.db, evenDeleted: true)
         if let stored, stored.deletedBy == nil { return .success(stored.members(request.api).json) }
@@ -50,7 +50,7 @@ enum Executors {
         return .success(stored?.members(request.api).json ?? StoredExecutor.zero)
     }
 
-    private static func create(_ request: Request) throws -> Reply {
+    private static func create(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("Executor", emptySecond: "body is nil")
         let body = try ExecutorBody(fields)
         guard let createdBy = try fields.text("createdBy") else { throw Problem.fieldRequired("createdBy") }
@@ -92,8 +92,8 @@ enum Executors {
 
     // MARK: Change
 
-    /// Documented: the answer is the updated executor.
-    private static func update(_ request: Request) throws -> Reply {
+    /// Documented: the response is the updated executor.
+    private static func update(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("Executor", emptySecond: "body is nil")
         let id = try request.changedID(fields)
         let body = try ExecutorBody(fields)
@@ -162,7 +162,7 @@ enum Executors {
             ])
     }
 
-    private static func delete(_ request: Request) throws -> Reply {
+    private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let deletedBy = try request.signature("deletedBy")
         guard try StoredExecutor.find(id, account: request.accountID, in: request.db) != nil else {

@@ -17,7 +17,7 @@ enum Features {
     }
 
     /// A bare array, no paging.
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         let created = request.api.engine.createdAt.rfc3339()
         return .success(
             .array(
@@ -38,7 +38,7 @@ enum Features {
             })
     }
 
-    private static func add(_ request: Request) throws -> Reply {
+    private static func add(_ request: Request) throws -> HTTPResponse {
         let account = try Accounts.pathID(request)
         let feature = try feature(request)
         try Accounts.mustExist(account, request)
@@ -46,7 +46,7 @@ enum Features {
         return .success(["featureId": .int(feature.rawValue)], status: 201)
     }
 
-    private static func remove(_ request: Request) throws -> Reply {
+    private static func remove(_ request: Request) throws -> HTTPResponse {
         let account = try Accounts.pathID(request)
         let feature = try feature(request)
         try Accounts.mustExist(account, request)
@@ -55,13 +55,13 @@ enum Features {
         return .noContent
     }
 
-    private static func addAll(_ request: Request) throws -> Reply {
+    private static func addAll(_ request: Request) throws -> HTTPResponse {
         let account = try Accounts.pathAccount(request)
         for feature in Feature.allCases { try give(feature, to: account, request) }
         return .success(["message": "All features added successfully"])
     }
 
-    private static func removeAll(_ request: Request) throws -> Reply {
+    private static func removeAll(_ request: Request) throws -> HTTPResponse {
         let account = try Accounts.pathAccount(request)
         try request.db.run("DELETE FROM account_features WHERE account_id = ?", [account])
         return .success(["message": "All features removed successfully"])

@@ -4,7 +4,7 @@ import WireJSON
 enum Health {
     static let handlers: [String: Handler] = ["getHealth": check]
 
-    private static func check(_ request: Request) throws -> Reply {
+    private static func check(_ request: Request) throws -> HTTPResponse {
         let api = request.api
         let fault = api.engine.faults.current(GateFault.self, at: request.now)
         return .success([

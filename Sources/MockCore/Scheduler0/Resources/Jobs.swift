@@ -13,7 +13,7 @@ enum Jobs {
         "deleted_by", "executor_id", "start_date", "end_date", "retry_max",
     ]
 
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         let page = try ListPage(request, plural: "jobs", columns: orderColumns, index: ListIndex.jobs(by:))
         let project = try projectFilter(request)
         if project != nil { try ListIndex.jobsOfProject.make(request) }
@@ -25,7 +25,7 @@ enum Jobs {
             SELECT \(StoredJob.columns) FROM \(StoredJob.tables)
             WHERE account_id = ? AND date_deleted IS NULL \(condition) \(page.clause)
             """, arguments, StoredJob.init)
-        return page.reply(
+        return page.response(
             total: try request.liveCount("jobs", parent: project), plural: "jobs",
             rows.map { $0.json(request.api.quirks) })
     }
@@ -38,7 +38,7 @@ enum Jobs {
         return id
     }
 
-    private static func get(_ request: Request) throws -> Reply {
+    private static func get(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let still = "the real server still returns the deleted job"
         return .success(
@@ -49,7 +49,7 @@ enum Jobs {
 
     /// Checks the whole batch, then leaves the work to a task, which at the immediate pace is done within the request.
     /// Documented: always 202, all or nothing.
-    private static func create(_ request: Request) throws -> Reply {
+    private static func create(_ request: Request) throws -> HTTPResponse {
         let bodies = try bodies(request)
         if let place = bodies.firstIndex(where: { $0.createdBy == nil }) {
             try request.api.refuse(.jobCreatorRequired, .jobCreatorsRequired, at: "/\(place)/createdBy")
@@ -100,7 +100,7 @@ enum Jobs {
     // MARK: Change
 
     /// A partial update: what the body does not say stays. Documented: product decisions, Jobs.
-    private static func update(_ request: Request) throws -> Reply {
+    private static func update(_ request: Request) throws -> HTTPResponse {
         let json = try request.json(emptySecond: "unexpected end of JSON input")
         if json.isNull { try request.api.breakOff(.nullBreaksOff) }
         let body = try JobDecoding(api: request.api).body(json)
@@ -167,7 +167,7 @@ enum Jobs {
             ])
     }
 
-    private static func delete(_ request: Request) throws -> Reply {
+    private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let deletedBy = try request.signature("deletedBy")
         let again = "the real server returns 204 for a job that is already deleted"

@@ -72,7 +72,7 @@ struct ListPage {
     /// The arguments of a query that ends in `clause`.
     func arguments(_ first: any StoredValue...) -> SQLArguments { SQLArguments(first + [limit, offset]) }
 
-    func reply(total: Int64, plural: String, _ items: [JSON]) -> Reply {
+    func response(total: Int64, plural: String, _ items: [JSON]) -> HTTPResponse {
         .success(
             .object(["total": .int(total), "offset": .int(offset), "limit": .int(limit), plural: .array(items)]))
     }

@@ -9,7 +9,7 @@ enum LocalExecutors {
         "registerLocalExecutor": register, "pullLocalExecutorJobs": pull, "reportLocalExecutions": report,
     ]
 
-    private static func register(_ request: Request) throws -> Reply {
+    private static func register(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("LocalExecutor", emptySecond: "body is nil")
         var body = try ExecutorBody(fields)
         // Ignored here, they are set by PUT /executors/{id}. Observed: server-behaviour 8.
@@ -24,7 +24,7 @@ enum LocalExecutors {
     // MARK: Pull
 
     /// A GET that writes: the lease and the log of pulls.
-    private static func pull(_ request: Request) throws -> Reply {
+    private static func pull(_ request: Request) throws -> HTTPResponse {
         let executor = try find(request)
         let jobs = try jobs(of: executor.id, request)
         try request.api.engine.transaction(request.db) {
@@ -67,7 +67,7 @@ enum LocalExecutors {
     // MARK: Report
 
     /// Rows without a job or a uniqueId are skipped; nothing is refused for being known already.
-    private static func report(_ request: Request) throws -> Reply {
+    private static func report(_ request: Request) throws -> HTTPResponse {
         let json = try request.json(emptySecond: "body is nil")
         guard case .array(let elements) = json.isNull ? .array([]) : json else {
             throw Problem.wrongType(found: json.goKind, goType: "[]models.LocalExecutionReport", field: "")

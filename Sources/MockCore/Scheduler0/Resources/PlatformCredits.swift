@@ -49,7 +49,7 @@ struct PlatformCredits {
         if row == nil { try add(Entry(amount: Self.welcome, kind: "welcome")) }
     }
 
-    /// After a model of the platform has answered, even if nobody can read its answer.
+    /// After a model of the platform has answered, even if nobody can read its response.
     mutating func pay(input: Int64, output: Int64, model: String, promptRequest: Int64) throws {
         guard balance > 0 else { return }
         // 3 and 15 dollars a million tokens, 1.2 times, rounded up.
@@ -89,7 +89,7 @@ struct PlatformCredits {
         return try PlatformCredits(ofAccount: Accounts.pathAccount(request), request)
     }
 
-    private var answer: Reply {
+    private var answer: HTTPResponse {
         .success([
             "account_id": .int(account), "balance_micros": .int(balance), "balance_usd": Self.dollars(balance),
             "auto_topup_enabled": .bool(topUp.isOn), "auto_topup_threshold_micros": .int(topUp.threshold),
@@ -104,7 +104,7 @@ struct PlatformCredits {
     }
 
     /// A key that is known already has done its work.
-    private static func credit(_ request: Request) throws -> Reply {
+    private static func credit(_ request: Request) throws -> HTTPResponse {
         var credits = try open(request)
         let entry = try read(request) { fields in
             Entry(
@@ -121,7 +121,7 @@ struct PlatformCredits {
         return credits.answer
     }
 
-    private static func setTopUp(_ request: Request) throws -> Reply {
+    private static func setTopUp(_ request: Request) throws -> HTTPResponse {
         var credits = try open(request)
         credits.topUp = try read(request) { fields in
             var topUp = TopUp(isOn: try fields.bool("enabled") ?? false)
@@ -145,7 +145,7 @@ struct PlatformCredits {
         return Int64((dollars * 1_000_000).rounded())
     }
 
-    private static func ledger(_ request: Request) throws -> Reply {
+    private static func ledger(_ request: Request) throws -> HTTPResponse {
         let credits = try open(request)
         let limit = request.call.query("limit").flatMap(Int64.init(goUnsigned:)) ?? 50
         let offset = request.call.query("offset").flatMap(Int64.init(goUnsigned:)) ?? 0

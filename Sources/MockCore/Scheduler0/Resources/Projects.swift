@@ -10,23 +10,23 @@ enum Projects {
 
     private static let orderColumns = ["id", "name", "description", "date_created", "account_id"]
 
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         let page = try ListPage(request, plural: "projects", columns: orderColumns, index: ListIndex.projects(by:))
         let rows = try request.db.all(
             """
             SELECT \(StoredProject.columns) FROM projects
             WHERE account_id = ? AND date_deleted IS NULL \(page.clause)
             """, page.arguments(try request.accountID), StoredProject.init)
-        return page.reply(
+        return page.response(
             total: try request.liveCount("projects"), plural: "projects", rows.map { $0.json(request.api.quirks) })
     }
 
-    private static func get(_ request: Request) throws -> Reply {
+    private static func get(_ request: Request) throws -> HTTPResponse {
         guard let stored = try StoredProject.find(pathID(request), request) else { throw Problem.projectUnknown }
         return .success(stored.json(request.api.quirks))
     }
 
-    private static func create(_ request: Request) throws -> Reply {
+    private static func create(_ request: Request) throws -> HTTPResponse {
         let fields = try fields(request)
         let name = try fields.string("name")?.trimmed ?? ""
         let description = try fields.string("description")?.trimmed ?? ""
@@ -48,7 +48,7 @@ enum Projects {
     }
 
     /// Only the description changes; a name in the body is ignored.
-    private static func update(_ request: Request) throws -> Reply {
+    private static func update(_ request: Request) throws -> HTTPResponse {
         let fields = try fields(request)
         let id = try pathID(request)
         let description = try fields.string("description")?.trimmed ?? ""
@@ -62,7 +62,7 @@ enum Projects {
     }
 
     /// The jobs of a project go with it. Observed: server-behaviour 4.3, DELETE.
-    private static func delete(_ request: Request) throws -> Reply {
+    private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try pathID(request)
         let deletedBy = try request.signature("deletedBy", empty: .invalidDeleteBody)
         if try request.accountID == Accounts.systemID { throw Problem.systemProject }

@@ -8,7 +8,7 @@ struct PromptDesk {
     enum Result {
         /// Without a classification when no classifier has spoken: none speaks other languages than English.
         case answered(jobs: [WrittenJob], PromptEngine.Classified?)
-        case refused(Reply)
+        case refused(HTTPResponse)
     }
 
     /// A job configuration, and how long its text is: written once for the log, counted for the tokens.
@@ -70,7 +70,7 @@ struct PromptDesk {
 
     /// Models are tried in order, and the first success wins; nil when one is left.
     /// Observed: server-behaviour 10.1, row 10; 14, row 47.
-    private mutating func failure(_ body: PromptBody) throws -> Reply? {
+    private mutating func failure(_ body: PromptBody) throws -> HTTPResponse? {
         guard let fault = request.fault(.models) else { return nil }
         let failed = models.prefix(fault.models ?? models.count)
         if failed.count < models.count {
@@ -133,7 +133,7 @@ struct PromptDesk {
     }
 
     /// Observed: server-behaviour 10.1, row 8.
-    private func skipped(_ classified: PromptEngine.Classified) -> Reply {
+    private func skipped(_ classified: PromptEngine.Classified) -> HTTPResponse {
         .failure(
             [
                 "message": .string("prompt skipped (\(classified.decision)): \(classified.reason)"),
@@ -141,7 +141,7 @@ struct PromptDesk {
             ], status: 422)
     }
 
-    /// The output is the text of `providers` in the answer, made from the texts of its jobs.
+    /// The output is the text of `providers` in the response, made from the texts of its jobs.
     private func log(_ body: PromptBody, _ jobs: [String]) throws {
         let list = "[\(jobs.joined(separator: ","))]"
         let (input, output) = (tokenCount(bytes: body.prompt.utf8.count), tokenCount(bytes: list.utf8.count))
@@ -161,7 +161,7 @@ struct PromptDesk {
     /// A plain estimate, four bytes a token.
     private func tokenCount(bytes: Int) -> Int64 { Int64((bytes + 3) / 4) }
 
-    // MARK: Shapes of the answer (product decisions, Prompt response)
+    // MARK: Shapes of the response (product decisions, Prompt response)
 
     /// Each element is a job configuration and, beside it, a provider's result, so that both the README of 1.0.0 and the
     /// tests of that SDK read it.

@@ -36,7 +36,7 @@ enum PromptLog {
         return id
     }
 
-    private static func list(_ request: Request) throws -> Reply {
+    private static func list(_ request: Request) throws -> HTTPResponse {
         let call = request.call
         var condition = "account_id = ? AND kind = 'prompt'"
         var arguments: [any StoredValue] = [try request.accountID]

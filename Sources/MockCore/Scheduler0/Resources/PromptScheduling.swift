@@ -6,13 +6,13 @@ import WireJSON
 enum PromptScheduling {
     static let handlers: [String: Handler] = ["scheduleFromPrompt": schedule]
 
-    private static func schedule(_ request: Request) throws -> Reply {
+    private static func schedule(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("ScheduleRequest")
         let wish = try Wish(fields)
         let body = try PromptBody(fields, createsJobs: true)
         var desk = try PromptDesk(request)
         switch try desk.answer(body) {
-        case .refused(let reply): return reply
+        case .refused(let response): return response
         case .answered(let configurations, let classified):
             do {
                 var members = try create(configurations.map(\.json), wish, body, request)
@@ -23,7 +23,7 @@ enum PromptScheduling {
             } catch let problem as Problem {
                 let words = "the real server counts the failed prompt and keeps any project created for it"
                 guard request.api.follows(.failedSchedulesCount, when: .always, words) else { throw problem }
-                return problem.reply(under: request.api.quirks)
+                return problem.response(under: request.api.quirks)
             }
         }
     }

@@ -9,17 +9,18 @@ enum Prompts {
         "createJobsFromPrompt": { try answer($0, isOldPath: false) }, "classifyPrompt": classify,
     ]
 
-    private static func answer(_ request: Request, isOldPath: Bool) throws -> Reply {
+    private static func answer(_ request: Request, isOldPath: Bool) throws -> HTTPResponse {
         let body = try PromptBody(try request.fields("PromptRequest"))
         var desk = try PromptDesk(request)
         switch try desk.answer(body) {
-        case .refused(let reply): return reply
+        case .refused(let response): return response
         case .answered(let jobs, let classified):
             let asList = isOldPath && request.apiLevel == .v1_0
             if asList { request.api.hints.append(levelHint) }
-            var reply = Reply.success(asList ? desk.list(jobs, body) : desk.object(jobs, classified, body))
-            reply.notes.isBeyondTheDocument = request.api.prompts.outcome(body.prompt, timezone: body.timezone) != nil
-            return reply
+            var response = HTTPResponse.success(asList ? desk.list(jobs, body) : desk.object(jobs, classified, body))
+            response.notes.isBeyondTheDocument =
+                request.api.prompts.outcome(body.prompt, timezone: body.timezone) != nil
+            return response
         }
     }
 
@@ -27,7 +28,7 @@ enum Prompts {
     private static let levelHint =
         "POST /prompt returned a list, as Python 1.0.0 expects; Python 1.2.0 needs --api-level 1.2"
 
-    private static func classify(_ request: Request) throws -> Reply {
+    private static func classify(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("ClassifyRequest")
         let prompt = try fields.string("prompt") ?? ""
         let locale = try fields.string("locale") ?? ""

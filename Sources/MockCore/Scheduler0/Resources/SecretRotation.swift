@@ -11,7 +11,7 @@ enum SecretRotation {
     ]
 
     /// The mock has no configuration to read a new key from: it makes the next one itself.
-    private static func rotate(_ request: Request) throws -> Reply {
+    private static func rotate(_ request: Request) throws -> HTTPResponse {
         guard !request.call.body.isEmpty else { throw Problem.bodyRequired(second: nil) }
         guard let json = try? JSON.parse(request.call.body), let fields = try? Fields(json, structName: "Rotate"),
             let old = try? fields.string("oldSecretKey") ?? ""
@@ -30,7 +30,7 @@ enum SecretRotation {
         ])
     }
 
-    private static func rotateCredentials(_ request: Request) throws -> Reply {
+    private static func rotateCredentials(_ request: Request) throws -> HTTPResponse {
         try request.api.engine.keep("secret_key_number", try keyNumber(request) + 1, request.db)
         return .success(["rotated": .int(try credentials(request))])
     }

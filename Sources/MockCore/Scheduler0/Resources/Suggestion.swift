@@ -7,7 +7,7 @@ enum Suggestion {
     static let handlers: [String: Handler] = ["analyzeSuggestions": analyzeConversation, "suggestSendTimes": sendTimes]
 
     /// Counts against the quota of classifications.
-    private static func analyzeConversation(_ request: Request) throws -> Reply {
+    private static func analyzeConversation(_ request: Request) throws -> HTTPResponse {
         let json = try request.json()
         let number = try request.db.count("SELECT COALESCE(MAX(id), 0) + 1 FROM prompt_requests")
         let quota = try AIQuota(.classify, account: request.accountID, request)
@@ -23,7 +23,7 @@ enum Suggestion {
     }
 
     /// No quota, no credits.
-    private static func sendTimes(_ request: Request) throws -> Reply {
+    private static func sendTimes(_ request: Request) throws -> HTTPResponse {
         let json = try request.json()
         let number = try request.api.raftIndex(request.db)
         let requestID = "req_" + request.api.identifiers.requestID(number)

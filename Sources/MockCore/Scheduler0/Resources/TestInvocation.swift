@@ -7,7 +7,7 @@ import WireJSON
 enum TestInvocation {
     static let handlers: [String: Handler] = ["testInvokeExecutor": invoke]
 
-    private static func invoke(_ request: Request) throws -> any Answering {
+    private static func invoke(_ request: Request) throws -> any HandlerReturn {
         let id = try request.pathID()
         let fields = try body(request)
         let still = "the real server still calls the deleted executor"
@@ -28,22 +28,22 @@ enum TestInvocation {
     /// Scripted or simulated at once; otherwise the edge makes the call and the world answers afterwards.
     private static func call(
         _ executor: StoredExecutor, _ invocation: Invocation, _ request: Request
-    ) throws -> any Answering {
+    ) throws -> any HandlerReturn {
         let api = request.api
         let step = api.hasScripts ? try OutcomeScript.take(executor.id, request.db) : nil
         if case .outcome(let outcome, _)? = step {
-            return invocation.reply(succeeded: outcome == .success, started: request.now, finished: request.now)
+            return invocation.response(succeeded: outcome == .success, started: request.now, finished: request.now)
         }
         guard executor.type == .webhookURL, api.options.deliveries == .live else {
-            return invocation.reply(succeeded: true, started: request.now, finished: request.now)
+            return invocation.response(succeeded: true, started: request.now, finished: request.now)
         }
         let delivery = api.engine.spoilt(
             WebhookCall(executor: executor, api: api)
                 .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload))
         let started = request.now
-        return Answer.webhook(
+        return HandlerResult.webhook(
             PendingWebhook(delivery: delivery) { _, result in
-                invocation.reply(succeeded: result.succeeded, started: started, finished: started + result.took)
+                invocation.response(succeeded: result.succeeded, started: started, finished: started + result.took)
             })
     }
 
@@ -83,7 +83,7 @@ private struct Invocation: Sendable {
     let executorType: ExecutorType
     let payload: JSON
 
-    func reply(succeeded: Bool, started: Instant, finished: Instant) -> Reply {
+    func response(succeeded: Bool, started: Instant, finished: Instant) -> HTTPResponse {
         var members: JSONObject = [
             "test": true, "executorId": .int(executorID), "executorType": .string(executorType.rawValue),
             "success": .bool(succeeded),

@@ -4,8 +4,8 @@ import NIOHTTP1
 import OpenAPIContract
 import WireJSON
 
-/// An answer that the proxy gives itself.
-struct LocalAnswer {
+/// A response that the proxy gives itself.
+struct LocalResponse {
     static let violationsHeader = "X-Contract-Violations"
 
     var status: Int
@@ -23,8 +23,8 @@ struct LocalAnswer {
     }
 
     /// In the API's envelope, so that a client shows the message as one of the server's.
-    static func upstream(_ fault: UpstreamFault, target: ProxyTarget) -> LocalAnswer {
-        var answer = LocalAnswer(
+    static func upstream(_ fault: UpstreamFault, target: ProxyTarget) -> LocalResponse {
+        var answer = LocalResponse(
             status: fault.status,
             json: [
                 "data": .string("contract proxy: \(target.text): \(fault.found)"), "success": false,
@@ -33,8 +33,8 @@ struct LocalAnswer {
         return answer
     }
 
-    /// In place of an answer that breaks the contract.
-    static func violation(_ checked: CheckedExchange, _ exchange: RecordedExchange) -> LocalAnswer {
+    /// In place of a response that breaks the contract.
+    static func violation(_ checked: CheckedExchange, _ exchange: RecordedExchange) -> LocalResponse {
         var faults = (checked.response + checked.request).map(\.description)
         if let undocumented = checked.undocumented {
             faults.append("expected \(undocumented.expected), found \(undocumented.found)")
@@ -42,7 +42,7 @@ struct LocalAnswer {
         let shown = faults.map { SecretMask.shown(text: $0) }
         let call = "\(exchange.method) \(exchange.path)"
         let message = "contract proxy: \(call) returned \(exchange.status ?? 0): \(shown.first ?? "")"
-        var answer = LocalAnswer(
+        var answer = LocalResponse(
             status: 502,
             json: [
                 "data": .string(message), "success": false,

@@ -2,14 +2,14 @@ public import CivilTime
 public import OpenAPIContract
 public import WireJSON
 
-/// One answer as a value, before it becomes bytes on a socket.
-public struct Reply: Sendable {
+/// One response as a value, before it becomes bytes on a socket.
+public struct HTTPResponse: Sendable {
     public enum Body: Sendable {
         case empty
         case json(JSON)
         case text(String)
         /// Too long to be held at once: each piece is asked for when the one before has gone out; nil is the end. A throw
-        /// breaks the answer off. Called on no thread that serves other connections.
+        /// breaks the response off. Called on no thread that serves other connections.
         case pieces(@Sendable () throws -> [UInt8]?)
     }
 
@@ -35,7 +35,7 @@ public struct Reply: Sendable {
     public var manner = Manner.whole
     /// What was asked for, once the pipeline has found it.
     var operation: OpenAPIContract.Operation?
-    /// Where this answer breaks the document; empty when it keeps it.
+    /// Where this response breaks the document; empty when it keeps it.
     public var violations: [Violation] = []
     /// Where the real server would have done otherwise.
     public var differences: [Difference] = []
@@ -59,7 +59,7 @@ public struct Reply: Sendable {
     }
 }
 
-/// What there is to know of an answer beside its bytes; it stands in the request log.
+/// What there is to know of a response beside its bytes; it stands in the request log.
 public struct Notes: Sendable {
     /// When it was given, by the world's clock.
     public internal(set) var at = Instant.epoch
@@ -76,22 +76,23 @@ public struct Notes: Sendable {
     }
 }
 
-extension Reply {
+extension HTTPResponse {
     /// The operationId of what was asked for; nil when the document has no such call.
     public var operationID: String? { operation?.id }
 
-    /// The envelope around a good answer: exactly `data` and `success`, in this order.
+    /// The envelope around a good response: exactly `data` and `success`, in this order.
     /// Observed: server-behaviour 0.1.
-    static func success(_ data: JSON, status: Int = 200, headers: [(name: String, value: String)] = []) -> Reply {
+    static func success(_ data: JSON, status: Int = 200, headers: [(name: String, value: String)] = []) -> HTTPResponse
+    {
         envelope(data, success: true, status: status, headers: headers)
     }
 
-    static func failure(_ data: JSON, status: Int, headers: [(name: String, value: String)] = []) -> Reply {
+    static func failure(_ data: JSON, status: Int, headers: [(name: String, value: String)] = []) -> HTTPResponse {
         envelope(data, success: false, status: status, headers: headers)
     }
 
     /// Done, nothing to say. Observed: server-behaviour 0.1 (headers as others, no body).
-    static let noContent = Reply(status: 204, headers: jsonHeaders, body: .empty)
+    static let noContent = HTTPResponse(status: 204, headers: jsonHeaders, body: .empty)
 
     private static let jsonHeaders: [(name: String, value: String)] = [
         ("Content-Type", "application/json"), ("Access-Control-Allow-Origin", "*"),
@@ -99,14 +100,14 @@ extension Reply {
 
     private static func envelope(
         _ data: JSON, success: Bool, status: Int, headers: [(name: String, value: String)]
-    ) -> Reply {
-        Reply(
+    ) -> HTTPResponse {
+        HTTPResponse(
             status: status, headers: jsonHeaders + headers,
             body: .json(.object(["data": data, "success": .bool(success)])))
     }
 
     /// Go's page for an unknown path. Observed: server-behaviour 2.8.
-    public static let pageNotFound = Reply(
+    public static let pageNotFound = HTTPResponse(
         status: 404,
         headers: [("Content-Type", "text/plain; charset=utf-8"), ("X-Content-Type-Options", "nosniff")],
         body: .text("404 page not found\n"))

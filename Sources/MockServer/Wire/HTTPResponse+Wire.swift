@@ -1,7 +1,7 @@
 import MockCore
 
 /// The connection adds `Content-Length` and `Connection`. There is no `Date`, so that responses are reproducible.
-extension Reply {
+extension HTTPResponse {
     init(status: Int, headers: [Header] = [], encoded: Encoded = .bytes([])) {
         self.init(status: status, headers: headers, body: .empty)
         self.encoded = encoded
@@ -22,10 +22,10 @@ extension Reply {
     }
 
     /// A redirect to the same path without empty, `.` and `..` segments. Observed: server-behaviour 2.8.
-    static func moved(to target: String) -> Reply { Reply(status: 301, headers: [("Location", target)]) }
+    static func moved(to target: String) -> HTTPResponse { HTTPResponse(status: 301, headers: [("Location", target)]) }
 }
 
-extension Reply.Encoded {
+extension HTTPResponse.Encoded {
     /// In bytes; nil when nobody knows yet.
     var length: Int? {
         switch self {

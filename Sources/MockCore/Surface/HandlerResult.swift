@@ -1,13 +1,13 @@
 public import CivilTime
 
 /// What a world says to a call.
-public enum Answer: Sendable {
-    case reply(Reply)
+public enum HandlerResult: Sendable {
+    case response(HTTPResponse)
     /// It may have more to say later: ask again whenever the world has changed, until the bound is over.
     case wait(Wait)
-    /// A call has to be made first; then the webhook has the reply.
+    /// A call has to be made first; then the webhook has the response.
     case webhook(PendingWebhook)
-    /// The clock has to move first: step the world until it has the reply.
+    /// The clock has to move first: step the world until it has the response.
     case advance
 }
 
@@ -18,14 +18,14 @@ public struct Wait: Sendable {
     /// Ask again after that long, also when nothing has changed.
     public var retry: Span?
     /// What there is to say now: for who cannot wait, or has waited long enough.
-    public let meanwhile: Reply
+    public let meanwhile: HTTPResponse
 }
 
 /// A call to make before a request can be answered.
 public struct PendingWebhook: Sendable {
     public let delivery: Delivery
     /// Writes down what has to be, and answers.
-    let finish: @Sendable (Engine, WebhookResult) throws -> Reply
+    let finish: @Sendable (Engine, WebhookResult) throws -> HTTPResponse
 }
 
 /// How the call of a webhook went.
@@ -46,8 +46,8 @@ public struct WebhookResult: Sendable {
     }
 }
 
-/// What a handler may return: a reply, or an answer that says when there will be one.
-protocol Answering { var answer: Answer { get } }
+/// What a handler may return: a response, or a response that says when there will be one.
+protocol HandlerReturn { var answer: HandlerResult { get } }
 
-extension Reply: Answering { var answer: Answer { .reply(self) } }
-extension Answer: Answering { var answer: Answer { self } }
+extension HTTPResponse: HandlerReturn { var answer: HandlerResult { .response(self) } }
+extension HandlerResult: HandlerReturn { var answer: HandlerResult { self } }

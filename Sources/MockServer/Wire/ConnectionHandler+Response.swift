@@ -8,9 +8,9 @@ import NIOHTTP1
     import Darwin
 #endif
 
-/// The way out: an answer, in the manner it is to leave.
+/// The way out: a response, in the manner it is to leave.
 extension ConnectionHandler {
-    func finish(_ response: Reply) {
+    func finish(_ response: HTTPResponse) {
         guard case .answering = phase else { return }
         task = nil
         var response = response
@@ -33,14 +33,14 @@ extension ConnectionHandler {
         beginLimit()
     }
 
-    func write(_ response: Reply) {
+    func write(_ response: HTTPResponse) {
         guard let context else { return }
         phase = .writing
         var response = response
         let body = response.encode()
         // HTTP/1.0 knows no chunks: there a body of unknown length ends with the connection.
         if body.length == nil, version == .http1_0 { keepsConnection = false }
-        let isLast = isLastAnswer
+        let isLast = isLastResponse
         context.write(wrapOutboundOut(.head(head(of: response, isLast: isLast))), promise: nil)
         switch body {
         case .bytes(let bytes):
@@ -56,7 +56,7 @@ extension ConnectionHandler {
         beginLimit()
     }
 
-    private func head(of response: Reply, isLast: Bool) -> HTTPResponseHead {
+    private func head(of response: HTTPResponse, isLast: Bool) -> HTTPResponseHead {
         var headers = HTTPHeaders()
         headers.reserveCapacity(response.headers.count + 2)
         for header in response.headers { headers.add(name: header.name, value: header.value) }
@@ -90,7 +90,7 @@ extension ConnectionHandler {
     // MARK: - A body in pieces
 
     /// Runs the producer on other threads than those that serve connections.
-    private func start(_ produce: @escaping Reply.Producer, isLast: Bool) {
+    private func start(_ produce: @escaping HTTPResponse.Producer, isLast: Bool) {
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
         task = Task { [eventLoop] in
             do {
@@ -115,7 +115,7 @@ extension ConnectionHandler {
         return written
     }
 
-    // MARK: - What is no answer
+    // MARK: - What is no response
 
     /// In no character set, and with the end of a line for clients that wait for one.
     private static let garbage: [UInt8] = Array(0x80...0xff) + [0, 13, 10, 13, 10]

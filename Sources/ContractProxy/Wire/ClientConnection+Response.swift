@@ -7,7 +7,7 @@ import Sockets
 extension ClientConnection {
     func take(_ part: HTTPClientResponsePart) {
         switch (stage, part) {
-        case (.awaitingAnswer, .head(let head)): take(head)
+        case (.awaitingResponse, .head(let head)): take(head)
         case (.holding(let head, var bytes), .body(let more)):
             bytes.writeImmutableBuffer(more)
             let limitBytes = services.options.heldBodyLimitBytes
@@ -24,7 +24,7 @@ extension ClientConnection {
             checkWhole(head, bytes, trailers)
         case (.checkingHead(let parts), _): stage = .checkingHead(parts + [part])
         case (.streaming(let head), _): stream(part, head)
-        case (.idle, _), (.ownPage, _), (.checkingWhole, _), (.answered, _), (.closed, _), (.awaitingAnswer, _),
+        case (.idle, _), (.ownPage, _), (.checkingWhole, _), (.answered, _), (.closed, _), (.awaitingResponse, _),
             (.holding, .head):
             // Nothing was asked that this could answer.
             dropUpstream()
@@ -154,7 +154,7 @@ extension ClientConnection {
         let isLast = !keepsConnection
         stage = .answered
         if exchange?.isRequestComplete == true { finishExchange() }
-        // Nothing may follow: the end of an answer brings in the next request, within this call.
+        // Nothing may follow: the end of a response brings in the next request, within this call.
         writeLast(trailers, isLast: isLast)
     }
 
@@ -165,7 +165,7 @@ extension ClientConnection {
         written.assumeIsolated().whenComplete { _ in self.linger() }
     }
 
-    /// Ends the connection so that the answer arrives: closing at once while the client still sends would reset it.
+    /// Ends the connection so that the response arrives: closing at once while the client still sends would reset it.
     private func linger() {
         stage = .answered
         context?.close(mode: .output, promise: nil)
@@ -186,7 +186,7 @@ extension ClientConnection {
 
     // MARK: - Answers of the proxy itself
 
-    func answer(_ answer: LocalAnswer) {
+    func answer(_ answer: LocalResponse) {
         if exchange?.isRequestComplete != true { keepsConnection = false }
         var headers = answer.headers
         headers.add(name: "Content-Length", value: String(answer.body.count))
@@ -196,7 +196,7 @@ extension ClientConnection {
         writeEnd(nil)
     }
 
-    /// The target gave no answer.
+    /// The target gave no response.
     func fail(_ fault: UpstreamFault) {
         guard let exchange else { return }
         record(fault, exchange, isNew: true)
@@ -205,7 +205,7 @@ extension ClientConnection {
         answer(.upstream(fault, target: services.options.target))
     }
 
-    /// The target broke off in an answer whose beginning the client has; it must not take it for whole.
+    /// The target broke off in a response whose beginning the client has; it must not take it for whole.
     func breakOff(_ fault: UpstreamFault) {
         guard let exchange else { return }
         record(fault, exchange, isNew: false)
@@ -217,7 +217,7 @@ extension ClientConnection {
         let answer: HTTPResponseHead? =
             switch stage {
             case .holding(let head, _), .streaming(let head): head
-            case .idle, .ownPage, .awaitingAnswer, .checkingHead, .checkingWhole, .answered, .closed: nil
+            case .idle, .ownPage, .awaitingResponse, .checkingHead, .checkingWhole, .answered, .closed: nil
             }
         let body: RecordedBody =
             if case .brokenOff = fault { .connectionClosed } else { .unread(reason: "not received") }

@@ -3,8 +3,8 @@ import OpenAPIContract
 import Scheduler0API
 import WireJSON
 
-/// Why a documented answer was not seen.
-enum UnseenAnswers {
+/// Why a documented response was not seen.
+enum UnseenResponses {
     static func explain(_ report: inout Report, document: OpenAPIDocument, callers: Callers, isWhole: Bool) {
         let skipped = skipReasons(report)
         report.coverage.provocable = []

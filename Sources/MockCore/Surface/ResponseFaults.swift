@@ -2,26 +2,28 @@ import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// Another answer in place of the right one: nothing of the request is carried out.
+/// Another response in place of the right one: nothing of the request is carried out.
 struct FaultInstead: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
     /// Words and a status in the form in which an API refuses.
-    typealias Refusal = (_ words: String, _ status: Int) -> Reply
+    typealias Refusal = (_ words: String, _ status: Int) -> HTTPResponse
 
-    let reply: @Sendable (Refusal) -> Reply
+    let response: @Sendable (Refusal) -> HTTPResponse
 }
 
-/// The request is carried out; its answer leaves otherwise.
+/// The request is carried out; its response leaves otherwise.
 struct FaultOnTheWay: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
     /// `chance` is from 0 up to 1.
-    let change: @Sendable (_ reply: inout Reply, _ chance: Double) -> Void
+    let change: @Sendable (_ response: inout HTTPResponse, _ chance: Double) -> Void
 
-    init(_ change: @escaping @Sendable (_ reply: inout Reply, _ chance: Double) -> Void) { self.change = change }
+    init(_ change: @escaping @Sendable (_ response: inout HTTPResponse, _ chance: Double) -> Void) {
+        self.change = change
+    }
 
-    init(_ manner: Manner) { change = { reply, _ in reply.manner = manner } }
+    init(_ manner: Manner) { change = { response, _ in response.manner = manner } }
 }
 
 extension HTTPRequest {
@@ -37,28 +39,28 @@ extension HTTPRequest {
 extension Engine {
     /// Answers a call with the faults that a test has put in its way.
     func answer(
-        _ call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.Refusal, _ ask: () -> Answer
-    ) -> Answer {
+        _ call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.Refusal, _ ask: () -> HandlerResult
+    ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }
         let before = faults
         faults.forgetMet()
         let namesOperation = faults.active.contains { $0.rule.place[.operation] != nil }
         let subject = call.faultSubject(namesOperation ? document.operation(of: call) : nil)
         if let met = meet(FaultInstead.self, subject) {
-            var reply = met.effect.reply(refuse)
-            reply.operation = document.operation(of: call)
-            reply.notes.isBeyondTheDocument = true
-            return .reply(changed(reply, subject, met: faults.met))
+            var response = met.effect.response(refuse)
+            response.operation = document.operation(of: call)
+            response.notes.isBeyondTheDocument = true
+            return .response(changed(response, subject, met: faults.met))
         }
         switch ask() {
-        case .reply(let reply): return .reply(changed(reply, subject, met: faults.met))
+        case .response(let response): return .response(changed(response, subject, met: faults.met))
         case .webhook(let webhook):
             // Other faults may be on when the call has ended.
             let met = faults.met, began = generation, subject = call.faultSubject(document.operation(of: call))
             return .webhook(
                 PendingWebhook(delivery: webhook.delivery) { engine, result in
-                    let reply = try webhook.finish(engine, result)
-                    return engine.generation == began ? engine.changed(reply, subject, met: met) : reply
+                    let response = try webhook.finish(engine, result)
+                    return engine.generation == began ? engine.changed(response, subject, met: met) : response
                 })
         case let answer:
             // It will be asked again, and met again then.
@@ -67,16 +69,16 @@ extension Engine {
         }
     }
 
-    /// The answer as it leaves, marked with the faults that it has met and those that it meets now.
-    private func changed(_ reply: Reply, _ subject: FaultSubject, met earlier: [String]) -> Reply {
-        var reply = reply
+    /// The response as it leaves, marked with the faults that it has met and those that it meets now.
+    private func changed(_ response: HTTPResponse, _ subject: FaultSubject, met earlier: [String]) -> HTTPResponse {
+        var response = response
         let last = faults.meetAll(FaultOnTheWay.self, at: clock.now, subject)
-        for met in last { met.effect.change(&reply, met.chance) }
-        guard !earlier.isEmpty || !last.isEmpty else { return reply }
+        for met in last { met.effect.change(&response, met.chance) }
+        guard !earlier.isEmpty || !last.isEmpty else { return response }
         let names = (earlier + last.map(\.name)).joined(separator: ", ")
-        reply.notes.fault = names
-        reply.headers.append(("X-Mock-Fault", names))
-        return reply
+        response.notes.fault = names
+        response.headers.append(("X-Mock-Fault", names))
+        return response
     }
 }
 
