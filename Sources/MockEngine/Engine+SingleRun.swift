@@ -32,7 +32,7 @@ extension Engine {
             var delivery = try source.delivery(deliveries.nextID(), of: [run])
             delivery.cause.jobs = [try source.name(of: job)]
             delivery.cause.runAt = run.runAt
-            result = .calls(spoilt(delivery))
+            result = .calls(withFaults(delivery))
         }
         try source.close()
         return result

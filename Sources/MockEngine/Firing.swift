@@ -80,7 +80,7 @@ struct Firing<Source: JobSource> {
         delivery.cause.runAt = runs[0].runAt
         delivery.cause.faults = runs.compactMap(\.fault?.name)
         engine.deliveries.decided.append(
-            ActiveDelivery(delivery: engine.spoilt(delivery), source: Source.number, jobs: jobs))
+            ActiveDelivery(delivery: engine.withFaults(delivery), source: Source.number, jobs: jobs))
     }
 
     // MARK: Faults

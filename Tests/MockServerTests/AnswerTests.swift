@@ -133,13 +133,13 @@ struct ProducedAnswerTests {
 }
 
 @Suite("What can go wrong on a wire", .serialized)
-struct MannerTests {
+struct WireFaultTests {
     private func with(
-        _ manner: Manner, body: String = "0123456789", _ test: (RawConnection) async throws -> Void
+        _ wireFault: WireFault, body: String = "0123456789", _ test: (RawConnection) async throws -> Void
     ) async throws {
         try await withResponder({ _ in
             var response = HTTPResponse(status: 200, body: .text(body))
-            response.manner = manner
+            response.wireFault = wireFault
             return response
         }) { port in
             let connection = try await RawConnection.open(port: port)

@@ -12,7 +12,7 @@ import WireJSON
     ) async throws {
         let hang: @Sendable (HTTPRequest) async -> HTTPResponse = { _ in
             var response = HTTPResponse(status: 200)
-            response.manner = .stall
+            response.wireFault = .stall
             return response
         }
         try await withResponder(hang) { port in

@@ -32,7 +32,7 @@ public struct HTTPResponse: Sendable {
     package var encoded: Encoded?
     /// In real time, before anything of it goes out.
     public var delay = Span.zero
-    public var manner = Manner.whole
+    public var wireFault = WireFault.whole
     /// What was asked for, once the pipeline has found it.
     var operation: OpenAPIContract.Operation?
     /// Where this response breaks the document; empty when it keeps it.

@@ -23,7 +23,7 @@ struct FaultOnTheWay: FaultEffect {
         self.change = change
     }
 
-    init(_ manner: Manner) { change = { response, _ in response.manner = manner } }
+    init(_ wireFault: WireFault) { change = { response, _ in response.wireFault = wireFault } }
 }
 
 extension HTTPRequest {

@@ -138,7 +138,7 @@ public final class World {
         copy.cause.at = engine.clock.latest
         copy.headers = delivery.headers.map { $0.name == Delivery.timeHeader ? ($0.name, "\(copy.cause.at)") : $0 }
         (copy.fault, copy.cause.faults) = (nil, [])
-        return engine.spoilt(copy)
+        return engine.withFaults(copy)
     }
 
     public func settle(_ id: Delivery.ID, succeeded: Bool, wall: Instant) {

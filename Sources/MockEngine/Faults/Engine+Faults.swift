@@ -12,7 +12,7 @@ extension Engine {
     }
 
     /// The webhook as it leaves: with what a test has put in its way.
-    package func spoilt(_ delivery: Delivery) -> Delivery {
+    package func withFaults(_ delivery: Delivery) -> Delivery {
         let cause = delivery.cause
         let subject: FaultSubject = [.job: cause.jobs, .executor: cause.executorID.map { [.int($0)] } ?? []]
         guard let met = meet(WebhookFault.self, subject) else { return delivery }

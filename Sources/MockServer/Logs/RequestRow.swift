@@ -25,8 +25,8 @@ struct RequestRow: LogRow {
         self.call = call
         answerHeaders = response.headers
         if case .bytes(let bytes) = response.encoded { answerBody = bytes } else { answerBody = [] }
-        let isCutWhole = if case .cut = response.manner { answerBody.isEmpty } else { false }
-        status = response.manner.hasStatus && !isCutWhole ? response.status : 0
+        let isCutWhole = if case .cut = response.wireFault { answerBody.isEmpty } else { false }
+        status = response.wireFault.hasStatus && !isCutWhole ? response.status : 0
         operation = response.operationID
         notes = response.notes
         differences = response.differences

@@ -8,13 +8,13 @@ import NIOHTTP1
     import Darwin
 #endif
 
-/// The way out: a response, in the manner it is to leave.
+/// The way out: a response, in the wire fault it is to leave.
 extension ConnectionHandler {
     func finish(_ response: HTTPResponse) {
         guard case .answering = phase else { return }
         task = nil
         var response = response
-        switch response.manner {
+        switch response.wireFault {
         case .whole: write(response)
         case .closedWhenReused:
             closesWhenReused = true

@@ -69,7 +69,7 @@ extension HTTPResponse {
     /// The connection ends in its place.
     fileprivate static var silence: HTTPResponse {
         var response = HTTPResponse(status: Problem.noAnswer.status, body: .empty)
-        response.manner = .cut(bytes: 0)
+        response.wireFault = .cut(bytes: 0)
         response.notes.isBeyondTheDocument = true
         return response
     }

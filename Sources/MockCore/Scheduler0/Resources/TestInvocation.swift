@@ -37,7 +37,7 @@ enum TestInvocation {
         guard executor.type == .webhookURL, api.options.deliveries == .live else {
             return invocation.response(succeeded: true, started: request.now, finished: request.now)
         }
-        let delivery = api.engine.spoilt(
+        let delivery = api.engine.withFaults(
             WebhookCall(executor: executor, api: api)
                 .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload))
         let started = request.now

@@ -1,7 +1,7 @@
 public import CivilTime
 
 /// How a response leaves. Everything but `whole` is what can go wrong on a wire, on demand; the socket does it for real.
-public enum Manner: Hashable, Sendable {
+public enum WireFault: Hashable, Sendable {
     case whole
     /// The body comes in pieces of so many bytes, with a pause before each.
     case drip(bytes: Int, pause: Span)
