@@ -6,7 +6,7 @@ public final class Statistics: Sendable {
     let requests = Atomic<Int>(0)
     let violations = Atomic<Int>(0)
     /// The report over all worlds, deleted ones included.
-    package let audit = Audit()
+    package let liveReport = LiveReport()
     private let told = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
 
     init() {}

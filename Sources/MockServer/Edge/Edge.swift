@@ -77,7 +77,7 @@ struct Edge: Sendable {
         if let hint = response.notes.hint { say(hint, response.status, call, world: name) }
         response.encode()
         let row = RequestRow(call, response, took: clock.uptime - start + response.delay.duration)
-        world.audit.add(row)
+        world.reports.add(row)
         let (id, isAwaited) = world.requests.append(row)
         world.events.tell(
             "request",
@@ -102,7 +102,7 @@ struct Edge: Sendable {
         response.notes = Notes(at: await world.now, hint: hint)
         response.encode()
         let row = RequestRow(call, response, took: .zero)
-        world.audit.add(row)
+        world.reports.add(row)
         let (id, isAwaited) = world.requests.append(row)
         if isAwaited { await world.logHasGrown(id, []) }
         return .pageNotFound

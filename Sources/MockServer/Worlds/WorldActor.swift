@@ -33,7 +33,7 @@ actor WorldActor {
     let repeats = Repeats()
     var told = Told()
     nonisolated let events: EventFeed
-    nonisolated let audit: WorldAudit
+    nonisolated let reports: WorldReports
     /// What clients sent to the API.
     nonisolated let requests: BoundedLog<RequestRow>
     /// The webhooks that were sent.
@@ -47,7 +47,7 @@ actor WorldActor {
         deliveryClient = recipe.deliveryClient
         statistics = recipe.statistics
         logger = recipe.logger
-        audit = WorldAudit(of: name, server: recipe.statistics.audit)
+        reports = WorldReports(of: name, server: recipe.statistics.liveReport)
         requests = BoundedLog(in: recipe.logBudget)
         sent = BoundedLog(in: recipe.logBudget)
         events = EventFeed(firstID: clock.now.milliseconds * 1000)
@@ -193,7 +193,7 @@ actor WorldActor {
     /// One line for each name, however many worlds and requests meet it.
     private func reportDifferences() {
         let differences = world.takeDifferences()
-        audit.add(differences)
+        reports.add(differences)
         for difference in statistics.add(differences) {
             logger.warning(
                 "differs from the real server (\(difference.name)): \(difference.sentence). \(difference.instead)",

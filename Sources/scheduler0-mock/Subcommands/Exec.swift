@@ -53,12 +53,12 @@ struct Exec: ParsableCommand {
         let folder = try RecordingFolder(save, environment)
         if folder != nil { options.instruments.archive = RecordingArchive() }
         let destinations = try reports.destinations(environment)
-        var report = try Audit.emptyReport()
+        var report = try LiveReport.emptyReport()
         try verdict.apply(to: &report, environment)
         if options.world.strictContract { report.severities[.response] = .violation }
 
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
-        server.statistics.startAudit(with: report)
+        server.statistics.startReport(with: report)
         let result = Result {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
             variables["SCHEDULER0_EXEC"] = try Self.pluginInstructions(server, world, options.world, environment).text
@@ -67,7 +67,7 @@ struct Exec: ParsableCommand {
         try waitFor { try await server.stop() }
         let exitCode = try result.get()
 
-        report = server.statistics.audit.report ?? report
+        report = server.statistics.liveReport.report ?? report
         if exitCode != 0 {
             report.checks.append(Check(name: "exited with code \(exitCode)", scenario: "command", outcome: .failed))
         }

@@ -29,7 +29,7 @@ struct ReportCommand: ParsableCommand {
     func run() throws {
         let environment = Environment.ofProcess
         let destinations = try reports.destinations(environment)
-        var report = try Audit.emptyReport()
+        var report = try LiveReport.emptyReport()
         report.severities = [:]
         try verdict.apply(to: &report, environment)
         for path in files {

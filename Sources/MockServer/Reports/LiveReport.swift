@@ -6,7 +6,7 @@ import Synchronization
 /// A report that requests are added to as they are served: of a whole server, or of one test's world.
 ///
 /// It costs nothing until it is started. Unlike the request log it survives resets, eviction and deleted worlds.
-package final class Audit: Sendable {
+package final class LiveReport: Sendable {
     private let state = Mutex<Report?>(nil)
 
     private static let prepared = APIDocument.builtIn.map { document in
@@ -50,10 +50,10 @@ package final class Audit: Sendable {
 
 extension Statistics {
     /// Starts the report over all worlds, with the differences met so far.
-    package func startAudit(with report: Report) {
-        guard !audit.isStarted else { return }
+    package func startReport(with report: Report) {
+        guard !liveReport.isStarted else { return }
         let earlier = differences
-        audit.start(with: report)
-        audit.add(earlier, source: nil)
+        liveReport.start(with: report)
+        liveReport.add(earlier, source: nil)
     }
 }

@@ -14,12 +14,12 @@ struct TestControl {
         switch call.operation.id {
         case "beginTest": return try await begin(call.body)
         case "startReport":
-            worlds.statistics.startAudit(with: try Audit.emptyReport())
+            worlds.statistics.startReport(with: try LiveReport.emptyReport())
             return ControlResponse.done
-        case "getReport": return try Self.report(worlds.statistics.audit, hint: "PUT /__admin/report starts one")
+        case "getReport": return try Self.report(worlds.statistics.liveReport, hint: "PUT /__admin/report starts one")
         case "getTestReport":
             guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
-            return try Self.report(world.audit.own, hint: "PUT /__admin/test with \"report\": true starts one")
+            return try Self.report(world.reports.own, hint: "PUT /__admin/test with \"report\": true starts one")
         default: return await end(keepingWorld: call.parameters.flag("keep"))
         }
     }
@@ -30,8 +30,8 @@ struct TestControl {
         do { actor = try await worlds.open(name, awaitsSeed: true) } catch {
             return error.adminResponse
         }
-        actor.audit.beginTest(named: body.text("name"), isCounted: body.flag("counted"))
-        if body.flag("report") { actor.audit.own.start(with: try Audit.emptyReport()) }
+        actor.reports.beginTest(named: body.text("name"), isCounted: body.flag("counted"))
+        if body.flag("report") { actor.reports.own.start(with: try LiveReport.emptyReport()) }
         let chosen = SettingsLayers.resolve(body.list("settings").map(\.json))
         let settings = SettingsLayers.resolve([body.json["defaults"] ?? [:], chosen])
         let document = try ControlDocument.builtIn, clock = body.json["clock"]
@@ -54,11 +54,11 @@ struct TestControl {
         guard keepingWorld || name != .default else { return AdminProblem.defaultWorld.response }
         guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
         if !keepingWorld { await worlds.close(name) }
-        return world.audit.own.report.map { ControlResponse.json(JSONReport($0).partial) } ?? ControlResponse.done
+        return world.reports.own.report.map { ControlResponse.json(JSONReport($0).partial) } ?? ControlResponse.done
     }
 
-    private static func report(_ audit: Audit, hint: String) throws(ControlError) -> HTTPResponse {
-        guard let report = audit.report else {
+    private static func report(_ reports: LiveReport, hint: String) throws(ControlError) -> HTTPResponse {
+        guard let report = reports.report else {
             throw ControlError(status: 409, error: "no report has been started", hint: hint)
         }
         return ControlResponse.json(JSONReport(report).partial)

@@ -3,13 +3,13 @@ import MockCore
 import Synchronization
 
 /// Sends what happens in one world to the reports that want it.
-final class WorldAudit: Sendable {
+final class WorldReports: Sendable {
     /// The report of this world's test.
-    let own = Audit()
-    private let server: Audit
+    let own = LiveReport()
+    private let server: LiveReport
     private let test: Mutex<(name: String?, isCounted: Bool)>
 
-    init(of world: WorldName, server: Audit) {
+    init(of world: WorldName, server: LiveReport) {
         self.server = server
         test = Mutex((world == .default ? nil : "world \(world)", true))
     }
