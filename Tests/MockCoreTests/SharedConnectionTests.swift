@@ -128,7 +128,7 @@ import WireJSON
     @Test func aWorldAmongOthersIsAsOneAloneInAFile() throws {
         func live(_ test: TestWorld, between: () -> Void) throws -> [String] {
             between()
-            // Still untouched: the seed is planted anew at that instant.
+            // Still untouched: the seed is loaded anew at that instant.
             _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2026-03-01T00:00:00Z"])
             between()
             let job = test.job(["spec": "*/5 * * * *", "executorId": .int(test.webhook()), "retryMax": 2])

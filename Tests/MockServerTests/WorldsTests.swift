@@ -186,7 +186,7 @@ struct WorldsTests {
         }
     }
 
-    /// A small seed is planted where the call came in, a large one on another thread.
+    /// A small seed is loaded where the call came in, a large one on another thread.
     @Test(arguments: [1, 500] as [Int64]) func twoFirstCallsGetTheSameWorld(projects: Int64) async throws {
         let seed: JSON = [
             "accounts": [["id": 123, "name": "ours"]],

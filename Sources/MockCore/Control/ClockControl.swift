@@ -21,7 +21,7 @@ enum ClockControl {
     }
 
     /// What has run stays run: its next run lies after its last, whatever the clock shows. In a world where nothing has
-    /// happened yet the seed is planted anew, so that its dates are of that time and not from the future.
+    /// happened yet the seed is loaded anew, so that its dates are of that time and not from the future.
     private static func set(_ request: ControlRequest) throws -> HTTPResponse {
         let engine = request.engine
         guard !request.world.isAdvancing, !request.world.standsForDeliveries else {
@@ -30,7 +30,7 @@ enum ClockControl {
         let before = engine.clock.latest
         let mode = ClockState.mode(request.body, of: engine.clock)
         if request.body.has("now"), request.world.isUntouched {
-            try request.world.resow(clock: mode)
+            try request.world.resetToSeed(clock: mode)
             return ControlResponse.json(try overview(engine))
         }
         try request.transaction { db in

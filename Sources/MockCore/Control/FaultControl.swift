@@ -39,6 +39,6 @@ enum FaultControl {
             request.engine.faults = before
             throw error
         }
-        if isUntouched { request.world.noteSown() }
+        if isUntouched { request.world.noteSeeded() }
     }
 }

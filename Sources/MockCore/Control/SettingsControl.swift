@@ -39,6 +39,6 @@ struct SettingsControl {
         }
         world.engine.agenda.forgetAll()
         // Its clock may still be set with its seed.
-        if isUntouched { world.noteSown() }
+        if isUntouched { world.noteSeeded() }
     }
 }

@@ -23,7 +23,7 @@ enum StateControl {
     /// Back to the seed: tables and clock. Snapshots stay.
     private static func reset(_ request: ControlRequest) throws -> HTTPResponse {
         try request.world.mustNotAdvance()
-        try request.world.resow()
+        try request.world.resetToSeed()
         return ControlResponse.done
     }
 }

@@ -12,7 +12,7 @@ public struct WorldOptions: Sendable {
         /// A seed file, already read; `name` stands in messages.
         case document(JSON, name: String)
 
-        /// Whether it is planted within a millisecond or so.
+        /// Whether it is loaded within a millisecond or so.
         package var isSmall: Bool {
             switch self {
             case .quickstart, .empty: true

@@ -37,7 +37,7 @@ public struct StateLoad: Sendable {
             try world.engine.store.access { db in
                 try world.engine.transaction(db) {
                     try world.engine.saveClock(db)
-                    try world.plant(source, file: "state", db)
+                    try world.loadSeed(source, file: "state", db)
                 }
             }
         } catch WorldError.seed(_, let pointer, let reason) {

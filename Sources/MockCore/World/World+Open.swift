@@ -14,17 +14,17 @@ extension World {
         case .quickstart, .empty: seededStore = shared
         case .document: break
         }
-        noteSown()
+        noteSeeded()
     }
 
     func loadAwaitedSeed() throws {
         guard awaitsSeed else { return }
         try engine.store.access { db in
-            try plant(db, clock: nil)
+            try loadSeed(db, clock: nil)
             try reload(db)
         }
         engine.catchUp()
-        noteSown()
+        noteSeeded()
     }
 
     /// Makes the world what its store says, or what its seed says when the store is new.
@@ -32,7 +32,7 @@ extension World {
         let isNew = try engine.store.access { db in
             let isNew = try engine.value("created_at", db) == nil
             if isNew {
-                try plant(db, clock: nil)
+                try loadSeed(db, clock: nil)
             } else {
                 try reload(db)
                 try resume(db)
@@ -43,12 +43,12 @@ extension World {
             return isNew
         }
         engine.catchUp()
-        if isNew { noteSown() }
+        if isNew { noteSeeded() }
     }
 
     /// Back to the seed: tables and clock. `clock` comes before what options and seed say; who sets it keeps his faults and
     /// settings.
-    func resow(clock: WorldClock.Mode? = nil) throws {
+    func resetToSeed(clock: WorldClock.Mode? = nil) throws {
         let faults = engine.faults
         let settings = try clock.map { _ in try engine.store.access { db in try WorldSettings.stored(db, engine) } }
         try engine.store.clear()
@@ -63,7 +63,7 @@ extension World {
         } else {
             try engine.store.access { db in
                 if let settings { try WorldSettings.keep(ControlValues(settings), of: self, db) }
-                try plant(db, clock: clock)
+                try loadSeed(db, clock: clock)
             }
             if let key { seededStore?[key] = engine.store.contents }
         }
@@ -73,11 +73,11 @@ extension World {
             engine.faults.restart(at: engine.clock.latest)
         }
         engine.catchUp()
-        noteSown()
+        noteSeeded()
     }
 
     /// Fills an empty store from the seed the world was made with.
-    private func plant(_ db: Database, clock: WorldClock.Mode?) throws {
+    private func loadSeed(_ db: Database, clock: WorldClock.Mode?) throws {
         try engine.transaction(db) {
             switch options.clock {
             case .real: engine.clock.set(clock ?? .real)
@@ -86,12 +86,12 @@ extension World {
             try engine.saveClock(db)
             guard var seed = try seedDocument().objectValue else { throw WorldError.noObject(file: seedName) }
             if clock != nil { seed["clock"] = nil }
-            try plant(.json(seed), file: seedName, db)
+            try loadSeed(.json(seed), file: seedName, db)
         }
     }
 
     /// Fills an empty store from `source`; `file` stands in messages.
-    func plant(_ source: StateSource, file: String, _ db: Database) throws {
+    func loadSeed(_ source: StateSource, file: String, _ db: Database) throws {
         try engine.transaction(db) {
             engine.createdAt = engine.clock.latest
             engine.faults.load([])

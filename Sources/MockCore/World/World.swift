@@ -14,8 +14,8 @@ public final class World {
     let apis: [any MockedAPI]
     var snapshots: [String: Store] = [:]
     var sinkExtent: Sinks.Extent?
-    /// How much the store had been written to when the seed was planted.
-    private var changesWhenSown: Int64?
+    /// How much the store had been written to when the seed was loaded.
+    private var changesWhenSeeded: Int64?
 
     /// Whether the seed has yet to be loaded: see ``init(awaitingSeed:sharing:document:wall:)``.
     package internal(set) var awaitsSeed = false
@@ -66,18 +66,18 @@ public final class World {
         scheduler0.reloadWorld = { [unowned self] db in try reload(db) }
     }
 
-    /// Whether nothing has happened since the seed was planted.
+    /// Whether nothing has happened since the seed was loaded.
     var isUntouched: Bool {
-        engine.store.totalChanges == changesWhenSown
+        engine.store.totalChanges == changesWhenSeeded
     }
 
-    func noteSown() { changesWhenSown = engine.store.totalChanges }
+    func noteSeeded() { changesWhenSeeded = engine.store.totalChanges }
 
     /// Whether it holds so much that a call may take long.
     public var isLarge: Bool { engine.store.isLarge }
 
-    /// What is there now is no seed, or was not planted here.
-    func noteTouched() { changesWhenSown = nil }
+    /// What is there now is no seed, or was not loaded here.
+    func noteTouched() { changesWhenSeeded = nil }
 
     // MARK: What the edge has to know of the engine
 

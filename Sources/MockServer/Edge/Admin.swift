@@ -51,7 +51,7 @@ struct Admin: Sendable {
             do throws(WorldProblem) {
                 let world = try await worlds.open(name, awaitsSeed: call.operation.id == "setClock")
                 let isQuick =
-                    call.operation.id == "resetWorld" && worlds.plantsQuickly && world.lane.withLock { $0 == nil }
+                    call.operation.id == "resetWorld" && worlds.loadsSeedQuickly && world.lane.withLock { $0 == nil }
                 if isQuick { return await world.control(call) }
                 return await LongWork.run { await world.control(call) }
             } catch { return error.adminResponse }

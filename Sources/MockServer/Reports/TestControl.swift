@@ -46,7 +46,7 @@ struct TestControl {
             guard response.status < 400, case .json(let login) = response.body else { return response }
             return ControlResponse.json(["login": login, "settings": chosen])
         }
-        if worlds.plantsQuickly, await actor.isNew { return await setUp() }
+        if worlds.loadsSeedQuickly, await actor.isNew { return await setUp() }
         return await LongWork.run(setUp)
     }
 

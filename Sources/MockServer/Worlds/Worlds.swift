@@ -47,8 +47,8 @@ final class Worlds: Sendable {
         var closed: (recent: Set<UInt64>, older: Set<UInt64>) = ([], [])
     }
 
-    /// Whether the seed is planted in the time of an ordinary request: to hand that to another thread would double it.
-    let plantsQuickly: Bool
+    /// Whether the seed is loaded in the time of an ordinary request: to hand that to another thread would double it.
+    let loadsSeedQuickly: Bool
     private let recipe: Recipe
     private let shelf = Mutex(Shelf())
     private let givesMemoryBack = Atomic(false)
@@ -56,7 +56,7 @@ final class Worlds: Sendable {
     /// Makes the default world. Errors are the core's: an unreadable database, a wrong seed.
     init(_ recipe: Recipe) throws {
         self.recipe = recipe
-        plantsQuickly = recipe.options.seed.isSmall
+        loadsSeedQuickly = recipe.options.seed.isSmall
         let world = try Self.make(.default, recipe)
         shelf.withLock { $0.places[.default] = .made(world) }
         Task { await world.wakeUp() }
@@ -70,7 +70,7 @@ final class Worlds: Sendable {
     /// - Parameter awaitsSeed: A new world loads its seed after the settings and the clock that the caller sets next.
     func open(_ name: WorldName, awaitsSeed: Bool = false) async throws(WorldProblem) -> WorldActor {
         if let world = find(name) { return world }
-        let world = try await plantsQuickly || awaitsSeed ? makeHere(name, awaitsSeed: awaitsSeed) : makeAside(name)
+        let world = try await loadsSeedQuickly || awaitsSeed ? makeHere(name, awaitsSeed: awaitsSeed) : makeAside(name)
         await world.wakeUp()
         return world
     }
