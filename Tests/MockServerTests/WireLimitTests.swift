@@ -19,7 +19,7 @@ struct WireLimitTests {
     }
 
     /// The refusal in the envelope, and then the end of the connection.
-    private func expectRefusal(_ connection: RawConnection, _ status: Int, _ words: String) async throws {
+    private func expectError(_ connection: RawConnection, _ status: Int, _ words: String) async throws {
         let response = try await connection.response()
         #expect(response.status == status)
         #expect(response.json?["success"] == false)
@@ -39,7 +39,7 @@ struct WireLimitTests {
         try await withServer { server in
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send("POST /__sink/big HTTP/1.1\r\nHost: a\r\nContent-Length: 8388609\r\n\r\n")
-            try await expectRefusal(connection, 413, "8388608 bytes")
+            try await expectError(connection, 413, "8388608 bytes")
         }
     }
 
@@ -48,7 +48,7 @@ struct WireLimitTests {
             let connection = try await RawConnection.open(port: server.port)
             let body = String(repeating: "x", count: 9 << 20)
             try await connection.send(request("POST", "/__sink/big", body: body))
-            try await expectRefusal(connection, 413, "8388608 bytes")
+            try await expectError(connection, 413, "8388608 bytes")
         }
     }
 
@@ -58,7 +58,7 @@ struct WireLimitTests {
             try await connection.send("POST /__sink/big HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n")
             let chunk = "100000\r\n" + String(repeating: "x", count: 1 << 20) + "\r\n"
             for _ in 1...9 { try await connection.send(chunk) }
-            try await expectRefusal(connection, 413, "8388608 bytes")
+            try await expectError(connection, 413, "8388608 bytes")
         }
     }
 
@@ -74,7 +74,7 @@ struct WireLimitTests {
         try await withServer { server in
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(text)
-            try await expectRefusal(connection, 431, "too long")
+            try await expectError(connection, 431, "too long")
         }
     }
 
@@ -108,7 +108,7 @@ struct WireLimitTests {
         try await withServer { server in
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(text)
-            try await expectRefusal(connection, 400, "malformed HTTP request")
+            try await expectError(connection, 400, "malformed HTTP request")
         }
     }
 
@@ -117,7 +117,7 @@ struct WireLimitTests {
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(request("GET", "/api/v1/healthcheck") + "garbage\r\n\r\n")
             #expect(try await connection.response().status == 200)
-            try await expectRefusal(connection, 400, "malformed HTTP request")
+            try await expectError(connection, 400, "malformed HTTP request")
         }
     }
 
@@ -135,7 +135,7 @@ struct WireLimitTests {
         try await withServer { server in
             let expecting = try await RawConnection.open(port: server.port)
             try await expecting.send(request("POST", "/__sink/a", headers: "Expect: miracles\r\n", body: "{}"))
-            try await expectRefusal(expecting, 417, "miracles")
+            try await expectError(expecting, 417, "miracles")
         }
     }
 
@@ -149,7 +149,7 @@ struct WireLimitTests {
                     try await Task.sleep(for: .milliseconds(10))
                 }
             }
-            try await expectRefusal(connection, 408, "headers did not arrive within 0.2 s")
+            try await expectError(connection, 408, "headers did not arrive within 0.2 s")
             dripping.cancel()
         }
     }
@@ -164,7 +164,7 @@ struct WireLimitTests {
                     try await Task.sleep(for: .milliseconds(10))
                 }
             }
-            try await expectRefusal(connection, 408, "body did not arrive within 0.2 s")
+            try await expectError(connection, 408, "body did not arrive within 0.2 s")
             dripping.cancel()
         }
     }

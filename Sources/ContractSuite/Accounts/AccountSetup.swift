@@ -101,7 +101,7 @@ struct AccountSetup: Sendable {
                 headers: RawCaller.client(client).headers + [HeaderField("Content-Type", "application/json")],
                 body: operation.takesBody ? Array("{}".utf8) : [])
             let answer = try? await recorder.unrecorded(request, timeout: options.timeout)
-            // A gateway's own refusal says nothing of the key.
+            // A gateway's own error response says nothing of the key.
             if answer?.status == 403, (try? JSON.parse(answer?.body ?? []))?["success"] != nil { lacking.insert(scope) }
         }
         return lacking

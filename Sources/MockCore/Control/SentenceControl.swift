@@ -14,9 +14,9 @@ enum SentenceControl {
         let now = request.engine.clock.latest, api = request.scheduler0
         if api.timetables.spec(text) != nil { return answer(spec: text, timezone: name, now, api) }
         switch schedule(ScheduleRequest(prompt: text, zone: zone, now: now)) {
-        case .refused(let refusal):
+        case .refused(let errorResponse):
             throw ControlError(
-                status: 422, error: refusal.explanation,
+                status: 422, error: errorResponse.explanation,
                 hint: "try a phrase such as \"every weekday at 9am\" or \"on the 1st of each month at noon\"")
         case .jobs(let jobs):
             let plans = jobs.map { Plan($0, secondsFirst: api.quirks.contains(.cronSecondsFirst)) }

@@ -27,8 +27,10 @@ public struct ContractCheck: Sendable {
         var spoiled = response
         if isStrict {
             let words = violations.map(\.description).joined(separator: "; ")
-            let refusal = HTTPResponse.failure(.string("contract violation: \(words)"), status: 500)
-            (spoiled.status, spoiled.headers, spoiled.body) = (refusal.status, refusal.headers, refusal.body)
+            let errorResponse = HTTPResponse.failure(.string("contract violation: \(words)"), status: 500)
+            (spoiled.status, spoiled.headers, spoiled.body) = (
+                errorResponse.status, errorResponse.headers, errorResponse.body
+            )
         }
         spoiled.violations = violations
         return spoiled

@@ -7,9 +7,9 @@ struct FaultInstead: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
     /// Words and a status in the form in which an API refuses.
-    typealias Refusal = (_ words: String, _ status: Int) -> HTTPResponse
+    typealias ErrorResponse = (_ words: String, _ status: Int) -> HTTPResponse
 
-    let response: @Sendable (Refusal) -> HTTPResponse
+    let response: @Sendable (ErrorResponse) -> HTTPResponse
 }
 
 /// The request is carried out; its response leaves otherwise.
@@ -39,7 +39,8 @@ extension HTTPRequest {
 extension Engine {
     /// Answers a call with the faults that a test has put in its way.
     func answer(
-        _ call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.Refusal, _ ask: () -> HandlerResult
+        _ call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.ErrorResponse,
+        _ ask: () -> HandlerResult
     ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }
         let before = faults

@@ -51,7 +51,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     var context: ChannelHandlerContext?
     private var assembler: RequestAssembler
     private var waitingParts = CircularBuffer<HTTPServerRequestPart>()
-    private var waitingRefusal: Refusal?
+    private var waitingError: WireError?
     private var isReadHeldBack = false
     private var sawPartInThisRead = false
     /// The responder at work, or the producer of a response that comes in pieces.
@@ -152,14 +152,14 @@ final class ConnectionHandler: ChannelDuplexHandler {
             context.close(promise: nil)
             return
         }
-        // The end of the stream within a request: nobody is left to read a refusal, and `inputClosed` follows.
+        // The end of the stream within a request: nobody is left to read an error response, and `inputClosed` follows.
         if error == .invalidEOFState { return }
         switch phase {
         case .idle, .head:
             method = .GET
-            refuse(Refusal(error))
-        case .body: refuse(Refusal(error))
-        case .answering, .writing: waitingRefusal = Refusal(error)
+            refuse(WireError(error))
+        case .body: refuse(WireError(error))
+        case .answering, .writing: waitingError = WireError(error)
         case .stalled, .lingering, .closed: break
         }
     }
@@ -203,7 +203,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
             let head = HTTPResponseHead(version: .http1_1, status: .continue)
             context?.writeAndFlush(wrapOutboundOut(.head(head)), promise: nil)
         case .complete(let request, let keepAlive): start(request, keepAlive: keepAlive)
-        case .refuse(let refusal): refuse(refusal)
+        case .refuse(let wireError): refuse(wireError)
         }
     }
 
@@ -221,12 +221,12 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
     }
 
-    private func refuse(_ refusal: Refusal) {
+    private func refuse(_ wireError: WireError) {
         keepsConnection = false
         waitingParts.removeAll()
-        waitingRefusal = nil
+        waitingError = nil
         keepsConnection = false
-        write(refusal.response)
+        write(wireError.response)
     }
 
     // MARK: - From one request to the next
@@ -234,7 +234,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     /// Whether the connection ends with the response that is written now.
     var isLastResponse: Bool {
         let isAtItsEnd = isInputClosed || isWindingDown || connection.isWantedByOthers
-        let nothingFollows = isAtItsEnd && waitingParts.isEmpty && waitingRefusal == nil
+        let nothingFollows = isAtItsEnd && waitingParts.isEmpty && waitingError == nil
         return !keepsConnection || nothingFollows
     }
 
@@ -250,8 +250,8 @@ final class ConnectionHandler: ChannelDuplexHandler {
         phase = .idle
         while acceptsParts, let part = waitingParts.popFirst() { take(part) }
         guard acceptsParts else { return }
-        if let refusal = waitingRefusal {
-            refuse(refusal)
+        if let wireError = waitingError {
+            refuse(wireError)
         } else if isInputClosed || isWindingDown {
             context?.close(promise: nil)
         } else if isReadHeldBack {

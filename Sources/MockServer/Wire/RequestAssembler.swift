@@ -10,7 +10,7 @@ struct RequestAssembler {
         /// More parts are needed, and the client waits for a word before it sends them.
         case awaitsContinue
         case complete(HTTPRequest, keepAlive: Bool)
-        case refuse(Refusal)
+        case refuse(WireError)
     }
 
     private let bodyLimitBytes: Int

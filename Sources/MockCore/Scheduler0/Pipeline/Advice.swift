@@ -1,6 +1,6 @@
 import Cron
 
-/// What a refusal is about, where its words say little to who has a wrong base URL or a wrong secret.
+/// What an error response is about, where its words say little to who has a wrong base URL or a wrong secret.
 enum Advice: Equatable {
     case credential
     case accountHeader

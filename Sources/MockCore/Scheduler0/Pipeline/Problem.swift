@@ -1,7 +1,7 @@
 import WireJSON
 
 /// Why a request is refused: a status, words, and how the real server shows them where it departs from its documents.
-/// `Refusals.swift` has them all.
+/// `ErrorResponses.swift` has them all.
 struct Problem: Error, Equatable {
     let status: Int
     let words: String
@@ -75,7 +75,7 @@ extension HTTPResponse {
     }
 
     /// Two JSON documents without separator, the status of the first, as the real server answers when a handler goes on
-    /// after its refusal. Observed: server-behaviour 0.3 and 2.6.
+    /// after its error response. Observed: server-behaviour 0.3 and 2.6.
     func followed(by second: HTTPResponse) -> HTTPResponse {
         let text = String(decoding: bodyBytes() + second.bodyBytes(), as: UTF8.self)
         var both = HTTPResponse(status: status, headers: headers, body: .text(text))

@@ -3,7 +3,7 @@ import WireJSON
 
 /// What every prompt goes through: sizes, monthly quota, balance, classifier and generator, one token.
 ///
-/// Documented: product decisions, Prompt (order; a refusal costs nothing). Observed: server-behaviour 10.1.
+/// Documented: product decisions, Prompt (order; an error response costs nothing). Observed: server-behaviour 10.1.
 struct PromptDesk {
     enum Result {
         /// Without a classification when no classifier has spoken: none speaks other languages than English.
@@ -33,8 +33,8 @@ struct PromptDesk {
         if let problem, !comesLast(problem) { throw problem }
         try quota.check(request)
         let isBroke = try provider == "platform" && PlatformCredits(ofAccount: request.accountID, request).balance == 0
-        let refusal = "the account has no platform AI credits left: the real server returns 402"
-        if isBroke, request.api.follows(.platformModelsCost, when: .status(402), refusal) {
+        let errorResponse = "the account has no platform AI credits left: the real server returns 402"
+        if isBroke, request.api.follows(.platformModelsCost, when: .status(402), errorResponse) {
             throw Problem.creditsExhausted
         }
         let costs = !request.has(.promptsCostNoToken)
@@ -60,7 +60,7 @@ struct PromptDesk {
             return .refused(skipped(classified))
         case .jobs(let jobs, let classified):
             if costs { try takeToken() }
-            if let refusal = try failure(body) { return .refused(refusal) }
+            if let errorResponse = try failure(body) { return .refused(errorResponse) }
             let texts = jobs.map(\.text)
             try log(body, texts)
             let written = zip(jobs, texts).map { WrittenJob(json: $0, bytes: $1.utf8.count) }

@@ -48,9 +48,9 @@ struct PromptEngine {
         case .jobs(let configurations):
             let allowed = Classification(text: body.prompt, reason: .requestWithTime)
             return .jobs(configurations.map(\.json), Classified(allowed))
-        case .refused(let refusal):
+        case .refused(let errorResponse):
             return .refused(
-                Classified(text: body.prompt, decision: refusal.decision.rawValue, reason: refusal.reason))
+                Classified(text: body.prompt, decision: errorResponse.decision.rawValue, reason: errorResponse.reason))
         }
     }
 

@@ -16,12 +16,12 @@ public struct PromptPreview: Sendable {
         case .jobs(let jobs):
             json = .array(jobs.map(\.json))
             isRefused = false
-        case .refused(let refusal):
+        case .refused(let errorResponse):
             json = [
-                "message": .string(refusal.explanation),
+                "message": .string(errorResponse.explanation),
                 "classification": [
-                    "text": .string(text), "decision": .string(refusal.decision.rawValue),
-                    "reason": .string(refusal.reason),
+                    "text": .string(text), "decision": .string(errorResponse.decision.rawValue),
+                    "reason": .string(errorResponse.reason),
                 ],
             ]
             isRefused = true

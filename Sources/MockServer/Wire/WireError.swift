@@ -3,7 +3,7 @@ import NIOHTTP1
 import WireJSON
 
 /// Why a request is refused before anyone has read what it asks for.
-enum Refusal: Error, Equatable {
+enum WireError: Error, Equatable {
     case malformed(String)
     case headTooLarge
     case bodyTooLarge(limitBytes: Int)
@@ -42,7 +42,7 @@ enum Refusal: Error, Equatable {
         }
     }
 
-    /// The refusal in the API's envelope. What follows the refused part of the connection cannot be told apart from the
+    /// The error response in the API's envelope. What follows the refused part of the connection cannot be told apart from the
     /// next request, so the connection ends.
     var response: HTTPResponse {
         let body: JSON = ["data": .string(message), "success": false]
@@ -55,7 +55,7 @@ extension Double {
     fileprivate var plain: String { self == rounded() ? String(Int(self)) : String(self) }
 }
 
-extension Refusal {
+extension WireError {
     /// What the parser's error means for the client.
     init(_ error: HTTPParserError) {
         switch error {

@@ -206,16 +206,16 @@ extension Problem {
         Problem(400, "unsupported locale \(quoted(locale)): \(feature) currently only supports English (en*)")
     }
     static func analysis(_ problem: AnalyzerProblem) -> Problem {
-        var refusal = Problem(problem.stage == .decoding ? 422 : 400, problem.message)
+        var errorResponse = Problem(problem.stage == .decoding ? 422 : 400, problem.message)
         if case .unsupportedLocale = problem {
-            refusal.object = ["code": "UNSUPPORTED_LOCALE", "message": .string(problem.message)]
+            errorResponse.object = ["code": "UNSUPPORTED_LOCALE", "message": .string(problem.message)]
         }
-        return refusal
+        return errorResponse
     }
     static func sendTime(_ problem: SendTimeProblem) -> Problem {
-        var refusal = Problem(problem.status, problem.message)
-        refusal.object = problem.data
-        return refusal
+        var errorResponse = Problem(problem.status, problem.message)
+        errorResponse.object = problem.data
+        return errorResponse
     }
     static let noExecutors = Problem(409, "no executors exist for this account; create an executor before scheduling")
     static let noExecutorMatch = Problem(
