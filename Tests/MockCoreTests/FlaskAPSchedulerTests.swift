@@ -56,7 +56,7 @@ struct FlaskAPSchedulerTests {
         #expect(schedule["next"]?[0] == "2026-01-01T00:03:00Z")
     }
 
-    @Test func `a job stands in the schedule and runs when it is told to`() throws {
+    @Test func `a job stands in the schedule and runs when it is reported to`() throws {
         let world = try TestWorld()
         let daily = world.job(["spec": "1 0 * * *"])
         _ = world.flask("POST", "/jobs", interval)
@@ -73,13 +73,13 @@ struct FlaskAPSchedulerTests {
     /// Observed: flask-apscheduler 12.
     @Test func `a scheduler that was stopped once calls nothing any more at the real server`() throws {
         let outcomes: [(Profile, JSON, [String])] = [(.documented, 2, ["scheduler-never-recovers"]), (.server, 0, [])]
-        for (profile, fired, told) in outcomes {
+        for (profile, fired, reported) in outcomes {
             let world = try TestWorld { $0.profile = profile }
             _ = world.flask("POST", "/shutdown", status: 204)
             _ = world.flask("POST", "/start", status: 204)
             _ = world.flask("POST", "/jobs", interval)
             #expect(try world.advance(by: "PT1M")["fired"] == fired)
-            #expect(world.differences == told)
+            #expect(world.differences == reported)
         }
     }
 

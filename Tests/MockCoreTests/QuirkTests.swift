@@ -19,7 +19,7 @@ import WireJSON
         let real = try world(quirk, isOn: true)
         let (here, there) = (try documented.meet(quirk), try real.meet(quirk))
         #expect(here != there)
-        #expect(documented.differences.contains(quirk.name) == quirk.facts.isTold, "\(documented.differences)")
+        #expect(documented.differences.contains(quirk.name) == quirk.facts.isReported, "\(documented.differences)")
         #expect(!real.differences.contains(quirk.name))
     }
 
@@ -46,9 +46,9 @@ import WireJSON
             ]
         )
         _ = test.call("GET", "/executors/98")
-        let told = test.control("GET", "differences").json["differences"]
-        #expect(told?[0]?["count"] == 2)
-        #expect(told?[0]?["instead"] == "Treat an executor with id 0 as not found.")
+        let reported = test.control("GET", "differences").json["differences"]
+        #expect(reported?[0]?["count"] == 2)
+        #expect(reported?[0]?["instead"] == "Treat an executor with id 0 as not found.")
     }
 
     @Test func theSpecOfFiveFieldsIsExplained() throws {

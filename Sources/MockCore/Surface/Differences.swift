@@ -12,7 +12,7 @@ public struct Difference: Hashable, Sendable {
     public let instead: String
 }
 
-/// The differences of a world, told and counted by themselves: a rule only says when one would matter.
+/// The differences of a world, reported and counted by themselves: a rule only says when one would matter.
 public final class Differences {
     /// When a difference is one, seen from the response that was given in the end.
     enum Condition: Hashable {
@@ -32,7 +32,7 @@ public final class Differences {
         }
     }
 
-    /// All that was told under one name.
+    /// All that was reported under one name.
     public struct Entry: Sendable {
         public let difference: Difference
         public var count: Int
@@ -74,13 +74,13 @@ public final class Differences {
     func endRequest(status: Int) -> [Difference] {
         guard let met = pending else { return [] }
         pending = nil
-        var told: [Difference] = []
+        var reported: [Difference] = []
         for (difference, condition) in met where condition.holds(status) {
-            if told.contains(where: { $0.name == difference.name }) { continue }
-            told.append(difference)
+            if reported.contains(where: { $0.name == difference.name }) { continue }
+            reported.append(difference)
         }
-        add(told.map { Entry(difference: $0, count: 1, request: nil) })
-        return told
+        add(reported.map { Entry(difference: $0, count: 1, request: nil) })
+        return reported
     }
 
     func add(_ others: [Entry]) {
@@ -105,7 +105,7 @@ public final class Differences {
 
     // MARK: Asking
 
-    /// What was told since the last call, for the sum over all worlds of a server.
+    /// What was reported since the last call, for the sum over all worlds of a server.
     public func takeNews() -> [Entry] {
         guard hasNews else { return [] }
         hasNews = false

@@ -9,7 +9,7 @@ public struct QuirkFacts: Sendable {
     /// How to write a client that works with both.
     public let instead: String
     /// Whether the mock reports a difference when the quirk would have changed an outcome.
-    public let isTold: Bool
+    public let isReported: Bool
     /// How the behaviour is known.
     package let evidence: QuirkEvidence
 
@@ -17,14 +17,14 @@ public struct QuirkFacts: Sendable {
     public var since: String { evidence.oldestVersion }
 
     fileprivate init(
-        _ rows: [Int], _ documents: String, server: String, instead: String, isTold: Bool = true,
+        _ rows: [Int], _ documents: String, server: String, instead: String, isReported: Bool = true,
         evidence: QuirkEvidence = .source
     ) {
         self.rows = rows
         self.documents = documents
         self.server = server
         self.instead = instead
-        self.isTold = isTold
+        self.isReported = isReported
         self.evidence = evidence
     }
 }
@@ -92,7 +92,7 @@ extension Quirk {
             QuirkFacts(
                 [79], "lastExecutionDate is the time of a job's last run.",
                 server: "lastExecutionDate is always `0001-01-01T00:00:00Z`.",
-                instead: "Read the last run from GET /executions.", isTold: false,
+                instead: "Read the last run from GET /executions.", isReported: false,
                 evidence: .run)
         case .executorRequired:
             QuirkFacts(
@@ -161,7 +161,7 @@ extension Quirk {
                 [28], "GET /async-tasks/{id} waits for the task to finish and returns it with its output.",
                 server:
                     "A GET that had to wait returns state 1 or state 2 with empty output and a dateCreated in year 1.",
-                instead: "Poll until the state is 3, or the state is 2 and the output is not empty.", isTold: false,
+                instead: "Poll until the state is 3, or the state is 2 and the output is not empty.", isReported: false,
                 evidence: .run)
         case .unknownExecutorIsZero:
             QuirkFacts(
@@ -235,7 +235,7 @@ extension Quirk {
             QuirkFacts(
                 [3], "A new credential's secret is in apiSecret.",
                 server: "The secret is only in plaintextSecret.",
-                instead: "Read the secret from plaintextSecret.", isTold: false,
+                instead: "Read the secret from plaintextSecret.", isReported: false,
                 evidence: .sourceUnlike2024("it returns apiSecret on every read"))
         case .unknownCredentialIsBadRequest:
             QuirkFacts(
@@ -280,12 +280,12 @@ extension Quirk {
             QuirkFacts(
                 [61], "An empty executor list has total, offset, limit and executors.",
                 server: "The response has only limit.",
-                instead: "Treat a missing list as empty.", isTold: false)
+                instead: "Treat a missing list as empty.", isReported: false)
         case .emptyPageIsNull:
             QuirkFacts(
                 [62, 63], "A list without rows is `[]`.",
                 server: "Empty lists of executions and features are `null`.",
-                instead: "Treat null as an empty list.", isTold: false)
+                instead: "Treat null as an empty list.", isReported: false)
         case .fiftyExecutionsAPage:
             QuirkFacts(
                 [15], "GET /executions returns 10 rows by default.",
@@ -362,7 +362,7 @@ extension Quirk {
             QuirkFacts(
                 [100], "AI settings have top-level provider and model fields.",
                 server: "Provider and model are only in active_models.",
-                instead: "Read the first item of active_models.", isTold: false)
+                instead: "Read the first item of active_models.", isReported: false)
         case .clusterFaultsAreServerErrors:
             QuirkFacts(
                 [101, 102], "An unknown node, or a rebuild on a node other than the seed node, is a client error.",
@@ -377,31 +377,31 @@ extension Quirk {
             QuirkFacts(
                 [33], "A follower redirects writes to the leader.",
                 server: "The body of the 302 also contains the follower's own response, as a second JSON document.",
-                instead: "Follow Location with the same method, and ignore the body of a redirect.", isTold: false,
+                instead: "Follow Location with the same method, and ignore the body of a redirect.", isReported: false,
                 evidence: .sourceUnlike2024("it sends an operator 301 with an empty body"))
         case .errorObjects:
             QuirkFacts(
                 [1, 51], "`data` in an error response is a string.",
                 server: "For accounts, projects and AI settings, `data` can be an object.",
-                instead: "Check the status first, and accept a string or an object as the error.", isTold: false,
+                instead: "Check the status first, and accept a string or an object as the error.", isReported: false,
                 evidence: .run)
         case .doubleBody:
             QuirkFacts(
                 [54], "An empty request body gets one error response.",
                 server: "Seven endpoints return two concatenated JSON documents.",
-                instead: "Always send a body where one is required.", isTold: false,
+                instead: "Always send a body where one is required.", isReported: false,
                 evidence: .run)
         case .zeroDates:
             QuirkFacts(
                 [30, 80], "An unset date is null or omitted.",
                 server: "An unset date is `0001-01-01T00:00:00Z`, and empty fields are omitted.",
-                instead: "Treat a date in year 1 as unset, and a missing field as empty.", isTold: false,
+                instead: "Treat a date in year 1 as unset, and a missing field as empty.", isReported: false,
                 evidence: .run)
         case .noAllowHeader:
             QuirkFacts(
                 [58], "A 405 response lists the supported methods in Allow.",
                 server: "The response has no Allow header.",
-                instead: "Do not rely on the Allow header.", isTold: false,
+                instead: "Do not rely on the Allow header.", isReported: false,
                 evidence: .run)
         case .patchNeedsTrigger:
             QuirkFacts(

@@ -99,7 +99,7 @@ public final class World {
         set { engine.baseURL = newValue }
     }
 
-    /// What the real server would have done otherwise, as far as it was told since the last call.
+    /// What the real server would have done otherwise, as far as it was reported since the last call.
     public func takeDifferences() -> [Differences.Entry] { scheduler0.differences.takeNews() }
 
     /// A request that has met differences has the number `id` in the record.

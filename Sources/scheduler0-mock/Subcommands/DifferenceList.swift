@@ -22,7 +22,7 @@ struct DifferenceList: ParsableCommand {
                   real server  \(facts.server)
                   advice       \(facts.instead)
                   evidence     \(facts.evidence.summary)
-                  warns        \(quirk.isWarningOnly ? "under both profiles" : facts.isTold ? "yes" : "never")
+                  warns        \(quirk.isWarningOnly ? "under both profiles" : facts.isReported ? "yes" : "never")
 
                 """
         }.joined()
@@ -66,7 +66,7 @@ struct DifferenceList: ParsableCommand {
         Warnings about clock changes and distant runs appear when a job is created or updated, and cover its next 12
         years or the time until its endDate.
 
-        \(table { $0.facts.isTold && !$0.isWarningOnly })
+        \(table { $0.facts.isReported && !$0.isWarningOnly })
 
         ## Quirks that only warn
 
@@ -80,7 +80,7 @@ struct DifferenceList: ParsableCommand {
         affected. `task-events-first` is a race on the real server. With the quirk enabled the mock always takes the
         longest path for a job-creation task: state 1, then state 2 without output, then the complete task.
 
-        \(table { !$0.facts.isTold })
+        \(table { !$0.facts.isReported })
 
         """
     }

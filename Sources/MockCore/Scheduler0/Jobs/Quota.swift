@@ -56,7 +56,7 @@ struct QuotaLedger {
     /// Takes one run off; false when nothing is left.
     mutating func take(account: Int64) throws -> Bool {
         let left = try remaining[account] ?? quota.remaining(account: account)
-        quota.api.fewerExecutions.tell(quota.api, account: account, left: left)
+        quota.api.fewerExecutions.report(quota.api, account: account, left: left)
         guard left > 0 else {
             exhausted.insert(account)
             return false
@@ -93,7 +93,7 @@ struct FewerExecutions {
         _ = api.follows(fewer.because, "the real server has a different execution count for account \(account)")
     }
 
-    func tell(_ api: Scheduler0, account: Int64, left: Int64) {
+    func report(_ api: Scheduler0, account: Int64, left: Int64) {
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
         let words = "account \(account) would have no executions left on the real server, and its jobs would not run"
         _ = api.follows(fewer.because, words)

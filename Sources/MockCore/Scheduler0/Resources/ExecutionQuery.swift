@@ -97,8 +97,8 @@ struct ExecutionQuery {
         return (text.uppercased() == "ASC" ? "ASC" : "DESC", isThere ? "ASC" : "DESC")
     }
 
-    /// To be told once it is known how many rows match.
-    func tellDifferences(total: Int64, _ api: Scheduler0) {
+    /// To be reported once it is known how many rows match.
+    func reportDifferences(total: Int64, _ api: Scheduler0) {
         for difference in differences where total > difference.rows {
             _ = api.follows(difference.quirk, difference.words)
         }

@@ -14,7 +14,7 @@ enum Executions {
         let condition = query.condition
         let total = try request.db.count(
             "SELECT COUNT(*) FROM executions WHERE \(condition)", SQLArguments(query.arguments))
-        query.tellDifferences(total: total, request.api)
+        query.reportDifferences(total: total, request.api)
         try reportLocalJobs(where: condition, query.arguments, request)
         let rows = try request.db.all(
             """
