@@ -9,7 +9,7 @@ struct Payload {
 
     /// One job: the job, when it last ran and how that ended; before its first run it is `scheduled`.
     func single(job: StoredJob, lastRun: Instant?, lastOutcome: Outcome?, shownAs date: Instant? = nil) -> JSON {
-        var members = Members(api.quirks)
+        var members = ObjectBuilder(api.quirks)
         members.add("job", job.json(api.quirks, lastExecution: date))
         if lastRun != nil || members.zeroDates { members.add("lastExecutionDateTime", orNull: lastRun) }
         let state = lastOutcome.flatMap { ExecutionState(rawValue: $0.rawValue) } ?? .scheduled

@@ -13,7 +13,7 @@ enum AISettings {
     private static func get(_ request: Request) throws -> HTTPResponse {
         let account = try request.accountID
         let stored = try StoredAISettings.find(account, request.db)
-        var members = Members(request.api.quirks)
+        var members = ObjectBuilder(request.api.quirks)
         members.add("account_id", account)
         if !request.has(.settingsWithoutModel) {
             members.add("provider", stored?.provider ?? stored?.activeModels.first?["provider"]?.stringValue ?? "")

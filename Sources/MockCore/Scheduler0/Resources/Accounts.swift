@@ -75,7 +75,7 @@ enum Accounts {
         let json = try request.db.first(
             "SELECT name, date_created, date_modified FROM accounts WHERE id = ?", [id]
         ) { row -> JSON in
-            var members = Members(request.api.quirks)
+            var members = ObjectBuilder(request.api.quirks)
             members.add("id", id)
             members.add("name", row[0] as String)
             members.add("features", features)

@@ -60,8 +60,8 @@ struct StoredCredential {
     }
 
     /// Never with the secret. Observed: server-behaviour 3.1.
-    func members(_ quirks: Set<Quirk>) -> Members {
-        var members = Members(quirks)
+    func members(_ quirks: Set<Quirk>) -> ObjectBuilder {
+        var members = ObjectBuilder(quirks)
         members.add("id", id)
         members.add("archived", archived)
         members.add("apiKey", apiKey)

@@ -46,7 +46,7 @@ struct StoredExecution {
 
     /// Observed: server-behaviour 3.5 (order of members).
     func json(_ quirks: Set<Quirk>) -> JSON {
-        var members = Members(quirks, capacity: 12)
+        var members = ObjectBuilder(quirks, capacity: 12)
         members.add("id", id)
         members.add("uniqueId", uniqueID)
         members.add("state", state)

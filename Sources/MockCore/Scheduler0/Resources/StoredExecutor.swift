@@ -78,9 +78,9 @@ struct StoredExecutor {
     }
 
     /// Never with the secrets. Observed: server-behaviour 3.4 (order of members; null when unset).
-    func members(_ api: Scheduler0) -> Members {
+    func members(_ api: Scheduler0) -> ObjectBuilder {
         let quirks = api.quirks
-        var members = Members(quirks, capacity: 24)
+        var members = ObjectBuilder(quirks, capacity: 24)
         members.add("id", id)
         members.add("name", name)
         members.add("description", ifFilled: description)

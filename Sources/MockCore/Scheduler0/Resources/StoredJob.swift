@@ -69,7 +69,7 @@ struct StoredJob {
     ///
     /// `lastExecution` is shown in place of the last run, also by the real server, which does not know that.
     func json(_ quirks: Set<Quirk>, startDateIfUnset: Instant? = nil, lastExecution: Instant? = nil) -> JSON {
-        var members = Members(quirks, capacity: 19)
+        var members = ObjectBuilder(quirks, capacity: 19)
         members.add("id", id)
         members.add("projectId", values.projectID)
         if !values.spec.isEmpty { members.add("spec", values.spec) }

@@ -41,7 +41,7 @@ struct StoredProject {
 
     /// Observed: server-behaviour 3.2 (order of members).
     func json(_ quirks: Set<Quirk>) -> JSON {
-        var members = Members(quirks)
+        var members = ObjectBuilder(quirks)
         members.add("id", id)
         members.add("name", name)
         members.add("description", description)

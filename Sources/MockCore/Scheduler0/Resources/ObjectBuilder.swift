@@ -2,7 +2,7 @@ import CivilTime
 import WireJSON
 
 /// Builds a response's object member by member, with the documented and the observed way of unset values.
-struct Members {
+struct ObjectBuilder {
     private(set) var object = JSONObject()
     /// Row 30 of the conflicts: the real server writes year 1 for an unset date and leaves empty values out.
     let zeroDates: Bool
