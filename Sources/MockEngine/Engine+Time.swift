@@ -19,7 +19,7 @@ extension Engine {
     /// Wall instant of the next thing due, or of the next attempt when the store has failed; nil when nothing is due, or the
     /// clock is frozen.
     package var nextWakeUp: Instant? {
-        if trouble == nil, !clock.isFrozen {
+        if backoff == nil, !clock.isFrozen {
             do {
                 // Most often it is known without the store.
                 let first = try agenda.firstKnown ?? store.access { db in try agenda.first(db) }
@@ -28,29 +28,29 @@ extension Engine {
                 failed(error)
             }
         }
-        return trouble?.retryAt
+        return backoff?.retryAt
     }
 
     /// Runs everything due up to now, in the order (instant, sequence). What a failing store keeps from being done is done
     /// when it works again.
     package func catchUp() {
-        if let trouble, !clock.isFrozen, clock.wall < trouble.retryAt { return }
+        if let backoff, !clock.isFrozen, clock.wall < backoff.retryAt { return }
         do {
             try recordCompleted()
             _ = try runDue(upTo: clock.latest, atMost: .max)
             if faults.hasNews { try store.access(keepFaults) }
-            if let trouble { failures.append("the database works again after \(clock.wall - trouble.since)") }
-            trouble = nil
+            if let backoff { failures.append("the database works again after \(clock.wall - backoff.since)") }
+            backoff = nil
         } catch { failed(error) }
     }
 
     /// One line in the log, however often it fails.
     private func failed(_ error: any Error) {
-        if trouble == nil {
+        if backoff == nil {
             failures.append("database error; due runs are delayed: \(error)")
-            trouble = Trouble(at: clock.wall)
+            backoff = StoreBackoff(at: clock.wall)
         } else {
-            trouble?.again(at: clock.wall)
+            backoff?.again(at: clock.wall)
         }
     }
 

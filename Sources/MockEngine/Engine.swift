@@ -15,7 +15,7 @@ package final class Engine {
     /// Increases with each reset, restore and state load. Work begun in an earlier generation must not touch the world.
     package var generation = 0
     /// Set while the store fails.
-    var trouble: Trouble?
+    var backoff: StoreBackoff?
     /// Jobs that have lost their next run during the advance under way, and whose they are.
     private(set) var stopped: [StoppedJob] = []
     /// When the world was made, by its own clock.

@@ -2,7 +2,7 @@ import CivilTime
 
 /// A store that fails is asked again after a pause that grows from 100 ms to 10 s, so that a full disk or a locked file
 /// costs neither the processor nor the log. Instants are those of the wall clock.
-struct Trouble {
+struct StoreBackoff {
     let since: Instant
     private(set) var retryAt: Instant
     private var pause = Span(milliseconds: 100)
