@@ -10,15 +10,15 @@ enum PromptScheduling {
         let fields = try request.fields("ScheduleRequest")
         let wish = try Wish(fields)
         let body = try PromptBody(fields, createsJobs: true)
-        var desk = try PromptDesk(request)
-        switch try desk.answer(body) {
+        var pipeline = try PromptPipeline(request)
+        switch try pipeline.answer(body) {
         case .refused(let response): return response
         case .answered(let configurations, let classified):
             do {
                 var members = try create(configurations.map(\.json), wish, body, request)
                 if let classified { members = JSONObject([(key: "classification", value: classified.json)] + members) }
-                members.append("provider", desk.providerAndModel.0)
-                members.append("model", desk.providerAndModel.1)
+                members.append("provider", pipeline.providerAndModel.0)
+                members.append("model", pipeline.providerAndModel.1)
                 return .success(.object(members), status: 201)
             } catch let problem as Problem {
                 let words = "the real server counts the failed prompt and keeps any project created for it"

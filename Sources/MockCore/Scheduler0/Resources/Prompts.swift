@@ -11,13 +11,14 @@ enum Prompts {
 
     private static func answer(_ request: Request, isOldPath: Bool) throws -> HTTPResponse {
         let body = try PromptBody(try request.fields("PromptRequest"))
-        var desk = try PromptDesk(request)
-        switch try desk.answer(body) {
+        var pipeline = try PromptPipeline(request)
+        switch try pipeline.answer(body) {
         case .refused(let response): return response
         case .answered(let jobs, let classified):
             let asList = isOldPath && request.apiLevel == .v1_0
             if asList { request.api.hints.append(levelHint) }
-            var response = HTTPResponse.success(asList ? desk.list(jobs, body) : desk.object(jobs, classified, body))
+            var response = HTTPResponse.success(
+                asList ? pipeline.list(jobs, body) : pipeline.object(jobs, classified, body))
             response.notes.isBeyondTheDocument =
                 request.api.prompts.outcome(body.prompt, timezone: body.timezone) != nil
             return response

@@ -4,7 +4,7 @@ import WireJSON
 /// What every prompt goes through: sizes, monthly quota, balance, classifier and generator, one token.
 ///
 /// Documented: product decisions, Prompt (order; an error response costs nothing). Observed: server-behaviour 10.1.
-struct PromptDesk {
+struct PromptPipeline {
     enum Result {
         /// Without a classification when no classifier has spoken: none speaks other languages than English.
         case answered(jobs: [WrittenJob], PromptEngine.Classified?)
