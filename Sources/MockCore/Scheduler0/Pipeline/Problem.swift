@@ -6,7 +6,7 @@ struct Problem: Error, Equatable {
     let status: Int
     let words: String
     /// What whoever reads the log may want to know beside the words.
-    let advice: Advice?
+    let advice: ErrorHint?
     /// Stands in `data` in place of the words.
     var object: JSON?
     /// The same at the real server alone. Observed: server-behaviour 0.2.
@@ -24,7 +24,7 @@ struct Problem: Error, Equatable {
         let words: String
     }
 
-    init(_ status: Int, _ words: String, advice: Advice? = nil) {
+    init(_ status: Int, _ words: String, advice: ErrorHint? = nil) {
         self.status = status
         self.words = words
         self.advice = advice

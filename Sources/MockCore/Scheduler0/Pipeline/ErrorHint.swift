@@ -1,7 +1,7 @@
 import Cron
 
 /// What an error response is about, where its words say little to who has a wrong base URL or a wrong secret.
-enum Advice: Equatable {
+enum ErrorHint: Equatable {
     case credential
     case accountHeader
     case unknownAccount
@@ -10,7 +10,7 @@ enum Advice: Equatable {
 
 /// What a refused call probably meant, for the log and the record. The responses keep the real server's words.
 extension Scheduler0 {
-    func hint(_ advice: Advice, _ call: HTTPRequest) -> String? {
+    func hint(_ advice: ErrorHint, _ call: HTTPRequest) -> String? {
         switch advice {
         case .credential: credentialHint(call)
         case .accountHeader: "send the account's ID in the header X-Account-ID"
