@@ -4,7 +4,7 @@ import WireJSON
 
 /// What a world was when its listeners last heard of it.
 struct Told {
-    fileprivate var pulse: World.Pulse?
+    fileprivate var summary: World.Summary?
     fileprivate var progressAt = Duration.zero
 }
 
@@ -15,7 +15,7 @@ extension WorldActor {
 
     func listen(since: Int64?) -> EventStream {
         events.beginTelling()
-        told.pulse = told.pulse ?? world.pulse
+        told.summary = told.summary ?? world.summary
         return EventStream(feed: events, since: since)
     }
 
@@ -27,11 +27,11 @@ extension WorldActor {
             told.progressAt = clock.uptime
             return events.tell("progress", progress)
         }
-        let pulse = world.pulse
-        defer { told.pulse = pulse }
-        guard let before = told.pulse else { return }
-        if pulse.showsOtherTime(than: before) { events.tell("clock", world.clockOverview) }
-        if pulse.plansOtherwise(than: before) { events.tell("job", [:]) }
+        let summary = world.summary
+        defer { told.summary = summary }
+        guard let before = told.summary else { return }
+        if summary.showsOtherTime(than: before) { events.tell("clock", world.clockOverview) }
+        if summary.plansOtherwise(than: before) { events.tell("job", [:]) }
     }
 
     /// A call of an API was answered. Whatever it wrote may have changed jobs: their data, or with their project that they
