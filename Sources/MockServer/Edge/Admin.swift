@@ -6,7 +6,7 @@ import WireJSON
 /// The control API at the edges: who may use it, the server's health, the worlds. The rest is the world's own.
 struct Admin: Sendable {
     let access: AdminAccess
-    let pages: PageGuard
+    let pages: BrowserGuard
     let worlds: Worlds
     let clock: WallClock
 

@@ -13,7 +13,7 @@ enum Destination: Equatable {
     /// `/__sink/<name>` and any path below it: a receiver of webhooks.
     case sink(WorldName, name: Substring)
     /// `/`, `/worlds/<name>/` and the files beside them: the page of a world.
-    case page(PageFile)
+    case page(WebUIFile)
     /// `/worlds/<name>`, where the page has no files beside it.
     case pageWithoutSlash
     /// `/openapi.json`.
@@ -49,7 +49,7 @@ enum Destination: Equatable {
             return .sink(world, name: name)
         }
         if path == "/openapi.json" { return .document }
-        return path.after("/").flatMap { PageFile(rawValue: String($0)) }.map(Destination.page) ?? .nowhere
+        return path.after("/").flatMap { WebUIFile(rawValue: String($0)) }.map(Destination.page) ?? .nowhere
     }
 }
 

@@ -42,7 +42,7 @@ struct Opened {
             worlds: worlds,
             admin: Admin(
                 access: options.admin,
-                pages: PageGuard(allowedHosts: options.allowedHosts, allowedOrigins: options.allowedOrigins),
+                pages: BrowserGuard(allowedHosts: options.allowedHosts, allowedOrigins: options.allowedOrigins),
                 worlds: worlds,
                 clock: clock),
             isStrict: options.world.strictContract,

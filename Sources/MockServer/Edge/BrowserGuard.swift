@@ -5,7 +5,7 @@ import MockCore
 ///
 /// Browsers tell the page in `Origin` and the name in `Host`; programs send no `Origin`, and may use any name that no
 /// stranger can own.
-struct PageGuard: Sendable {
+struct BrowserGuard: Sendable {
     /// Names with a dot under which this server may be called.
     var allowedHosts: Set<String> = []
     /// Origins whose pages may call the Flask-APScheduler API.

@@ -3,7 +3,7 @@ import MockCore
 
 /// What a browser is given to show a world: three files of the folder `Page`, compiled in. They speak the control API and
 /// nothing else, so they are there when that is.
-enum PageFile: String, CaseIterable {
+enum WebUIFile: String, CaseIterable {
     case page = ""
     case script = "page.js"
     case style = "style.css"

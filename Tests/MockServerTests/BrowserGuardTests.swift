@@ -5,7 +5,7 @@ import WireJSON
 
 struct PageGuardTests {
     private func isAllowed(_ host: String?, _ origin: String?, allowed: Set<String> = []) -> Bool {
-        PageGuard(allowedHosts: allowed).problem(host: host, origin: origin) == nil
+        BrowserGuard(allowedHosts: allowed).problem(host: host, origin: origin) == nil
     }
 
     @Test(arguments: [
