@@ -43,7 +43,7 @@ public enum MockServer {
             let opened = try Opened(options, port: listeners[0].port)
             for listener in listeners {
                 try await listener.accept { channel, connection in
-                    try ConnectionHandler.install(in: channel, connection, options.limits, opened.edge.respond)
+                    try ConnectionHandler.install(in: channel, connection, options.limits, opened.router.respond)
                 }
             }
             return RunningServer(opened, listeners, stopLimit: options.stopLimit)

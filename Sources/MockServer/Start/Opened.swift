@@ -6,7 +6,7 @@ import Sockets
 struct Opened {
     let baseURL: String
     let port: Int
-    let edge: Edge
+    let router: Router
     let deliveryClient: HTTPDeliveryClient
     let lock: DataFileLock?
 
@@ -38,7 +38,7 @@ struct Opened {
         } catch {
             throw Self.reason(error, options)
         }
-        edge = Edge(
+        router = Router(
             worlds: worlds,
             admin: Admin(
                 access: options.admin,

@@ -9,23 +9,23 @@ public final class RunningServer: Sendable {
     public let statistics: Statistics
 
     private let worlds: Worlds
-    private let edge: Edge
+    private let router: Router
     private let running: Stoppable
 
     init(_ opened: Opened, _ listeners: [Listener], stopLimit: Duration) {
         baseURL = opened.baseURL
         port = opened.port
-        statistics = opened.edge.statistics
-        edge = opened.edge
-        worlds = opened.edge.worlds
+        statistics = opened.router.statistics
+        router = opened.router
+        worlds = opened.router.worlds
         running = Stoppable {
             // The worlds first, so that what waits in them does not hold up the connections.
-            await opened.edge.worlds.stop()
+            await opened.router.worlds.stop()
             try await withThrowingDiscardingTaskGroup { group in
                 for listener in listeners { group.addTask { try await listener.close(within: stopLimit) } }
             }
             opened.deliveryClient.close()
-            await opened.edge.worlds.find(.default)?.closeDatabase()
+            await opened.router.worlds.find(.default)?.closeDatabase()
             // Only now may another server have the data file.
             withExtendedLifetime(opened.lock) {}
         }
@@ -48,7 +48,7 @@ public final class RunningServer: Sendable {
     /// Repeats the first `steps` steps of the recording that the server was started with; returns the first difference.
     package func replay(_ recording: Recording, steps: Int) async -> String? {
         await worlds.find(.default)?.replaySteps(of: recording, count: steps) {
-            await self.edge.callAPI($0, world: .default)
+            await self.router.callAPI($0, world: .default)
         }
     }
 

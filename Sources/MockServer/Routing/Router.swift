@@ -6,7 +6,7 @@ import Synchronization
 import WireJSON
 
 /// From a request on the wire to the response on the wire: finds the world and asks it.
-struct Edge: Sendable {
+struct Router: Sendable {
     let worlds: Worlds
     let admin: Admin
     /// Whether a response that violates the contract becomes a 500.
