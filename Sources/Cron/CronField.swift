@@ -9,7 +9,7 @@ public enum CronField: String, CaseIterable, Hashable, Sendable {
 
     /// The numbers the field can have. Day of week: 0 is Sunday, and 7 is refused.
     ///
-    /// Observed: server-behaviour 6.1.
+    /// Read in source: server-behaviour 6.1.
     public var range: ClosedRange<Int> {
         switch self {
         case .second, .minute: 0...59

@@ -58,7 +58,7 @@ struct CronReader {
             matchesEitherDay: !dayOfMonth.isStar && !dayOfWeek.isStar)
     }
 
-    /// Observed: server-behaviour 6.1.
+    /// Read in source: server-behaviour 6.1.
     private func descriptor(_ word: Substring, _ rest: ArraySlice<Substring>) throws(CronError) -> CronSpec.Rule {
         if word == "@every" { return .every(try interval(rest)) }
         guard let fields = Self.descriptors[String(word)] else {

@@ -20,7 +20,7 @@ public struct CronSpec: Hashable, Sendable {
         /// This is the real server's dialect. It also follows that server's cron library in the spellings it accepts,
         /// in running twice in a repeated hour, and in searching only five years ahead.
         ///
-        /// Observed: server-behaviour 6.1.
+        /// Read in source: server-behaviour 6.1.
         case secondsFirst
 
         /// The fields in the order they are written; none for a number of fields that is wrong.

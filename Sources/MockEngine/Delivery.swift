@@ -15,7 +15,7 @@ public struct Delivery: Sendable, Identifiable {
     public package(set) var cause = Cause()
     /// What a test has put in its way.
     public package(set) var fault: WebhookFault?
-    /// Each delivery gets this long. Observed: server-behaviour 6.5.
+    /// Each delivery gets this long. Read in source: server-behaviour 6.5.
     public static let timeLimit = Span.seconds(30)
     /// Carries the world's time. The real server does not send it.
     package static let timeHeader = "X-Mock-Now"

@@ -29,7 +29,7 @@ public struct AccountName: Codable, Hashable, Sendable {
     }
 }
 
-/// What an account may have beyond the ordinary limits. Observed: server-behaviour 9.2 (the complete list).
+/// What an account may have beyond the ordinary limits. Read in source: server-behaviour 9.2 (the complete list).
 public enum Feature: Int64, CaseIterable, Sendable {
     case retryMaxByFive = 1
     case payloadOneMegabyte = 2

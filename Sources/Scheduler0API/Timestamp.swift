@@ -30,7 +30,7 @@ public struct Timestamp: Codable, Hashable, Sendable {
     /// Nil when the text is no RFC 3339 date-time with an offset.
     public var date: Date? { instant.map { Date(timeIntervalSince1970: Double($0.milliseconds) / 1000) } }
 
-    /// Whether the text stands for no date at all. Observed: server-behaviour 3 (dates); sdk-behaviour 5.
+    /// Whether the text stands for no date at all. Read in source: server-behaviour 3 (dates); sdk-behaviour 5.
     var isUnset: Bool { text.isEmpty || text.hasPrefix("0001-01-01T00:00:00") }
 
     public init(from decoder: any Decoder) throws {

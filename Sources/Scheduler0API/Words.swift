@@ -9,7 +9,7 @@ public enum ExecutionState: Int64, CaseIterable, Codable, Sendable {
     case success = 1
     case failed = 2
 
-    /// The word of the filter `state`. Observed: server-behaviour 7.1.
+    /// The word of the filter `state`. Read in source: server-behaviour 7.1.
     public var word: String {
         switch self {
         case .scheduled: "scheduled"
@@ -24,7 +24,7 @@ public enum ExecutionState: Int64, CaseIterable, Codable, Sendable {
     }
 }
 
-/// How far an async task is. Observed: server-behaviour 5.
+/// How far an async task is. Read in source: server-behaviour 5.
 public enum TaskState: Int64, CaseIterable, Codable, Sendable {
     case notStarted = 0
     case inProgress = 1
@@ -43,7 +43,7 @@ public enum ExecutorType: String, CaseIterable, Codable, Sendable {
 
 /// What a credential allows. `admin` satisfies every scope; no other scope implies another.
 ///
-/// Observed: server-behaviour 2.5.
+/// Read in source: server-behaviour 2.5.
 public enum Scope: String, CaseIterable, Codable, Sendable {
     case read, write, execute, admin
 }

@@ -4,7 +4,7 @@
     import Foundation
 #endif
 
-/// Who a client says it is. Observed: server-behaviour 2.3.
+/// Who a client says it is. Read in source: server-behaviour 2.3.
 public enum Authentication: Hashable, Sendable {
     /// Nobody; enough for ``Scheduler0/getHealth()``.
     case none

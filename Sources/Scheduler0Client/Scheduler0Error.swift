@@ -62,7 +62,7 @@ extension Scheduler0Error: CustomStringConvertible, LocalizedError {
 }
 
 extension Scheduler0Error.Refusal {
-    /// Reads a response of 400 or more. Observed: server-behaviour 0.2 (shapes of `data`).
+    /// Reads a response of 400 or more. Read in source: server-behaviour 0.2 (shapes of `data`).
     init(status: Int, body: [UInt8]) {
         let detail = (try? JSON.parse(body))?["data"]
         self.init(status: status, message: Self.message(of: detail, body), detail: detail)

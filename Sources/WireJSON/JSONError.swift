@@ -1,6 +1,6 @@
 /// Why a text is no JSON, in the words of Go's decoder, which clients of the real server see.
 ///
-/// Observed: server-behaviour 4 (general) and 0.2.
+/// Read in source: server-behaviour 4 (general) and 0.2.
 public struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
     public let message: String
     /// Bytes read up to and including the faulty one.

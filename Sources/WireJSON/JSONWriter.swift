@@ -2,7 +2,7 @@ extension JSON {
     /// The compact text, members in their order.
     ///
     /// `escapingHTML` writes `<`, `>`, `&` as `\u003c` …, as Go's encoder does.
-    /// Observed: server-behaviour 0.1.
+    /// Read in source: server-behaviour 0.1.
     public func serialized(escapingHTML: Bool = true) -> [UInt8] {
         var writer = JSONWriter(escapingHTML: escapingHTML)
         writer.write(self)

@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Observed: server-behaviour 2.3 and 2.4. Documented: archived and deleted credentials are refused.
+/// Read in source: server-behaviour 2.3 and 2.4. Documented: archived and deleted credentials are refused.
 @Suite struct AuthenticationTests {
     private let test: TestWorld
 

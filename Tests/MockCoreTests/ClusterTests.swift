@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// A cluster in trouble. Observed: server-behaviour 2.6, 11.2, 14 rows 1 to 3.
+/// A cluster in trouble. Read in source: server-behaviour 2.6, 11.2, 14 rows 1 to 3.
 @Suite struct ClusterTests {
     private let test: TestWorld
 
@@ -63,7 +63,7 @@ import WireJSON
         #expect(write().status == 201)
     }
 
-    /// Observed: server-behaviour 14, row 37.
+    /// Read in source: server-behaviour 14, row 37.
     @Test func aChangeOfLeaderIsOverAfterFifteenSeconds() throws {
         become("leader-change")
         #expect(write().data == "server not raft leader")

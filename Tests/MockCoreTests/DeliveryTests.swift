@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// What executors receive. Observed: server-behaviour 6.5.
+/// What executors receive. Read in source: server-behaviour 6.5.
 @Suite struct DeliveryTests {
     private let test: TestWorld
 

@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Documented: README, Managing Local Executors; product decisions, Leases. Observed: sdk-behaviour 5 (the loop).
+/// Documented: README, Managing Local Executors; product decisions, Leases. Read in source: sdk-behaviour 5 (the loop).
 @Suite struct LocalExecutorTests {
     private let test: TestWorld
     private let executor: Int64

@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// The order of the real service: route, authenticate, scope, account, rules. Observed: server-behaviour 2.2.
+/// The order of the real service: route, authenticate, scope, account, rules. Read in source: server-behaviour 2.2.
 @Suite struct OrderOfChecksTests {
     private let test: TestWorld
     private let readOnly: [(String, String)]

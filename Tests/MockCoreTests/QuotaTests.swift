@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Documented: product decisions, Quota. Observed: server-behaviour 6.6, 9.2.
+/// Documented: product decisions, Quota. Read in source: server-behaviour 6.6, 9.2.
 @Suite struct QuotaTests {
     private let test: TestWorld
 

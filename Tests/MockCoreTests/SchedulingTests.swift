@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// `POST /ai/schedule`. Observed: server-behaviour 10.3 (the prompt's checks come before the executor's).
+/// `POST /ai/schedule`. Read in source: server-behaviour 10.3 (the prompt's checks come before the executor's).
 @Suite struct SchedulingTests {
     private let test: TestWorld
     private let second = Array(TestWorld.key.prefix(2)) + [("X-Account-ID", "456")]

@@ -3,7 +3,7 @@ import Testing
 import WireJSON
 
 /// What the profile `server` answers where the documents and the real server differ; each row is seen at the real one.
-/// Observed: server-behaviour 2.7, 4.1, 4.2, 4.3, 4.5, 9.1 and 13.2.
+/// Read in source: server-behaviour 2.7, 4.1, 4.2, 4.3, 4.5, 9.1 and 13.2.
 @Suite struct ServerProfileTests {
     private func world() throws -> TestWorld { try TestWorld { $0.profile = .server } }
 

@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Observed: server-behaviour 5. Documented: product decisions, Async task and `PUT /__admin/tasks`.
+/// Read in source: server-behaviour 5. Documented: product decisions, Async task and `PUT /__admin/tasks`.
 @Suite struct TaskTests {
     private let test: TestWorld
 

@@ -102,7 +102,7 @@ import WireJSON
         #expect(test.call("GET", "/jobs").data["total"] == 0)
     }
 
-    /// Observed: server-behaviour 14, row 40.
+    /// Read in source: server-behaviour 14, row 40.
     @Test func aRepeatedTaskMakesItsJobsTwice() {
         on("task-repeated")
         let body: JSON = [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *", "executorId": 456]]
@@ -117,7 +117,7 @@ import WireJSON
         test.call("POST", "/ai/prompt", ["prompt": "Send reports every Monday at 9 AM"])
     }
 
-    /// Observed: server-behaviour 9.4, 10.1.
+    /// Read in source: server-behaviour 9.4, 10.1.
     @Test func quotaAndCreditsAreUsedUpOnDemand() {
         on("ai-quota-used", ["times": 1])
         let quota = prompt()
@@ -130,7 +130,7 @@ import WireJSON
         #expect(prompt().status == 200)
     }
 
-    /// Observed: server-behaviour 14, row 46.
+    /// Read in source: server-behaviour 14, row 46.
     @Test func withoutAClassifierPromptsPass() {
         on("classifier-down")
         #expect(prompt().status == 200)
@@ -138,7 +138,7 @@ import WireJSON
         #expect(test.call("POST", "/ai/prompt/classify", ["prompt": "Remind me at 9"]).status == 503)
     }
 
-    /// Observed: server-behaviour 14, row 47.
+    /// Read in source: server-behaviour 14, row 47.
     @Test func whenAModelFailsTheNextOneAnswers() {
         let models: JSON = [
             ["provider": "platform", "model": "global.anthropic.claude-sonnet-4-5-20250929-v1:0"],

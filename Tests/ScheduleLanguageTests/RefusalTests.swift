@@ -36,7 +36,7 @@ import Testing
         #expect(refusal.explanation.count > 10)
     }
 
-    /// Observed: server-behaviour 10.1, check 9: 160 bytes, not characters.
+    /// Read in source: server-behaviour 10.1, check 9: 160 bytes, not characters.
     @Test func promptsEndAtTheirLimit() throws {
         let now = try #require(Instant(rfc3339: "2026-01-14T10:30:00Z"))
         let schedulePart = "every day at 9am "

@@ -43,7 +43,7 @@ extension GatewayFault {
 
     // MARK: - Who answered
 
-    /// Whether the response has nothing of a Scheduler0 server's. Observed: server-behaviour 0.1 (the envelope), 2.8 (the
+    /// Whether the response has nothing of a Scheduler0 server's. Read in source: server-behaviour 0.1 (the envelope), 2.8 (the
     /// router's own answers).
     private static func isForeign(_ exchange: RecordedExchange, _ status: Int) -> Bool {
         let type = exchange.responseHeader("content-type")?.lowercased() ?? ""

@@ -88,7 +88,7 @@ struct AccountSetup: Sendable {
     }
 
     /// What a given key may not do: asked with rows that do not exist, since a server checks the scope first.
-    /// Observed: server-behaviour 2.2 (order of checks).
+    /// Read in source: server-behaviour 2.2 (order of checks).
     private func lackingScopes(_ client: Scheduler0) async -> Set<Scope> {
         var lacking: Set<Scope> = []
         for scope in Self.workingScopes {

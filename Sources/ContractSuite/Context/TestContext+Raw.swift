@@ -67,7 +67,7 @@ extension TestContext {
         _ method: String, _ path: String, _ body: [UInt8], _ caller: RawCaller?
     ) -> TransportRequest {
         var headers = (caller ?? .client(client)).headers
-        // An operator who asks about an account names that one, or none. Observed: server-behaviour 9.1.
+        // An operator who asks about an account names that one, or none. Read in source: server-behaviour 9.1.
         if path.hasPrefix("/accounts/"), headers.contains(where: { $0.name == "Authorization" }),
             let account = path.split(separator: "/")[1].split(separator: "?").first.flatMap({ Int64($0) }),
             let index = headers.firstIndex(where: { $0.name == "X-Account-ID" })

@@ -2,7 +2,7 @@ import OpenAPIContract
 import Scheduler0Client
 import WireJSON
 
-/// Where `X-Account-ID` is needed, and where it is not. Observed: server-behaviour 2.7.
+/// Where `X-Account-ID` is needed, and where it is not. Read in source: server-behaviour 2.7.
 enum AccountHeaderScenario {
     static let scenario = Scenario("account-header", "missing, non-numeric and unknown X-Account-ID") {
         test async throws(Stop) in

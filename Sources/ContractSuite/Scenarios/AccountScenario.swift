@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Accounts and their balances. Observed: server-behaviour 9.1, 9.3.
+/// Accounts and their balances. Read in source: server-behaviour 9.1, 9.3.
 enum AccountScenario {
     static let scenario = Scenario("accounts", "accounts, execution counts, tokens, AI usage") {
         test async throws(Stop) in

@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Bodies that are missing, no JSON, or of the wrong kind. Observed: server-behaviour 4 (general).
+/// Bodies that are missing, no JSON, or of the wrong kind. Read in source: server-behaviour 4 (general).
 enum BodyScenario {
     static let scenario = Scenario("bodies", "missing, malformed and wrongly typed request bodies") {
         test async throws(Stop) in

@@ -1,7 +1,7 @@
 import ContractReport
 import Scheduler0Client
 
-/// What a page of another origin needs to call the API. Observed: server-behaviour 2.8; documented: Fetch standard, CORS.
+/// What a page of another origin needs to call the API. Read in source: server-behaviour 2.8; documented: Fetch standard, CORS.
 enum BrowserScenario {
     static let scenario = Scenario("browsers", "CORS headers") { test async throws(Stop) in
         let origin = HeaderField("Origin", "https://app.example")

@@ -2,7 +2,7 @@ import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
 
-/// Nodes and leadership. Observed: server-behaviour 11.2.
+/// Nodes and leadership. Read in source: server-behaviour 11.2.
 enum ClusterScenario {
     static let scenario = Scenario("cluster", "nodes, leadership, dumps") { test async throws(Stop) in
         guard let admin = test.callers.admin else { return test.skip("nodes are listed", because: SkipReason.noAdmin) }

@@ -4,7 +4,7 @@ import Scheduler0Client
 import WireJSON
 
 /// What a cluster answers for its own state: starting, without a leader, following, failing. Only a mock can be put into
-/// these states; of a real cluster the responses are listed as not seen. Observed: server-behaviour 2.6 and 11.2.
+/// these states; of a real cluster the responses are listed as not seen. Read in source: server-behaviour 2.6 and 11.2.
 enum ClusterStateScenario {
     static let scenario = Scenario("cluster-states", "301, 302, 500 and 503 for the state of the cluster") {
         test async throws(Stop) in

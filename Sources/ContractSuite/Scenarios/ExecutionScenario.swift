@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// The execution log: filters, order, analytics, totals, cleaning up. Observed: server-behaviour 7.
+/// The execution log: filters, order, analytics, totals, cleaning up. Read in source: server-behaviour 7.
 enum ExecutionScenario {
     static let scenario = Scenario("executions", "the execution log, its filters and totals") {
         test async throws(Stop) in

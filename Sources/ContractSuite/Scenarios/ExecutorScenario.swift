@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Executors of the three types; secrets are shown once. Observed: server-behaviour 4.5.
+/// Executors of the three types; secrets are shown once. Read in source: server-behaviour 4.5.
 enum ExecutorScenario {
     static let scenario = Scenario("executors", "create, read, change and delete executors") {
         test async throws(Stop) in

@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Features, and what they change. Observed: server-behaviour 9.2.
+/// Features, and what they change. Read in source: server-behaviour 9.2.
 enum FeatureScenario {
     static let scenario = Scenario("features", "list, grant and revoke features, and their effects") {
         test async throws(Stop) in

@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Trying an executor. Observed: server-behaviour 4.5, test-invoke.
+/// Trying an executor. Read in source: server-behaviour 4.5, test-invoke.
 enum InvocationScenario {
     static let scenario = Scenario("test-invoke", "test invocations of executors") { test async throws(Stop) in
         let client = test.client

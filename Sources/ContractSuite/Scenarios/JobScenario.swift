@@ -10,7 +10,7 @@ import WireJSON
     import Foundation
 #endif
 
-/// Jobs from birth to death, and the task that makes them. Observed: server-behaviour 4.4, 5.
+/// Jobs from birth to death, and the task that makes them. Read in source: server-behaviour 4.4, 5.
 enum JobScenario {
     static let scenario = Scenario("jobs", "create, read, change and delete jobs") { test async throws(Stop) in
         let client = test.client

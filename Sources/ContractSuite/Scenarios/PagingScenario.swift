@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// The laws of the four lists. Observed: server-behaviour 4.1.
+/// The laws of the four lists. Read in source: server-behaviour 4.1.
 enum PagingScenario {
     private struct List: Sendable {
         let path: String

@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Projects from birth to death. Observed: server-behaviour 4.3.
+/// Projects from birth to death. Read in source: server-behaviour 4.3.
 enum ProjectScenario {
     static let scenario = Scenario("projects", "create, read, change and delete projects") { test async throws(Stop) in
         let client = test.client

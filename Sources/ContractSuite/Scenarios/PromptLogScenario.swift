@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// The log of prompts. Observed: server-behaviour 10.6.
+/// The log of prompts. Read in source: server-behaviour 10.6.
 enum PromptLogScenario {
     static let scenario = Scenario("prompt-log", "prompts are logged") { test async throws(Stop) in
         guard test.callers.ownsHome else { return test.skip("prompts are logged", because: SkipReason.noOwnAccount) }

@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Schedules from plain sentences, at both paths and in both shapes. Observed: server-behaviour 10.1, 10.2.
+/// Schedules from plain sentences, at both paths and in both shapes. Read in source: server-behaviour 10.1, 10.2.
 enum PromptScenario {
     static let scenario = Scenario("prompts", "job configurations from sentences, and the classifier") {
         test async throws(Stop) in

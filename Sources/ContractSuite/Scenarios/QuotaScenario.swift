@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// 429: the monthly quotas of an account, used up. Observed: server-behaviour 9.4.
+/// 429: the monthly quotas of an account, used up. Read in source: server-behaviour 9.4.
 enum QuotaScenario {
     static let scenario = Scenario("quotas", "429 when the monthly AI quota is exhausted") { test async throws(Stop) in
         guard let admin = test.callers.admin else { return test.skip("quotas end", because: SkipReason.noAdmin) }

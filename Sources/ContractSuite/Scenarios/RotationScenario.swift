@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Secrets at rest are encrypted anew; keys and secrets of clients stay valid. Observed: server-behaviour 12.
+/// Secrets at rest are encrypted anew; keys and secrets of clients stay valid. Read in source: server-behaviour 12.
 enum RotationScenario {
     static let scenario = Scenario("rotation", "re-encryption of stored secrets") { test async throws(Stop) in
         guard let admin = test.callers.admin else {

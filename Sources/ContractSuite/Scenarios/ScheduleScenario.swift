@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Jobs from a sentence in one go. Observed: server-behaviour 10.3.
+/// Jobs from a sentence in one go. Read in source: server-behaviour 10.3.
 enum ScheduleScenario {
     static let scenario = Scenario("schedule", "create jobs from a prompt in one request") { test async throws(Stop) in
         guard test.callers.accounts != nil else {

@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// 403: every operation asks for its scope, and for no other. Observed: server-behaviour 2.5.
+/// 403: every operation asks for its scope, and for no other. Read in source: server-behaviour 2.5.
 enum ScopeScenario {
     static let scenario = Scenario("scopes", "403 for every operation without its scope") { test async throws(Stop) in
         for operation in test.refusableOperations {

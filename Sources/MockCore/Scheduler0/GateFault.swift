@@ -4,7 +4,7 @@ import WireJSON
 /// What may stand between a caller who has proved who he is and the handler: a key that is no longer good, or a node that
 /// is in trouble.
 ///
-/// Observed: server-behaviour 2.6 (leader check), 11.2 (followers answer `/cluster` themselves), 14 rows 1 to 3, 37, 48.
+/// Read in source: server-behaviour 2.6 (leader check), 11.2 (followers answer `/cluster` themselves), 14 rows 1 to 3, 37, 48.
 enum GateFault: RequestFaultEffect, Hashable {
     /// The credential has run out between two requests.
     case keyRevoked
@@ -58,7 +58,7 @@ enum GateFault: RequestFaultEffect, Hashable {
         }
     }
 
-    /// Calls that change the cluster are not redirected. Observed: server-behaviour 11.2.
+    /// Calls that change the cluster are not redirected. Read in source: server-behaviour 11.2.
     private func responseOfClusterNode(_ route: Route) -> HTTPResponse? {
         switch self {
         case .keyRevoked, .starting, .leaderNotReady: return nil
@@ -96,7 +96,7 @@ extension Scheduler0 {
             $0.response(to: route, call, number: 1) != nil
         }
         guard let met, let response = met.effect.response(to: route, call, number: met.number) else { return nil }
-        // The redirect's handler goes on all the same. Observed: server-behaviour 2.6, row 4f.
+        // The redirect's handler goes on all the same. Read in source: server-behaviour 2.6, row 4f.
         guard response.status == 302, quirks.contains(.followersAnswerTwice) else { return response }
         return response.followed(by: GateFault.notLeader)
     }

@@ -5,7 +5,7 @@ protocol RequestFaultEffect: FaultEffect {
     func canMeet(_ route: Route) -> Bool
 }
 
-/// What can go wrong behind the AI calls. Observed: server-behaviour 14, rows 45 to 47.
+/// What can go wrong behind the AI calls. Read in source: server-behaviour 14, rows 45 to 47.
 struct AIFault: RequestFaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
@@ -37,7 +37,7 @@ extension Request {
     }
 }
 
-/// What can go wrong with an async task. Observed: server-behaviour 14, rows 20, 40, 41.
+/// What can go wrong with an async task. Read in source: server-behaviour 14, rows 20, 40, 41.
 enum TaskFault: FaultEffect {
     static let conditions: [FaultCondition] = [.task]
 

@@ -43,7 +43,7 @@ public struct HTTPRequest: Sendable {
         return nil
     }
 
-    /// The first query parameter `name`; an empty value counts as missing. Observed: server-behaviour 4.1.
+    /// The first query parameter `name`; an empty value counts as missing. Read in source: server-behaviour 4.1.
     public func query(_ name: String) -> String? {
         for item in query where item.name == name { return item.value.isEmpty ? nil : item.value }
         return nil

@@ -81,7 +81,7 @@ extension HTTPResponse {
     public var operationID: String? { operation?.id }
 
     /// The envelope around a good response: exactly `data` and `success`, in this order.
-    /// Observed: server-behaviour 0.1.
+    /// Read in source: server-behaviour 0.1.
     static func success(_ data: JSON, status: Int = 200, headers: [(name: String, value: String)] = []) -> HTTPResponse
     {
         envelope(data, success: true, status: status, headers: headers)
@@ -91,7 +91,7 @@ extension HTTPResponse {
         envelope(data, success: false, status: status, headers: headers)
     }
 
-    /// Done, nothing to say. Observed: server-behaviour 0.1 (headers as others, no body).
+    /// Done, nothing to say. Read in source: server-behaviour 0.1 (headers as others, no body).
     static let noContent = HTTPResponse(status: 204, headers: jsonHeaders, body: .empty)
 
     private static let jsonHeaders: [(name: String, value: String)] = [
@@ -106,7 +106,7 @@ extension HTTPResponse {
             body: .json(.object(["data": data, "success": .bool(success)])))
     }
 
-    /// Go's page for an unknown path. Observed: server-behaviour 2.8.
+    /// Go's page for an unknown path. Read in source: server-behaviour 2.8.
     public static let pageNotFound = HTTPResponse(
         status: 404,
         headers: [("Content-Type", "text/plain; charset=utf-8"), ("X-Content-Type-Options", "nosniff")],

@@ -3,17 +3,17 @@
 struct Identifiers {
     let seed: UInt64
 
-    /// Hex digits of a new API key. Observed: server-behaviour 3.1 (about 184).
+    /// Hex digits of a new API key. Read in source: server-behaviour 3.1 (about 184).
     func apiKey(_ number: Int64) -> String { hex("api-key", number, digits: 184) }
 
-    /// The plain secret of a credential: 64 hex digits. Observed: server-behaviour 3.1.
+    /// The plain secret of a credential: 64 hex digits. Read in source: server-behaviour 3.1.
     func secret(_ number: Int64) -> String { hex("secret", number, digits: 64) }
 
     /// The secret key of the server: 64 hex digits, 32 bytes.
     func secretKey(_ number: Int64) -> String { hex("secret-key", number, digits: 64) }
 
     /// A request id in the form of a ksuid: 27 characters of base 62, and as with those a later one sorts after an earlier
-    /// one. (Where they are at random, SQLite goes through its whole cache at many a commit.) Observed: server-behaviour 2.1.
+    /// one. (Where they are at random, SQLite goes through its whole cache at many a commit.) Read in source: server-behaviour 2.1.
     func requestID(_ number: Int64) -> String {
         var start = SeededNumbers(seed: seed, purpose: "request")
         var chance = SeededNumbers(seed: seed, purpose: "request", number)

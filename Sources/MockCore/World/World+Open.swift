@@ -137,7 +137,7 @@ extension World {
 
     /// After a stop or a crash: with a real clock the ticks missed meanwhile are skipped.
     ///
-    /// Observed: server-behaviour 6.2 (missed ticks).
+    /// Read in source: server-behaviour 6.2 (missed ticks).
     private func resume(_ db: Database) throws {
         if case .frozen(let instant) = options.clock, !engine.clock.isFrozen { engine.clock.set(.frozen(instant)) }
         let faults = engine.faults.active.filter { $0.left(at: engine.clock.latest) != 0 }.map(\.name)

@@ -9,7 +9,7 @@ enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
     /// Broken off because the server stops or the world is dropped: nothing is known of the receiver.
     case cancelled
 
-    /// Observed: server-behaviour 6.5 (below 400 is a success).
+    /// Read in source: server-behaviour 6.5 (below 400 is a success).
     var succeeded: Bool {
         switch self {
         case .answered(let status): status < 400

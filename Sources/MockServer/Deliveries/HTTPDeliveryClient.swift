@@ -5,7 +5,7 @@ import Sockets
 /// Delivers webhooks over HTTP.
 ///
 /// Redirects are followed as Go's client does, since that is what the real server's receivers meet.
-/// Observed: server-behaviour 6.5.
+/// Read in source: server-behaviour 6.5.
 struct HTTPDeliveryClient: DeliveryClient {
     static let redirectLimit = 10
     private static let bodyLimitBytes = 64 << 10

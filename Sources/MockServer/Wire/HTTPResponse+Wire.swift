@@ -21,7 +21,7 @@ extension HTTPResponse {
         return result
     }
 
-    /// A redirect to the same path without empty, `.` and `..` segments. Observed: server-behaviour 2.8.
+    /// A redirect to the same path without empty, `.` and `..` segments. Read in source: server-behaviour 2.8.
     static func moved(to target: String) -> HTTPResponse { HTTPResponse(status: 301, headers: [("Location", target)]) }
 }
 

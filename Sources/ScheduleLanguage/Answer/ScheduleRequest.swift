@@ -32,7 +32,7 @@ public struct ScheduleRequest: Sendable {
 
     /// The longest prompt in UTF-8 bytes.
     ///
-    /// Observed: server-behaviour 10.1, check 9.
+    /// Read in source: server-behaviour 10.1, check 9.
     public static let maximumPromptBytes = 160
 
     var today: CivilDate { zone.civil(at: now).date }

@@ -131,7 +131,7 @@ extension Scheduler0 {
     }
 }
 
-/// What is around every response. Observed: server-behaviour 0.1.
+/// What is around every response. Read in source: server-behaviour 0.1.
 private enum Envelope<Content: Decodable>: Decodable {
     case content(Content)
     /// `success` is false, as older servers say also under a status of success (sdk-behaviour 3).

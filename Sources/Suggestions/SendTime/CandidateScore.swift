@@ -2,7 +2,7 @@ internal import CivilTime
 
 /// How good a time is, part by part, each from 0 to 1.
 ///
-/// Observed: server-behaviour 10.5, Search, 5. Where a part looks at recipients, it is the share of them for whom it
+/// Read in source: server-behaviour 10.5, Search, 5. Where a part looks at recipients, it is the share of them for whom it
 /// holds.
 struct CandidateScore {
     let workingHours: Double

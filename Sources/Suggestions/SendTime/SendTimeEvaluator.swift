@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// Why a time is no candidate. Observed: server-behaviour 10.5, Search, 3.
+/// Why a time is no candidate. Read in source: server-behaviour 10.5, Search, 3.
 enum SendTimeRejection: String, CaseIterable {
     case belowMinimumDelay = "BELOW_MINIMUM_DELAY"
     case recipientOutsideWorkingHours = "RECIPIENT_OUTSIDE_WORKING_HOURS"
@@ -89,7 +89,7 @@ struct SendTimeEvaluator {
         calendars[party.id]?.contains { $0.contains(moment.instant) } ?? false
     }
 
-    /// Whether enough recipients are left. Observed: server-behaviour 10.5, Search, 4. Where nobody has the role
+    /// Whether enough recipients are left. Read in source: server-behaviour 10.5, Search, 4. Where nobody has the role
     /// `primary`, everybody is needed.
     private func isCovered(_ isValid: [Bool]) -> Bool {
         let share = Double(isValid.count(where: \.self)) / Double(isValid.count)

@@ -5,7 +5,7 @@ public import WireJSON
 ///
 /// A pure function of its arguments: the same request at the same reference time gives the same answer.
 ///
-/// Observed: server-behaviour 10.5 (`POST /ai/suggestions/time`).
+/// Read in source: server-behaviour 10.5 (`POST /ai/suggestions/time`).
 ///
 /// - Parameters:
 ///   - body: the request as it was sent.
@@ -178,7 +178,7 @@ struct SendTimeWriter {
         ]
     }
 
-    /// Recommended for an urgent message, and from a score of .7. Observed: server-behaviour 10.5, Answer.
+    /// Recommended for an urgent message, and from a score of .7. Read in source: server-behaviour 10.5, Answer.
     private func sendNow(_ evaluation: SendTimeEvaluation) -> JSON {
         let hundredths = isUrgent ? 100 : evaluation.score.hundredths
         let isRecommended = hundredths >= 70

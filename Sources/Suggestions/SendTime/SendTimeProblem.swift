@@ -2,7 +2,7 @@ public import WireJSON
 
 /// Why no send times were looked for; every one with its words.
 ///
-/// Observed: server-behaviour 10.5, Refusals, in this order.
+/// Read in source: server-behaviour 10.5, Refusals, in this order.
 public struct SendTimeProblem: Error, Hashable, Sendable {
     public let status: Int
     public let message: String

@@ -3,7 +3,7 @@ internal import WireJSON
 
 /// A search for send times as it was sent, every member with its default; what cannot be read counts as left out.
 ///
-/// Observed: server-behaviour 10.5, the table of the request. Members that it does not name are ignored.
+/// Read in source: server-behaviour 10.5, the table of the request. Members that it does not name are ignored.
 struct SendTimeRequest {
     let sender: Party?
     let recipients: [Party]

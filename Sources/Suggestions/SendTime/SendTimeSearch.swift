@@ -2,7 +2,7 @@ internal import CivilTime
 
 /// A search whose request has passed the rules: where it looks, and how it chooses.
 ///
-/// Observed: server-behaviour 10.5, Refusals and Search.
+/// Read in source: server-behaviour 10.5, Refusals and Search.
 struct SendTimeSearch {
     let request: SendTimeRequest
     /// The "now" of the search.

@@ -47,7 +47,7 @@ struct TimeWindow {
     }
 
     /// Reads `{start, end, days?}`. Nil when there is none, or none that can be read: nothing but a wrong type is refused.
-    /// Observed: server-behaviour 10.5, Refusals.
+    /// Read in source: server-behaviour 10.5, Refusals.
     init?(_ fields: FieldReader?, standardDays: UInt8 = everyDay) throws(FieldMismatch) {
         guard let fields else { return nil }
         let start = TimeOfDay(try fields.string("start") ?? "")

@@ -51,7 +51,7 @@ enum Housekeeping: String, CaseIterable {
         try Timers(engine: api.engine, db: db).bringForward(monthlyReset.rawValue, to: next)
     }
 
-    /// Observed: server-behaviour 6.6 (nextResetDate, limits of 7.4).
+    /// Read in source: server-behaviour 6.6 (nextResetDate, limits of 7.4).
     private static func resetCount(account: Int64, at now: Instant, api: Scheduler0, db: Database) throws {
         if api.quirks.contains(.executionsNeverRenewed) {
             return try Timers(engine: api.engine, db: db).clear(monthlyReset.rawValue, subject: account)
@@ -71,7 +71,7 @@ enum Housekeeping: String, CaseIterable {
     }
 
     /// Logs are kept 30 days, 90 with feature 4; expired credentials are archived.
-    /// Observed: server-behaviour 7.4 (automatic retention), 2.4 (sweeper).
+    /// Read in source: server-behaviour 7.4 (automatic retention), 2.4 (sweeper).
     private static func sweep(at now: Instant, api: Scheduler0, db: Database) throws {
         for account in try db.all("SELECT id FROM accounts", [], { $0[0] as Int64 }) {
             let days: Int64 = try Features.held(by: account, db).contains(.executionLogs90Days) ? 90 : 30

@@ -91,7 +91,7 @@ final class JobRuns: JobSource {
 
     /// Up to retryMax more attempts, 5 s apart; a shared delivery is tried as often as its most patient job wants. Who
     /// runs a local executor's job reports how it went: nothing is tried again here.
-    /// Documented: product decisions, Retries. Observed: server-behaviour 6.4 (`RealRetries`).
+    /// Documented: product decisions, Retries. Read in source: server-behaviour 6.4 (`RealRetries`).
     func pause(after run: Run<Job>, of runs: [Run<Job>]) throws -> Span? {
         guard run.job.executorType != .local else { return nil }
         let retryMax = runs.map(\.job.retryMax).max() ?? 0
@@ -117,7 +117,7 @@ final class JobRuns: JobSource {
         }
     }
 
-    /// Observed: server-behaviour 6.4 (`JobExecutionRetryDelay`).
+    /// Read in source: server-behaviour 6.4 (`JobExecutionRetryDelay`).
     private static let retryPause = Span.seconds(5)
 
     /// A script comes first; without one only webhooks are called, and only when deliveries are live. An executor that
@@ -203,7 +203,7 @@ final class JobRuns: JobSource {
 }
 
 /// How the real server tries a failed run again: a webhook is called retryMax + 1 times, 5 s apart, and a recurring job
-/// goes through that retryMax + 1 times, without a pause. Observed: server-behaviour 6.4.
+/// goes through that retryMax + 1 times, without a pause. Read in source: server-behaviour 6.4.
 private struct RealRetries {
     /// Calls in one attempt.
     let round: Int64

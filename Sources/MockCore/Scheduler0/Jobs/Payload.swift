@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// What an executor receives. Observed: server-behaviour 6.5.
+/// What an executor receives. Read in source: server-behaviour 6.5.
 struct Payload {
     let api: Scheduler0
     let db: Database

@@ -26,7 +26,7 @@ struct Planner {
     }
 
     /// Plans anew after a request changed the job. The real server leaves alone what is queued, and what has left the
-    /// queue. Observed: server-behaviour 4.4, PUT.
+    /// queue. Read in source: server-behaviour 4.4, PUT.
     func planChanged(job id: Int64) throws {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
         let next = firstRun(of: job)
@@ -109,7 +109,7 @@ struct Planner {
     }
 
     /// An active job without a run to come, a one-time job that has run or one past its end, becomes inactive; a spec
-    /// that was never possible has nothing to be past of. Observed: server-behaviour 6.2.
+    /// that was never possible has nothing to be past of. Read in source: server-behaviour 6.2.
     private func endIfOver(_ job: StoredJob) throws -> StoredJob {
         guard job.status == .active, job.dateDeleted == nil, !timetable(of: job).isImpossible else { return job }
         try setInactive(job: job.id)
@@ -151,7 +151,7 @@ struct Planner {
 
     // MARK: All jobs of an account
 
-    /// Observed: server-behaviour 9.2 (feature 3).
+    /// Read in source: server-behaviour 9.2 (feature 3).
     func activateAll(ofAccount account: Int64) throws {
         let ids = try db.all(
             "SELECT id FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'inactive' ORDER BY id",
@@ -162,7 +162,7 @@ struct Planner {
         for id in ids { try plan(job: id) }
     }
 
-    /// The account has no executions left. Observed: server-behaviour 6.6 (changed by `system`).
+    /// The account has no executions left. Read in source: server-behaviour 6.6 (changed by `system`).
     func deactivateAll(ofAccount account: Int64) throws {
         let owned = Set(try db.all("SELECT id FROM jobs WHERE account_id = ?", [account]) { $0[0] as Int64 })
         let source = JobRuns(api: api, db: db)

@@ -1,7 +1,7 @@
 import CivilTime
 import Scheduler0API
 
-/// The executions an account has left. Observed: server-behaviour 6.6, 8 (Quota); account 1 is exempt.
+/// The executions an account has left. Read in source: server-behaviour 6.6, 8 (Quota); account 1 is exempt.
 struct Quota {
     let api: Scheduler0
     let db: Database
@@ -21,7 +21,7 @@ struct Quota {
             renewal: isRenewed ? try reset.map { ($0, try monthly(account: account)) } : nil)
     }
 
-    /// Observed: server-behaviour 6.6 (limits of 7.4).
+    /// Read in source: server-behaviour 6.6 (limits of 7.4).
     func monthly(account: Int64) throws -> Int64 {
         let isFeatured = try Features.held(by: account, db).contains(.executions100KPerMonth)
         return isFeatured ? Accounts.featuredExecutions : Accounts.ordinaryExecutions
@@ -77,7 +77,7 @@ struct QuotaLedger {
 }
 
 /// How many executions fewer the accounts would have at the real server, which takes one for each attempt and gives none
-/// anew. It matters when they would be used up there. Observed: server-behaviour 6.6.
+/// anew. It matters when they would be used up there. Read in source: server-behaviour 6.6.
 struct FewerExecutions {
     private var counts: [Int64: (count: Int64, because: Quirk)] = [:]
 

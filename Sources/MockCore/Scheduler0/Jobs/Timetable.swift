@@ -26,7 +26,7 @@ struct Timetable {
     }
 
     /// The first run of a recurring job at the real server: at its start date, which is its creation where it has none.
-    /// Observed: server-behaviour 6.2.
+    /// Read in source: server-behaviour 6.2.
     func firstThere(from now: Instant, created: Instant) -> Instant? {
         spec == nil ? nil : within(max(start ?? created, now))
     }

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// How a webhook executor is called. Observed: server-behaviour 6.5 (method, headers, no signature).
+/// How a webhook executor is called. Read in source: server-behaviour 6.5 (method, headers, no signature).
 struct WebhookCall {
     let executor: StoredExecutor
     let api: Scheduler0

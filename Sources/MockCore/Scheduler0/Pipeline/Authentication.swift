@@ -7,7 +7,7 @@ import Scheduler0API
     import Foundation
 #endif
 
-/// Finds out who calls. Observed: server-behaviour 2.3, whose rows the comments name.
+/// Finds out who calls. Read in source: server-behaviour 2.3, whose rows the comments name.
 struct Authentication {
     let api: Scheduler0
     let db: Database

@@ -10,7 +10,7 @@ enum Caller: Hashable {
     /// The operator, with the scopes of a stored credential (`X-Act-As-API-Key`).
     case operatorActingAs(id: Int64, accountID: Int64, scopes: [Scope])
 
-    /// Whether the caller may do what needs `scope`. Observed: server-behaviour 2.5.
+    /// Whether the caller may do what needs `scope`. Read in source: server-behaviour 2.5.
     func may(_ scope: Scope) -> Bool {
         switch self {
         case .anonymous: false

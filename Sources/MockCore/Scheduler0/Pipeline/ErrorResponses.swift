@@ -3,7 +3,7 @@ import Suggestions
 import WireJSON
 
 /// Everything a request can be refused for: status and words, side by side. The words are the real server's where they are
-/// known. Observed: server-behaviour 2 to 12, each message at its endpoint.
+/// known. Read in source: server-behaviour 2 to 12, each message at its endpoint.
 extension Problem {
     // The way to the handler (server-behaviour 2)
     static func methodNotAllowed(allowed: [String]) -> Problem {
@@ -11,7 +11,7 @@ extension Problem {
         problem.allowed = allowed
         return problem
     }
-    /// The handler of the real server breaks off, and the connection ends. Observed: server-behaviour 2.8.
+    /// The handler of the real server breaks off, and the connection ends. Read in source: server-behaviour 2.8.
     static let noAnswer = Problem(500, "")
     static let unauthorized = Problem(
         401, "unauthorized request - cannot determine authentication type", advice: .credential)
@@ -244,6 +244,6 @@ extension Problem {
 
     private static func quoted(_ text: String) -> String { "\"\(text)\"" }
 
-    /// Go's print of a slice. Observed: server-behaviour 4.4, row 6.
+    /// Go's print of a slice. Read in source: server-behaviour 4.4, row 6.
     private static func list(_ ids: [Int64]) -> String { "[\(ids.map(String.init).joined(separator: " "))]" }
 }

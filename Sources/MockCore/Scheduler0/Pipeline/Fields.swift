@@ -4,7 +4,7 @@ import WireJSON
 /// The members of a request's object, read with the rules of Go's decoder: keys without case, unknown keys ignored,
 /// null as absent, a wrong type refused in Go's words.
 ///
-/// Observed: server-behaviour 4 (general); sdk-behaviour 1.
+/// Read in source: server-behaviour 4 (general); sdk-behaviour 1.
 struct Fields {
     let object: JSONObject
     /// Go's name of the struct, for messages: `Job`.

@@ -1,5 +1,5 @@
 /// Paths that are no part of the document: those that unreleased builds of the clients have called and older releases still
-/// do, and those that only the platform itself calls. Observed: server-behaviour 1, the last table, and 9.7.
+/// do, and those that only the platform itself calls. Read in source: server-behaviour 1, the last table, and 9.7.
 enum OldPaths {
     /// Where the same contract is served today.
     private static let moved = [

@@ -6,7 +6,7 @@ extension Scheduler0 {
     /// The way of a request, in the order of the real service: route, authenticate, scope, leader, account, rules, handle,
     /// envelope. The contract check that follows is `ContractCheck`.
     ///
-    /// Observed: server-behaviour 2.2; an unknown path is a 404 before anything is asked of the caller.
+    /// Read in source: server-behaviour 2.2; an unknown path is a 404 before anything is asked of the caller.
     func answer(_ call: HTTPRequest) -> HandlerResult {
         headers = []
         differences.beginRequest()
@@ -101,7 +101,7 @@ extension Scheduler0 {
                 now: now, db: db, api: self))
     }
 
-    /// The account named by the header. Observed: server-behaviour 2.7; an account that does not exist is refused
+    /// The account named by the header. Read in source: server-behaviour 2.7; an account that does not exist is refused
     /// with the words for an invalid header.
     private func account(of call: HTTPRequest, for route: Route, db: Database) throws -> AccountContext? {
         func without(_ problem: Problem) throws -> AccountContext? {

@@ -9,13 +9,13 @@ struct Problem: Error, Equatable {
     let advice: ErrorHint?
     /// Stands in `data` in place of the words.
     var object: JSON?
-    /// The same at the real server alone. Observed: server-behaviour 0.2.
+    /// The same at the real server alone. Read in source: server-behaviour 0.2.
     private(set) var objectThere: JSON?
     /// The status and the words of the real server where its documents say others.
     private(set) var there: Departure?
     /// The methods that the path knows, when the request's is none of them.
     var allowed: [String]?
-    /// What the real server says besides, as its handler goes on. Observed: server-behaviour 0.3.
+    /// What the real server says besides, as its handler goes on. Read in source: server-behaviour 0.3.
     var second: String?
 
     struct Departure: Equatable {
@@ -75,7 +75,7 @@ extension HTTPResponse {
     }
 
     /// Two JSON documents without separator, the status of the first, as the real server answers when a handler goes on
-    /// after its error response. Observed: server-behaviour 0.3 and 2.6.
+    /// after its error response. Read in source: server-behaviour 0.3 and 2.6.
     func followed(by second: HTTPResponse) -> HTTPResponse {
         let text = String(decoding: bodyBytes() + second.bodyBytes(), as: UTF8.self)
         var both = HTTPResponse(status: status, headers: headers, body: .text(text))

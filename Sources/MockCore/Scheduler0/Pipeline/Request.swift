@@ -36,7 +36,7 @@ struct AccountContext: Hashable {
 // MARK: - Reading the request
 
 extension Request {
-    /// The body as JSON. Observed: server-behaviour 4 (empty 400, syntax 422).
+    /// The body as JSON. Read in source: server-behaviour 4 (empty 400, syntax 422).
     func json(emptySecond: String? = nil) throws -> JSON {
         guard !call.body.isEmpty else { throw Problem.bodyRequired(second: emptySecond) }
         do { return try JSON.parse(call.body) } catch { throw Problem.syntax(error) }
@@ -47,7 +47,7 @@ extension Request {
     }
 
     /// A body that is only a signature: `{"deletedBy": "…"}`.
-    /// Observed: server-behaviour 0.4 (bad JSON is a 400 here, not a 422; the words for an empty body differ).
+    /// Read in source: server-behaviour 0.4 (bad JSON is a 400 here, not a 422; the words for an empty body differ).
     func signature(_ field: String, empty: Problem = .bodyRequired(second: nil)) throws -> String {
         guard !call.body.isEmpty else { throw empty }
         guard let json = try? JSON.parse(call.body), let fields = try? Fields(json, structName: "Signature"),

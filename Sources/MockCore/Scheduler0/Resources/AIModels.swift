@@ -1,6 +1,6 @@
 import WireJSON
 
-/// `GET /ai/models`: the whole catalogue. Observed: server-behaviour 9.6 (order of providers and models, one default each).
+/// `GET /ai/models`: the whole catalogue. Read in source: server-behaviour 9.6 (order of providers and models, one default each).
 enum AIModels {
     static let handlers: [String: Handler] = ["listAIModels": list]
 

@@ -4,7 +4,7 @@ import WireJSON
 
 /// The monthly quotas of prompts and classifications: what was logged as success since the period began.
 ///
-/// Observed: server-behaviour 9.4 (the period rolls on by whole months when it is looked at).
+/// Read in source: server-behaviour 9.4 (the period rolls on by whole months when it is looked at).
 struct AIQuota {
     enum Kind: String {
         case prompt, classify
@@ -38,7 +38,7 @@ struct AIQuota {
 
     var json: JSON { ["limit": .int(limit), "used": .int(used), "remaining": .int(remaining)] }
 
-    /// What remains is counted before the request that asks. Observed: server-behaviour 9.4.
+    /// What remains is counted before the request that asks. Read in source: server-behaviour 9.4.
     private func headers(remaining: Int64) -> [(name: String, value: String)] {
         [
             ("X-RateLimit-Limit", String(limit)), ("X-RateLimit-Remaining", String(remaining)),
@@ -47,7 +47,7 @@ struct AIQuota {
     }
 
     /// From here on the response says how the quota stands, whatever becomes of the request.
-    /// Observed: server-behaviour 9.4.
+    /// Read in source: server-behaviour 9.4.
     func check(_ request: Request) throws {
         let isUsedUp = remaining == 0 || request.fault(.quota) != nil
         request.api.headers = headers(remaining: isUsedUp ? 0 : remaining)

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// `/ai/settings` and `/account/ai-settings`. Documented: README, AI Provider Settings. Observed: server-behaviour 9.5.
+/// `/ai/settings` and `/account/ai-settings`. Documented: README, AI Provider Settings. Read in source: server-behaviour 9.5.
 enum AISettings {
     static let handlers: [String: Handler] = ["getAISettings": get, "updateAISettings": update]
 
@@ -92,7 +92,7 @@ enum AISettings {
         }
     }
 
-    /// Observed: server-behaviour 9.5, PUT body. An empty model means the provider's default (README).
+    /// Read in source: server-behaviour 9.5, PUT body. An empty model means the provider's default (README).
     private static func check(provider: String, model: String, place: Int, keys: [String: String]) throws {
         let provider = provider.lowercased()
         let isKnown =

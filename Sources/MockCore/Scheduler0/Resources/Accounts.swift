@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/accounts`. Documented: README, Managing Accounts. Observed: server-behaviour 9.1 to 9.3.
+/// `/accounts`. Documented: README, Managing Accounts. Read in source: server-behaviour 9.1 to 9.3.
 enum Accounts {
     static let handlers: [String: Handler] = [
         "createAccount": create, "getAccount": get, "updateAccount": update, "getExecutionCount": executionCount,
@@ -10,7 +10,7 @@ enum Accounts {
         "getAIUsage": usage,
     ]
 
-    /// The account every cluster has. Observed: server-behaviour 9.1.
+    /// The account every cluster has. Read in source: server-behaviour 9.1.
     static let systemID: Int64 = 1
     static let systemExecutionCount: Int64 = 9_999_999_999
 
@@ -25,7 +25,7 @@ enum Accounts {
         ]
     }
 
-    /// Executions a month. Observed: server-behaviour 9.1 and 13.2, row 31.
+    /// Executions a month. Read in source: server-behaviour 9.1 and 13.2, row 31.
     static let ordinaryExecutions: Int64 = 1000
     static let featuredExecutions: Int64 = 100_000
 
@@ -88,7 +88,7 @@ enum Accounts {
 
     // MARK: Execution count and tokens
 
-    /// The count is what remains. Observed: server-behaviour 9.3.
+    /// The count is what remains. Read in source: server-behaviour 9.3.
     private static func executionCount(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
         request.api.fewerExecutions.reportCount(request.api, account: id)
@@ -171,7 +171,7 @@ enum Accounts {
         guard try level(of: id, request.db) != nil else { throw Problem.accountUnknown }
     }
 
-    /// The id in the path; the body is looked at before the account. Observed: server-behaviour 9.1, order of checks.
+    /// The id in the path; the body is looked at before the account. Read in source: server-behaviour 9.1, order of checks.
     static func pathID(_ request: Request) throws -> Int64 {
         let text = request.parameters["id"] ?? ""
         guard let id = Int64(goUnsigned: text) else { throw Problem.accountIDNotAnInteger(text) }
@@ -181,7 +181,7 @@ enum Accounts {
         return id
     }
 
-    /// Bodies of `/accounts` are refused with 400, not 422. Observed: server-behaviour 9.1.
+    /// Bodies of `/accounts` are refused with 400, not 422. Read in source: server-behaviour 9.1.
     static func accountFields(_ request: Request) throws -> Fields {
         do {
             guard !request.call.body.isEmpty else { throw Problem.accountBodyRequired }

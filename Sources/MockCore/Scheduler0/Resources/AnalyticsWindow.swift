@@ -3,7 +3,7 @@ import WireJSON
 
 /// The window of `GET /executions/analytics`: the instant asked for ± 6 h, cut into equal buckets, zeros included.
 ///
-/// Observed: server-behaviour 7.2 (window, words). Documented: a point a minute.
+/// Read in source: server-behaviour 7.2 (window, words). Documented: a point a minute.
 struct AnalyticsWindow {
     let start: Instant
     let end: Instant

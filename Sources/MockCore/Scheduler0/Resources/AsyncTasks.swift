@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/async-tasks/{requestId}` and the door to the queue behind it. Observed: server-behaviour 5.
+/// `/async-tasks/{requestId}` and the door to the queue behind it. Read in source: server-behaviour 5.
 enum AsyncTasks {
     static let handlers: [String: Handler] = ["getAsyncTask": get]
 
@@ -35,7 +35,7 @@ enum AsyncTasks {
     }
 
     /// A task belongs to its account; those of the cluster belong to account 1 and are the operator's, too.
-    /// Observed: server-behaviour 12, task ownership.
+    /// Read in source: server-behaviour 12, task ownership.
     private static func mayRead(_ task: StoredTask, _ request: Request) throws -> Bool {
         if try task.accountID == request.accountID { return true }
         return task.accountID == Accounts.systemID && request.caller.mayNameAnyAccount
@@ -97,9 +97,9 @@ struct StoredTask {
         try db.first("SELECT \(columns) FROM tasks WHERE request_id = ?", [requestID], StoredTask.init)
     }
 
-    /// Observed: server-behaviour 3.6 (a task never changed shows its creation as modification).
+    /// Read in source: server-behaviour 3.6 (a task never changed shows its creation as modification).
     var json: JSON {
-        // Observed: server-behaviour 12, tasks of backups (`input` keeps their file).
+        // Read in source: server-behaviour 12, tasks of backups (`input` keeps their file).
         let shown = [AsyncTasks.backup: "backup", AsyncTasks.restore: "restore"][service] ?? input
         return [
             "id": .int(id), "requestId": .string(requestID), "input": .string(shown), "output": .string(output),

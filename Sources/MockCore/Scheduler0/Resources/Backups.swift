@@ -4,7 +4,7 @@ import WireJSON
 
 /// `/cluster/backup` and `/cluster/restore`: real files, carried out by the task queue.
 ///
-/// Documented: README, Backup and Restore. Observed: server-behaviour 12 (statuses, words, ownership by account 1).
+/// Documented: README, Backup and Restore. Read in source: server-behaviour 12 (statuses, words, ownership by account 1).
 enum Backups {
     static let handlers: [String: Handler] = [
         "backupDatabase": backup, "backupDatabaseToFile": backupToFile, "restoreDatabase": restore,

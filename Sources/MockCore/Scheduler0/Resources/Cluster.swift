@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// `/cluster`: the stub of a cluster whose only live node is number 1, its leader; others are a list. Observed:
+/// `/cluster`: the stub of a cluster whose only live node is number 1, its leader; others are a list. Read in source:
 /// server-behaviour 11.2.
 enum Cluster {
     static let handlers: [String: Handler] = [

@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/credentials`. Documented: README, Managing Credentials. Observed: server-behaviour 4.2.
+/// `/credentials`. Documented: README, Managing Credentials. Read in source: server-behaviour 4.2.
 enum Credentials {
     static let handlers: [String: Handler] = [
         "listCredentials": list, "createCredential": create, "getCredential": get, "updateCredential": update,
@@ -61,14 +61,14 @@ enum Credentials {
         return .success(members.json, status: 201)
     }
 
-    /// 90 days when nothing is said, else between 5 minutes and 90 days. Observed: server-behaviour 4.2, POST expiry.
+    /// 90 days when nothing is said, else between 5 minutes and 90 days. Read in source: server-behaviour 4.2, POST expiry.
     private static func lifetime(_ seconds: Int64?) -> Span {
         let most: Int64 = 90 * 86_400
         guard let seconds, seconds != 0 else { return .seconds(most) }
         return .seconds(min(max(seconds, 300), most))
     }
 
-    /// Admin first, then emptiness, then each word. Observed: server-behaviour 4.2.
+    /// Admin first, then emptiness, then each word. Read in source: server-behaviour 4.2.
     /// Documented: product decisions, Credential without scopes (API level 1.0 gets read, write, execute).
     private static func scopes(_ words: [String], _ request: Request) throws -> [Scope] {
         if words.contains(Scope.admin.rawValue), !request.caller.may(.admin) { throw Problem.adminGrantRefused }

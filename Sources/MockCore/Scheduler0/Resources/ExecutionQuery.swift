@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 
 /// Filters, order and page of `GET /executions`, read in the order of the real server.
-/// Observed: server-behaviour 7.1. Documented: limit 10 when absent.
+/// Read in source: server-behaviour 7.1. Documented: limit 10 when absent.
 struct ExecutionQuery {
     private(set) var condition = "account_id = ?"
     private(set) var arguments: [any StoredValue]

@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/executions`. Documented: README, Managing Executions. Observed: server-behaviour 7.
+/// `/executions`. Documented: README, Managing Executions. Read in source: server-behaviour 7.
 enum Executions {
     static let handlers: [String: Handler] = [
         "listExecutions": list, "getExecutionAnalytics": analytics, "getExecutionTotals": totals,
@@ -78,7 +78,7 @@ enum Executions {
         return .success(window.json(account: try request.accountID, counts: rows))
     }
 
-    /// Observed: server-behaviour 7.4.
+    /// Read in source: server-behaviour 7.4.
     private static func cleanup(_ request: Request) throws -> HTTPResponse {
         guard !request.call.body.isEmpty else { throw Problem.bodyRequired(second: "request body is required") }
         guard let json = try? JSON.parse(request.call.body), let fields = try? Fields(json, structName: "Cleanup"),
@@ -95,7 +95,7 @@ enum Executions {
             ["message": .string("Old execution logs cleaned up successfully for account \(account)")])
     }
 
-    /// Documented: months. Observed: 30 days each.
+    /// Documented: months. Read in source: 30 days each.
     private static func keptSince(months: Int64, _ account: Int64, _ request: Request) throws -> Instant {
         let (here, there) = (request.now.adding(months: -Int(months)), request.now - .days(months * 30))
         let between = try request.db.count(
@@ -105,7 +105,7 @@ enum Executions {
         return between > 0 && request.api.follows(.monthsOfThirtyDays, words) ? there : here
     }
 
-    /// Observed: server-behaviour 7.4, side effect.
+    /// Read in source: server-behaviour 7.4, side effect.
     private static func retireJobs(_ account: Int64, _ request: Request) throws {
         let isFeatured = try Features.held(by: account, request.db).contains(.executions100KPerMonth)
         let month = isFeatured ? Accounts.featuredExecutions : Accounts.ordinaryExecutions

@@ -38,7 +38,7 @@ struct ExecutorBody {
         aggregatesPayload = try fields.bool("payloadAggregation") ?? false
     }
 
-    /// The type, when it has all its fields. Observed: server-behaviour 4.5, POST (order and words).
+    /// The type, when it has all its fields. Read in source: server-behaviour 4.5, POST (order and words).
     func checkedType(_ api: Scheduler0) throws -> ExecutorType {
         if name.isEmpty { throw Problem.executorFieldRequired("executor name is required") }
         let type = try knownType(api)

@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/executors`. Documented: README, Managing Executors. Observed: server-behaviour 4.5.
+/// `/executors`. Documented: README, Managing Executors. Read in source: server-behaviour 4.5.
 enum Executors {
     static let handlers: [String: Handler] = [
         "listExecutors": list, "createExecutor": create, "getExecutor": get, "updateExecutor": update,
@@ -59,7 +59,7 @@ enum Executors {
             throw Problem.executorUnknown(id)
         }
         var members = stored.members(request.api)
-        // The secrets come back this once. Observed: server-behaviour 3.4.
+        // The secrets come back this once. Read in source: server-behaviour 3.4.
         for (key, value) in [
             ("cloudApiKey", body.cloudAPIKey), ("cloudApiSecret", body.cloudAPISecret),
             ("webhookSecret", body.webhookSecret),
@@ -115,7 +115,7 @@ enum Executors {
 
     /// Empty texts keep the stored address, method and secrets; the other fields are overwritten, absent = cleared. A
     /// partial body keeps name, type and command: no client can mean an executor without them.
-    /// Observed: server-behaviour 4.5, PUT.
+    /// Read in source: server-behaviour 4.5, PUT.
     private static func merged(
         _ body: ExecutorBody, into stored: StoredExecutor, _ api: Scheduler0
     ) throws -> ExecutorBody {

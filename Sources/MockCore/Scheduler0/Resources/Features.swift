@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/features` and the features of an account. Observed: server-behaviour 9.2.
+/// `/features` and the features of an account. Read in source: server-behaviour 9.2.
 enum Features {
     static let handlers: [String: Handler] = [
         "listFeatures": list, "addFeatureToAccount": add, "removeFeatureFromAccount": remove,

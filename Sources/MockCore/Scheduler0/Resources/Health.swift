@@ -1,6 +1,6 @@
 import WireJSON
 
-/// `GET /healthcheck`. Observed: server-behaviour 11.1; documented: README, Health Monitoring.
+/// `GET /healthcheck`. Read in source: server-behaviour 11.1; documented: README, Health Monitoring.
 enum Health {
     static let handlers: [String: Handler] = ["getHealth": check]
 

@@ -1,6 +1,6 @@
 /// Whether the projects and executors a batch names exist and belong to the account.
 ///
-/// Observed: server-behaviour 4.4, row 6: projects first, then executors, then ownership job by job; the list in the
+/// Read in source: server-behaviour 4.4, row 6: projects first, then executors, then ownership job by job; the list in the
 /// message has all distinct ids of the request.
 struct JobOwners {
     let request: Request

@@ -5,7 +5,7 @@ import Scheduler0API
 /// The rules of a job's fields, checked in the order of the real server: spec, timezone, executor, data, start, end,
 /// retries, status.
 ///
-/// Observed: server-behaviour 4.4, row 5. Documented: product decisions, Jobs (what the quirks take back).
+/// Read in source: server-behaviour 4.4, row 5. Documented: product decisions, Jobs (what the quirks take back).
 struct JobRules {
     let api: Scheduler0
     let features: Set<Feature>
@@ -68,7 +68,7 @@ struct JobRules {
 
     // MARK: Spec
 
-    /// Both readings are told when they are not the same. Observed: server-behaviour 6.1.
+    /// Both readings are told when they are not the same. Read in source: server-behaviour 6.1.
     private func check(spec text: String, _ said: Said, isActive: Bool) throws {
         if api.timetables.isPortable(text) { return }
         let isSent = said.body.spec != nil
@@ -120,7 +120,7 @@ struct JobRules {
     }
 
     /// The real server wants an offset, and takes Z for the job's own zone: in PUT also at dates that were stored.
-    /// Observed: server-behaviour 4.4, Dates ending in `Z`.
+    /// Read in source: server-behaviour 4.4, Dates ending in `Z`.
     private func date(_ text: String?, _ name: String, in zone: Zone, _ said: Said) throws -> Instant? {
         guard let text, let instant = try Fields.date(text, field: "Job.\(name)", in: zone) else { return nil }
         let place = "\(said.place)/\(name)"
@@ -173,7 +173,7 @@ struct JobRules {
 
     // MARK: Retries and status
 
-    /// Documented: 0 to 15. Observed: 3, or 15 with feature 1.
+    /// Documented: 0 to 15. Read in source: 3, or 15 with feature 1.
     private func check(retryMax: Int64, _ said: Said) throws -> Int64 {
         guard retryMax >= 0 else { throw Problem.jobRetryMaxNegative }
         if retryMax > 3, !features.contains(.retryMaxByFive), said.body.retryMax != nil {

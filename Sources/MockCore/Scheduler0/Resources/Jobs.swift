@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/jobs`. Documented: README, Managing Jobs and Job Creation Behavior. Observed: server-behaviour 4.4.
+/// `/jobs`. Documented: README, Managing Jobs and Job Creation Behavior. Read in source: server-behaviour 4.4.
 enum Jobs {
     static let handlers: [String: Handler] = [
         "listJobs": list, "createJobs": create, "getJob": get, "updateJob": update, "deleteJob": delete,

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Paging and order of the lists of credentials, projects, jobs and executors. Observed: server-behaviour 4.1.
+/// Paging and order of the lists of credentials, projects, jobs and executors. Read in source: server-behaviour 4.1.
 struct ListPage {
     let limit: Int64
     let offset: Int64
@@ -31,7 +31,7 @@ struct ListPage {
     }
 
     /// The page of a list that may be empty: then the real server looks at neither limit nor order.
-    /// Observed: server-behaviour 4.1, Special.
+    /// Read in source: server-behaviour 4.1, Special.
     static func ofRows(
         _ total: Int64, _ request: Request, plural: String, columns: [String], index: (String) -> ListIndex
     ) throws -> ListPage {

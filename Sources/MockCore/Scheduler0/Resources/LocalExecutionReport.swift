@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// One row of a local executor's report. Observed: server-behaviour 8, Report rules; sdk-behaviour 3 (all seven members
+/// One row of a local executor's report. Read in source: server-behaviour 8, Report rules; sdk-behaviour 3 (all seven members
 /// always sent, times as "" when unset).
 struct LocalExecutionReport {
     let jobID: Int64

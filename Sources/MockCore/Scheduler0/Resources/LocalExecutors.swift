@@ -3,7 +3,7 @@ import Scheduler0API
 import WireJSON
 
 /// `/local-executors`. Documented: README, Managing Local Executors, and product decisions, Local executors (a pull
-/// renews the lease, is logged, and answers active jobs only). Observed: server-behaviour 8.
+/// renews the lease, is logged, and answers active jobs only). Read in source: server-behaviour 8.
 enum LocalExecutors {
     static let handlers: [String: Handler] = [
         "registerLocalExecutor": register, "pullLocalExecutorJobs": pull, "reportLocalExecutions": report,
@@ -12,7 +12,7 @@ enum LocalExecutors {
     private static func register(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("LocalExecutor", emptySecond: "body is nil")
         var body = try ExecutorBody(fields)
-        // Ignored here, they are set by PUT /executors/{id}. Observed: server-behaviour 8.
+        // Ignored here, they are set by PUT /executors/{id}. Read in source: server-behaviour 8.
         (body.description, body.tags) = ("", [])
         if body.name.isEmpty { throw Problem.fieldRequired("name") }
         if body.command.isEmpty { throw Problem.fieldRequired("command") }
@@ -76,7 +76,7 @@ enum LocalExecutors {
         let reports = try elements.map { try LocalExecutionReport($0, request.api) }.filter(\.isComplete)
         for report in reports { try log(report, request) }
         let runs = Int64(reports.count { $0.state != ExecutionState.scheduled.rawValue })
-        // Never makes jobs inactive. Observed: server-behaviour 8, Quota.
+        // Never makes jobs inactive. Read in source: server-behaviour 8, Quota.
         try Quota(api: request.api, db: request.db).take(runs, account: request.accountID)
         return .success(["committed": .int(Int64(reports.count))])
     }

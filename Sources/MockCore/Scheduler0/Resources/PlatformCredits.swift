@@ -3,7 +3,7 @@ import WireJSON
 
 /// What the platform's own models cost an account: a balance in millionths of a dollar, and its ledger.
 ///
-/// Observed: server-behaviour 9.7 and 10.1. Derived: each account begins with the welcome credit, a token has the price of
+/// Read in source: server-behaviour 9.7 and 10.1. Derived: each account begins with the welcome credit, a token has the price of
 /// the platform's default model, the ledger shows the newest first. Nobody outside of the platform calls these paths, and
 /// they are not verified: they are no part of the document (see `OldPaths`).
 struct PlatformCredits {

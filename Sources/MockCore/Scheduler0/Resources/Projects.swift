@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// `/projects`. Documented: README, Managing Projects. Observed: server-behaviour 4.3.
+/// `/projects`. Documented: README, Managing Projects. Read in source: server-behaviour 4.3.
 enum Projects {
     static let handlers: [String: Handler] = [
         "listProjects": list, "createProject": create, "getProject": get, "updateProject": update,
@@ -61,7 +61,7 @@ enum Projects {
         return .success(try StoredProject.find(id, request)?.json(request.api.quirks) ?? .null)
     }
 
-    /// The jobs of a project go with it. Observed: server-behaviour 4.3, DELETE.
+    /// The jobs of a project go with it. Read in source: server-behaviour 4.3, DELETE.
     private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try pathID(request)
         let deletedBy = try request.signature("deletedBy", empty: .invalidDeleteBody)
@@ -73,7 +73,7 @@ enum Projects {
         return .noContent
     }
 
-    /// What is wrong with the JSON is a 400 at the real server, in its decoder's words. Observed: server-behaviour 0.4.
+    /// What is wrong with the JSON is a 400 at the real server, in its decoder's words. Read in source: server-behaviour 0.4.
     private static func fields(_ request: Request) throws -> Fields {
         do {
             let json = try request.json()

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// The body of a prompt. Observed: server-behaviour 10.1, 10.3 (order and words).
+/// The body of a prompt. Read in source: server-behaviour 10.1, 10.3 (order and words).
 struct PromptBody {
     let prompt: String
     let purposes: [String]
@@ -31,7 +31,7 @@ struct PromptBody {
         timezone = name ?? "UTC"
     }
 
-    /// What the limits say: 160 for the prompt, 5 items a list, 36 for an item. Documented: characters. Observed:
+    /// What the limits say: 160 for the prompt, 5 items a list, 36 for an item. Documented: characters. Read in source:
     /// server-behaviour 10.1, row 7 (bytes, the prompt trimmed).
     func sizeProblem(inBytes: Bool) -> Problem? {
         func size(_ text: String) -> Int { inBytes ? text.utf8.count : text.unicodeScalars.count }
@@ -47,6 +47,6 @@ struct PromptBody {
         return nil
     }
 
-    /// Whether the classifier speaks this language. Observed: schedule-language 1 (guardrail off otherwise).
+    /// Whether the classifier speaks this language. Read in source: schedule-language 1 (guardrail off otherwise).
     var isEnglish: Bool { locale.isEmpty || locale.lowercased().hasPrefix("en") }
 }

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// The log of prompts: `/ai/prompt-requests`. Observed: server-behaviour 10.6.
+/// The log of prompts: `/ai/prompt-requests`. Read in source: server-behaviour 10.6.
 enum PromptLog {
     static let handlers: [String: Handler] = ["listPromptRequests": list]
 

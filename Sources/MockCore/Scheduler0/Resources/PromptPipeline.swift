@@ -3,7 +3,7 @@ import WireJSON
 
 /// What every prompt goes through: sizes, monthly quota, balance, classifier and generator, one token.
 ///
-/// Documented: product decisions, Prompt (order; an error response costs nothing). Observed: server-behaviour 10.1.
+/// Documented: product decisions, Prompt (order; an error response costs nothing). Read in source: server-behaviour 10.1.
 struct PromptPipeline {
     enum Result {
         /// Without a classification when no classifier has spoken: none speaks other languages than English.
@@ -45,14 +45,14 @@ struct PromptPipeline {
             throw Problem.creditsExhausted
         }
         if let problem { throw problem }
-        // Without a classifier a prompt passes. Observed: server-behaviour 10.1, row 8.
+        // Without a classifier a prompt passes. Read in source: server-behaviour 10.1, row 8.
         let classifies = body.isEnglish && request.fault(.classifier) == nil
         let engine = PromptEngine(classifiesFirst: classifies && request.apiLevel == .v1_2)
         let explain = request.call.header("X-Mock-Explain") == "1"
         let scripted = request.api.prompts.outcome(body.prompt, timezone: body.timezone)
         switch try scripted ?? engine.answer(body, now: now(), explain: explain) {
         case .refused(let classified):
-            // Observed: server-behaviour 10.6.
+            // Read in source: server-behaviour 10.6.
             try PromptLog.add(
                 PromptLog.Entry(
                     kind: .prompt, prompt: body.prompt, output: classified.reason, status: "skipped_intent",
@@ -69,7 +69,7 @@ struct PromptPipeline {
     }
 
     /// Models are tried in order, and the first success wins; nil when one is left.
-    /// Observed: server-behaviour 10.1, row 10; 14, row 47.
+    /// Read in source: server-behaviour 10.1, row 10; 14, row 47.
     private mutating func failure(_ body: PromptBody) throws -> HTTPResponse? {
         guard let fault = request.fault(.models) else { return nil }
         let failed = models.prefix(fault.models ?? models.count)
@@ -132,7 +132,7 @@ struct PromptPipeline {
             "UPDATE accounts SET tokens = tokens - 1 WHERE id = ? AND tokens > 0", [request.accountID])
     }
 
-    /// Observed: server-behaviour 10.1, row 8.
+    /// Read in source: server-behaviour 10.1, row 8.
     private func skipped(_ classified: PromptEngine.Classified) -> HTTPResponse {
         .failure(
             [

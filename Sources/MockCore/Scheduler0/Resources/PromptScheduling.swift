@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `POST /ai/schedule`: a prompt becomes jobs at once. Observed: server-behaviour 10.3.
+/// `POST /ai/schedule`: a prompt becomes jobs at once. Read in source: server-behaviour 10.3.
 enum PromptScheduling {
     static let handlers: [String: Handler] = ["scheduleFromPrompt": schedule]
 

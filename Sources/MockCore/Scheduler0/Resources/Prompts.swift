@@ -2,7 +2,7 @@ import CivilTime
 import WireJSON
 
 /// `/prompt`, `/ai/prompt` and their `classify`. Documented: README, AI-Powered Job Creation; product decisions, Prompt.
-/// Observed: server-behaviour 10.1, 10.2.
+/// Read in source: server-behaviour 10.1, 10.2.
 enum Prompts {
     static let handlers: [String: Handler] = [
         "createJobConfigurations": { try answer($0, isOldPath: true) },

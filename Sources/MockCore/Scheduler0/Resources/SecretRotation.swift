@@ -4,7 +4,7 @@ import WireJSON
 /// rest anew. Here secrets lie open in a world's own file, so a rotation changes the server's key and counts what the
 /// real one would seal. Keys and secrets of clients stay valid.
 ///
-/// Documented: README, Managing Credentials. Observed: server-behaviour 12.
+/// Documented: README, Managing Credentials. Read in source: server-behaviour 12.
 enum SecretRotation {
     static let handlers: [String: Handler] = [
         "rotateSecret": rotate, "rotateCredentialSecret": rotateCredentials,

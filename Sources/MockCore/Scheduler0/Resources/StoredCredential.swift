@@ -45,7 +45,7 @@ struct StoredCredential {
         text.split(separator: ",").compactMap { Scope(rawValue: String($0)) }
     }
 
-    /// Observed: server-behaviour 2.3, row 2c.
+    /// Read in source: server-behaviour 2.3, row 2c.
     func hasExpired(at now: Instant) -> Bool { expiresAt.map { now >= $0 } ?? false }
 
     static func find(key: String, in db: Database) throws -> StoredCredential? {
@@ -59,7 +59,7 @@ struct StoredCredential {
             [id, account], StoredCredential.init)
     }
 
-    /// Never with the secret. Observed: server-behaviour 3.1.
+    /// Never with the secret. Read in source: server-behaviour 3.1.
     func members(_ quirks: Set<Quirk>) -> ObjectBuilder {
         var members = ObjectBuilder(quirks)
         members.add("id", id)

@@ -44,7 +44,7 @@ struct StoredExecution {
             ).text
     }
 
-    /// Observed: server-behaviour 3.5 (order of members).
+    /// Read in source: server-behaviour 3.5 (order of members).
     func json(_ quirks: Set<Quirk>) -> JSON {
         var members = ObjectBuilder(quirks, capacity: 12)
         members.add("id", id)
@@ -64,7 +64,7 @@ struct StoredExecution {
 }
 
 /// The name of a run: hex of project, job, the run before and this one, then the digest of nothing.
-/// Observed: server-behaviour 6.3, uniqueId.
+/// Read in source: server-behaviour 6.3, uniqueId.
 struct RunName {
     let project: Int64
     let job: Int64

@@ -77,7 +77,7 @@ struct StoredExecutor {
             ? found : nil
     }
 
-    /// Never with the secrets. Observed: server-behaviour 3.4 (order of members; null when unset).
+    /// Never with the secrets. Read in source: server-behaviour 3.4 (order of members; null when unset).
     func members(_ api: Scheduler0) -> ObjectBuilder {
         let quirks = api.quirks
         var members = ObjectBuilder(quirks, capacity: 24)
@@ -103,7 +103,7 @@ struct StoredExecutor {
         return members
     }
 
-    /// What the real server answers for an executor that does not exist. Observed: server-behaviour 4.5, GET.
+    /// What the real server answers for an executor that does not exist. Read in source: server-behaviour 4.5, GET.
     static let zero: JSON = [
         "id": 0, "name": "", "type": "", "cloudProvider": "", "region": "", "cloudResourceUrl": "",
         "dateCreated": "0001-01-01T00:00:00Z", "accountId": 0, "dateModified": nil, "createdBy": "",

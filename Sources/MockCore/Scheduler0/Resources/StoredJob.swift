@@ -61,7 +61,7 @@ struct StoredJob {
         try find(id, in: db, evenDeleted: evenDeleted).flatMap { $0.accountID == account ? $0 : nil }
     }
 
-    /// Observed: server-behaviour 3.3 (order of members; no spec or data when there is none). Documented: unset dates are
+    /// Read in source: server-behaviour 3.3 (order of members; no spec or data when there is none). Documented: unset dates are
     /// null.
     ///
     /// A job for a local executor is always given a real start date: the official command-line client would
@@ -75,7 +75,7 @@ struct StoredJob {
         if !values.spec.isEmpty { members.add("spec", values.spec) }
         if !values.data.isEmpty { members.add("data", values.data) }
         members.add("executorId", orNull: values.executorID)
-        // Observed: server-behaviour 5, startDate unset.
+        // Read in source: server-behaviour 5, startDate unset.
         let created = quirks.contains(.firstRunAtOnce) ? dateCreated : nil
         members.add("startDate", orNull: values.startDate ?? startDateIfUnset ?? created)
         members.add("endDate", orNull: values.endDate)

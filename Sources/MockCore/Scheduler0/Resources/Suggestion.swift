@@ -2,7 +2,7 @@ import CivilTime
 import Suggestions
 import WireJSON
 
-/// `/suggestions/analyze`, `/ai/suggestions/analyze` and `/ai/suggestions/time`. Observed: server-behaviour 10.4, 10.5.
+/// `/suggestions/analyze`, `/ai/suggestions/analyze` and `/ai/suggestions/time`. Read in source: server-behaviour 10.4, 10.5.
 enum Suggestion {
     static let handlers: [String: Handler] = ["analyzeSuggestions": analyzeConversation, "suggestSendTimes": sendTimes]
 

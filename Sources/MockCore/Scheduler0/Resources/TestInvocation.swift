@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `POST /executors/{id}/test-invoke`. Observed: server-behaviour 4.5; documented: sdk-behaviour 3 (200 also when the
+/// `POST /executors/{id}/test-invoke`. Read in source: server-behaviour 4.5; documented: sdk-behaviour 3 (200 also when the
 /// target fails).
 enum TestInvocation {
     static let handlers: [String: Handler] = ["testInvokeExecutor": invoke]

@@ -7,7 +7,7 @@ import WireJSON
     import Foundation
 #endif
 
-/// An online copy of the world's database into a file, and back. Observed: server-behaviour 12 (outputs).
+/// An online copy of the world's database into a file, and back. Read in source: server-behaviour 12 (outputs).
 struct Backup {
     let api: Scheduler0
     let db: Database

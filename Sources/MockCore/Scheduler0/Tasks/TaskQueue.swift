@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// The queue behind POST /jobs, backup and restore: 0 → 1 → 2 or 3. Observed: server-behaviour 5.
+/// The queue behind POST /jobs, backup and restore: 0 → 1 → 2 or 3. Read in source: server-behaviour 5.
 struct TaskQueue {
     let api: Scheduler0
     let db: Database
@@ -81,7 +81,7 @@ struct TaskQueue {
                 var output = try create(try values(task), account: task.accountID)
                 if twice {
                     let again = try create(try values(task), account: task.accountID)
-                    // Observed: server-behaviour 14, row 40.
+                    // Read in source: server-behaviour 14, row 40.
                     output = ["data": .array((again.arrayValue ?? []).compactMap { $0["id"] }), "success": true]
                 }
                 try end(task, .success, output: output.text)
@@ -129,7 +129,7 @@ struct TaskQueue {
         try end(task, .failed, output: output.text)
     }
 
-    /// Observed: the output of a success is the jobs as JSON text, of a failure a text with Message and Type.
+    /// Read in source: the output of a success is the jobs as JSON text, of a failure a text with Message and Type.
     func end(_ task: StoredTask, _ state: TaskState, output: String) throws {
         try db.run(
             "UPDATE tasks SET state = ?, output = ?, date_modified = ? WHERE id = ?",
