@@ -6,6 +6,8 @@ import pathlib
 import re
 import subprocess
 
+import pytest
+
 from scheduler0_mock import Server
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -17,15 +19,21 @@ def blocks(page, language):
     return found
 
 
-def test_the_edge_case_guide_prints_what_its_comments_say():
-    setup, *samples = blocks("docs/edge-cases.md", "sh")
-    with Server(api_level="1.0") as server:
+@pytest.mark.parametrize("page", ["edge-cases", "jobs", "local-executors", "quotas", "cluster"])
+def test_shell_samples_print_what_their_comments_say(page, tmp_path):
+    """Runs a page's lines in one shell. A line without a comment must succeed, also by its HTTP status."""
+    lines = [line.partition("  # ") for line in "".join(blocks(f"docs/{page}.md", "sh")).splitlines()]
+    script = ['curl() { command curl -sS $fail "$@"; }']
+    for command, _, expected in lines:
+        script += ["fail=" if expected else "fail=--fail-with-body", command, r"printf '\0'"]
+    with Server(api_level="1.0", backup_dir=tmp_path) as server:
         environment = {**os.environ, "SCHEDULER0_BASE_URL": server.url, "no_proxy": "127.0.0.1"}
-        for line in "".join(samples).splitlines():
-            command, _, expected = line.partition("  # ")
-            script = setup + command + ("" if expected else " --fail-with-body")
-            done = subprocess.run(["sh", "-ec", script], env=environment, capture_output=True, text=True, timeout=60)
-            assert done.returncode == 0 and expected in done.stdout, f"{line}\n{done.stdout}"
+        shell = ["bash", "-eo", "pipefail", "-c", "\n".join(script)]
+        done = subprocess.run(shell, env=environment, capture_output=True, text=True, timeout=120)
+    outputs = done.stdout.split("\0")
+    assert done.returncode == 0, f"{lines[len(outputs) - 1][0]}\n{outputs[-1]}{done.stderr}"
+    for (command, _, expected), output in zip(lines, outputs):
+        assert expected in output, command
 
 
 def test_the_javascript_sample(cli, tmp_path):
