@@ -72,7 +72,7 @@ def python(checkout):
     if not (checkout / "python").exists():
         return set()
     with tempfile.TemporaryDirectory() as empty:
-        options = {"cwd": empty, "env": {"PYTHONPATH": str(checkout / "python")}}
+        options = {"cwd": empty, "env": {"PYTHONPATH": str(checkout / "python"), "PYTHONDONTWRITEBYTECODE": "1"}}
         pytest = [sys.executable, "-m", "pytest", "-p", "scheduler0_mock.pytest_plugin"]
         usage = output(*pytest, "--help", **options) + output(*pytest, "--fixtures", **options)
         marker = re.search(r"mark\.scheduler0_mock\((.*)", output(*pytest, "--markers", **options))[1]

@@ -1,6 +1,6 @@
 """Writes Fixtures/releases/NAME with a release's own program. Run it once per release.
 
-Usage: PYTHONPATH=python .venv/e2e/bin/python IntegrationTests/e2e/record_release.py NAME CHECKOUT
+Usage: PYTHONPATH=CHECKOUT/python .venv/e2e/bin/python IntegrationTests/e2e/record_release.py NAME CHECKOUT
 CHECKOUT is that release, after `make debug`.
 """
 
@@ -13,6 +13,7 @@ from pathlib import Path
 
 import requests
 from public_names import LISTERS
+from record_runs import record_runs
 
 from scheduler0_mock import Server
 
@@ -102,6 +103,7 @@ def main(name, checkout):
     target.mkdir(parents=True, exist_ok=True)
     record_data(checkout / ".build/debug/scheduler0-mock", target)
     (target / "seed.json").write_bytes((checkout / "Fixtures/seeds/quickstart.json").read_bytes())
+    record_runs(checkout, target)
     for kind, lister in LISTERS.items():
         listed = {line for file in RELEASES.glob(f"*/{kind}.txt") for line in file.read_text().splitlines()}
         with (target / f"{kind}.txt").open("a") as file:

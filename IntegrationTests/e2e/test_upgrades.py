@@ -1,6 +1,7 @@
 """Files written by each release's own program (see record_release.py) open whole."""
 
 import contextlib
+import functools
 import gzip
 import json
 import resource
@@ -14,9 +15,26 @@ from record_release import LOGIN, RELEASES, call, next_two_days
 from scheduler0_mock import Server
 
 FORMAT_1 = RELEASES / "6194e55"
+# Without the API level of the installed SDK, which would override the one in a file.
+serve = functools.partial(Server, api_level=None)
 each_release = pytest.mark.parametrize(
     "release", sorted(file.parent for file in RELEASES.glob("*/state.json")), ids=lambda folder: folder.name
 )
+
+
+def each_file(pattern):
+    files = sorted(RELEASES.glob(f"*/{pattern}"))
+    assert files, pattern
+    return pytest.mark.parametrize("file", files, ids=lambda file: str(file.relative_to(RELEASES)))
+
+
+def known_fields(new, old):
+    """`new` without the fields that were added since `old` was written."""
+    if isinstance(old, dict) and isinstance(new, dict):
+        return {key: known_fields(new[key], old[key]) for key in old if key in new}
+    if isinstance(old, list) and isinstance(new, list) and len(new) == len(old):
+        return [known_fields(*pair) for pair in zip(new, old, strict=True)]
+    return new
 
 
 def unpack(release, folder):
@@ -55,23 +73,23 @@ def assert_whole(server, release, ignored=()):
 @each_release
 def test_database(release, tmp_path):
     database = unpack(release, tmp_path)
-    Server(database=database).start().stop()
-    with Server(database=database) as server:
+    serve(database=database).start().stop()
+    with serve(database=database) as server:
         assert_whole(server, release)
 
 
 @each_release
 def test_state(release):
-    with Server(seed_file=release / "state.json") as server:
+    with serve(seed_file=release / "state.json") as server:
         assert_whole(server, release)
-    with Server() as server:
+    with serve() as server:
         server.world().load(json.loads((release / "state.json").read_text()))
         assert_whole(server, release)
 
 
 @each_release
 def test_seed(release):
-    with Server(seed_file=release / "seed.json") as server:
+    with serve(seed_file=release / "seed.json") as server:
         assert call(server.url, "GET", "/api/v1/executors/456")["data"]["name"] == "Quickstart sink"
 
 
@@ -80,7 +98,7 @@ def test_seed(release):
 def test_backup(release, tmp_path, in_file):
     unpack(release, tmp_path)
     original = (tmp_path / "backup.db").read_bytes()
-    with Server(backup_dir=tmp_path, database=in_file and tmp_path / "new.db") as server:
+    with serve(backup_dir=tmp_path, database=in_file and tmp_path / "new.db") as server:
         call(server.url, "POST", "/api/v1/cluster/restore", {"filePath": "backup.db"})
         # The backup is a little older than the state, and the restore is a task itself.
         server.world().advance(json.loads((release / "state.json").read_text())["clock"]["now"])
@@ -94,7 +112,7 @@ def test_backup(release, tmp_path, in_file):
 def test_the_original_is_kept_and_no_other_file_is_replaced(tmp_path):
     original = sql(unpack(FORMAT_1, tmp_path / "original"))
     (tmp_path / "world.db.format1").write_text("an earlier copy")
-    Server(database=unpack(FORMAT_1, tmp_path)).start().stop()
+    serve(database=unpack(FORMAT_1, tmp_path)).start().stop()
     assert (tmp_path / "world.db.format1").read_text() == "an earlier copy"
     assert sql(tmp_path / "world.db.format1-2") == original
     assert {(tmp_path / name).stat().st_mode & 0o777 for name in ("world.db", "world.db.format1-2")} == {0o600}
@@ -113,7 +131,7 @@ def test_an_interrupted_migration_loses_nothing(program, tmp_path, stage):
     assert result.returncode != 0
     assert (tmp_path / "world.db.format1").exists() == (stage == "replacement")
     assert sql(database) == original
-    with Server(database=database) as server:
+    with serve(database=database) as server:
         assert_whole(server, FORMAT_1)
 
 
@@ -138,7 +156,7 @@ def test_a_damaged_secret_is_named_and_nothing_changes(cli, tmp_path):
 def test_the_cluster_state_survives_in_every_form(tmp_path, cluster, status):
     database = unpack(FORMAT_1, tmp_path)
     sql(database, f"INSERT INTO world VALUES ('weather', '{json.dumps(cluster)}')")
-    with Server(database=database) as server:
+    with serve(database=database) as server:
         server.world("state").load(json.loads((FORMAT_1 / "state.json").read_text()) | {"cluster": cluster})
         assert server.world("route").call("PUT", "cluster", cluster) == cluster
         for world in map(server.world, [None, "state", "route"]):
@@ -159,3 +177,36 @@ def test_baseline(cli):
     check = ["contract", "--har", RELEASES / "8d9993b/baseline.har"]
     assert cli(*check).returncode == 1
     assert cli(*check, "--baseline", RELEASES / "8d9993b/baseline.json").returncode == 0
+
+
+@each_file("recordings/*.json")
+def test_recording(cli, file):
+    count = len(json.loads(file.read_text())["steps"])
+    result = cli("replay", file)
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert f"Replayed {count} of {count} steps" in result.stdout
+
+
+@each_file("seed.yaml")
+def test_yaml_seed(file):
+    before = json.loads(file.with_name("seed-yaml-state.json").read_text())
+    with serve(seed_file=file) as server:
+        assert known_fields(server.world().state(), before) == before
+
+
+@each_file("profile.json")
+def test_profile_file(file):
+    before = json.loads(file.read_text())
+    assert set(before["quirks"].values()) == {True, False}
+    with serve(profile_file=file) as server:
+        assert known_fields(server.world().call("GET", "settings"), before) == before
+
+
+@each_file("report.json.gz")
+def test_json_report(cli, tmp_path, file):
+    unpack(file.parent, tmp_path)
+    before = json.loads((tmp_path / "report.json").read_text())
+    result = cli("report", "report.json", "--report", "json=merged.json")
+    assert result.returncode == 1, result.stderr
+    del before["verdict"]  # A sentence, which may be reworded.
+    assert known_fields(json.loads((tmp_path / "merged.json").read_text()), before) == before

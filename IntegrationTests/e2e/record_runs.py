@@ -1,0 +1,105 @@
+"""The part of record_release.py that writes recordings, a profile file, a JSON report and a YAML seed."""
+
+import gzip
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import requests
+
+from scheduler0_mock import Server
+
+SEED = """\
+# Comments, anchors, flow and block styles, relative dates and secrets.
+clock: {mode: frozen, now: 2026-03-01}
+accounts:
+  - {id: 7, name: Shop}
+credentials:
+  - {apiKey: api-key, apiSecret: api-secret}
+executors:
+  - id: 1
+    webhookUrl: /__sink/orders
+    webhookSecret: orders-secret-1
+jobs:
+  - {spec: "0 0 9 * * MON", timezone: &zone Europe/Berlin, startDate: 2026-03-02T09:00, executorId: 1}
+  - startDate: +1d12h
+    timezone: *zone
+    executorId: 1
+    data: {report: weekly, recipients: [Zoë, Ana]}
+"""
+APPLICATION = """
+import contextlib
+import requests
+
+def api(world, method, path, body=None, account="123"):
+    login = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": account}
+    with contextlib.suppress(requests.ConnectionError):
+        return requests.request(method, f"{world.url}/api/v1/{path}", json=body, headers=login)
+"""
+TESTS = """
+import pytest
+from application import api
+
+JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "spec": "0 0 9 * * *", "createdBy": "me"}
+
+def test_failed(scheduler0_mock):
+    api(scheduler0_mock, "POST", "jobs", [{**JOB, "spec": "0 9 * * *", "executorID": 456, "retries": 2}])
+    api(scheduler0_mock, "POST", "projects", {"name": 5})
+    api(scheduler0_mock, "GET", "projects/999")
+    scheduler0_mock.advance(days=2)
+    api(scheduler0_mock, "GET", "jobs")
+    api(scheduler0_mock, "GET", "executions")
+    assert scheduler0_mock.sink("quickstart").received() == []
+
+def test_faults(scheduler0_mock):
+    scheduler0_mock.fault("status", chance=0.5, where={"path": "/projects"})
+    scheduler0_mock.fault("reset", times=1, where={"path": "/jobs"})
+    scheduler0_mock.call("PUT", "sinks/quickstart", {"answers": [{"status": 500}, {"status": 200}]})
+    api(scheduler0_mock, "POST", "jobs", [{**JOB, "retryMax": 2}])
+    scheduler0_mock.advance(days=2)
+    assert all([api(scheduler0_mock, "GET", "projects").ok for _ in range(6)])
+
+@pytest.mark.scheduler0_mock(seed="seed.yaml")
+def test_yaml_seed(scheduler0_mock):
+    scheduler0_mock.advance(days=3)
+    assert api(scheduler0_mock, "GET", "jobs", account="7").json()["data"]["total"] == 0
+
+def test_sweep_finding(scheduler0_mock):
+    job = {**JOB, "startDate": "2026-01-01T09:00:00Z"}
+    if api(scheduler0_mock, "POST", "jobs", [job]) is None:
+        api(scheduler0_mock, "POST", "jobs", [job])
+    scheduler0_mock.advance(days=2)
+    assert len(scheduler0_mock.sink("quickstart").received()) == 2
+"""
+
+
+def record_tests(checkout, program, target):
+    """Runs failing tests with the release's own plugin, and keeps what it writes."""
+    environment = {"PATH": f"{program.parent}:{os.defpath}", "PYTHONPATH": str(checkout / "python")}
+    pytest = [sys.executable, "-B", "-m", "pytest", "-q", "-p", "scheduler0_mock.pytest_plugin"]
+    options = ["--scheduler0-mock-sweep", "--scheduler0-mock-save=saved", "--scheduler0-mock-report=json=report.json"]
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "application.py").write_text(APPLICATION)
+        Path(folder, "test_release.py").write_text(TESTS)
+        Path(folder, "seed.yaml").write_text(SEED)
+        assert subprocess.run([*pytest, *options], cwd=folder, env=environment).returncode == 1
+        (target / "recordings").mkdir(exist_ok=True)
+        for file in Path(folder, "saved").iterdir():
+            (target / "recordings" / file.name).write_bytes(file.read_bytes())
+        (target / "report.json.gz").write_bytes(gzip.compress(Path(folder, "report.json").read_bytes(), mtime=0))
+
+
+def record_runs(checkout, target):
+    program = checkout / ".build/debug/scheduler0-mock"
+    record_tests(checkout, program, target)
+    (target / "seed.yaml").write_text(SEED)
+    with Server(binary=str(program), seed_file=target / "seed.yaml") as server:
+        state = requests.get(f"{server.url}/__admin/state", timeout=60).json()
+        (target / "seed-yaml-state.json").write_text(json.dumps(state, indent=1) + "\n")
+    with Server(binary=str(program), profile="server", no_quirk=["no-allow-header"], no_admin=True) as server:
+        login = ["--username", "username", "--password", "password"]
+        calibrate = [program, "calibrate", "--base-url", server.url, *login, "--output", target / "profile.json"]
+        subprocess.run(calibrate, check=True)
