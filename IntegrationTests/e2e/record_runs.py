@@ -96,7 +96,7 @@ def record_runs(checkout, target):
     program = checkout / ".build/debug/scheduler0-mock"
     record_tests(checkout, program, target)
     (target / "seed.yaml").write_text(SEED)
-    with Server(binary=str(program), seed_file=target / "seed.yaml") as server:
+    with Server(binary=str(program), api_level=None, seed_file=target / "seed.yaml") as server:
         state = requests.get(f"{server.url}/__admin/state", timeout=60).json()
         (target / "seed-yaml-state.json").write_text(json.dumps(state, indent=1) + "\n")
     with Server(binary=str(program), profile="server", no_quirk=["no-allow-header"], no_admin=True) as server:
