@@ -63,6 +63,7 @@ let package = Package(
     ],
     targets: [
         module("WireJSON"),
+        module("HTTPSyntax"),
         .target(name: "CScheduler0Zones"),
         module("CivilTime", ["CScheduler0Zones"]),
         .target(name: "CScheduler0Document"),
@@ -71,29 +72,32 @@ let package = Package(
         .systemLibrary(name: "CScheduler0Zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(
             name: "CScheduler0YAML", pkgConfig: yamlConfig, providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
-        module("UserInput", ["CScheduler0YAML", "CivilTime", "WireJSON"]),
-        module("OpenAPIContract", ["WireJSON"]),
-        module("ContractReport", ["CivilTime", "OpenAPIContract", "UserInput", "WireJSON"]),
+        module("UserInput", ["CScheduler0YAML", "CivilTime", "HTTPSyntax", "WireJSON"]),
+        module("OpenAPIContract", ["HTTPSyntax", "WireJSON"]),
+        module("ContractReport", ["CivilTime", "HTTPSyntax", "OpenAPIContract", "UserInput", "WireJSON"]),
         module(
             "ContractProxy",
             [
-                "BodyCoding", "CivilTime", "ContractReport", "OpenAPIContract", "Sockets", "WireJSON", logging,
+                "BodyCoding", "CivilTime", "ContractReport", "HTTPSyntax", "OpenAPIContract", "Sockets", "WireJSON",
+                logging,
                 nioCore, nioHTTP1,
             ]),
         module("BodyCoding", ["CScheduler0Zlib", nioHTTP1]),
-        module("Sockets", [nioCore, nioHTTP1, nioPosix, nioSSL]),
+        module("Sockets", ["HTTPSyntax", nioCore, nioHTTP1, nioPosix, nioSSL]),
         module("Cron", ["CivilTime"]),
         module("SweepPlanner", ["CivilTime"]),
         module("APSchedulerTriggers", ["CivilTime"]),
         module("ScheduleLanguage", ["CivilTime", "Cron", "WireJSON"]),
         module("Suggestions", ["CivilTime", "WireJSON"]),
         module("Scheduler0API", ["CivilTime", "WireJSON"]),
-        module("Scheduler0Client", ["Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
-        module("MockEngine", ["CScheduler0SQLite", "CivilTime", "WireJSON"]),
+        module(
+            "Scheduler0Client",
+            ["HTTPSyntax", "Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
+        module("MockEngine", ["CScheduler0SQLite", "CivilTime", "HTTPSyntax", "WireJSON"]),
         module(
             "MockCore",
             [
-                "APSchedulerTriggers", "CScheduler0Document", "CivilTime", "Cron", "MockEngine",
+                "APSchedulerTriggers", "CScheduler0Document", "CivilTime", "Cron", "HTTPSyntax", "MockEngine",
                 "OpenAPIContract",
                 "ScheduleLanguage",
                 "Scheduler0API", "Suggestions", "UserInput", "WireJSON", crypto,
@@ -101,18 +105,22 @@ let package = Package(
         module(
             "MockServer",
             [
-                "BodyCoding", "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "MockCore",
+                "BodyCoding", "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "HTTPSyntax",
+                "MockCore",
                 "OpenAPIContract", "Sockets", "SweepPlanner", "UserInput",
                 "WireJSON", logging, nioCore, nioHTTP1, nioPosix,
             ], exclude: ["Page"]),
         module(
             "ContractSuite",
-            ["CivilTime", "ContractReport", "OpenAPIContract", "Scheduler0API", "Scheduler0Client", "WireJSON"]),
+            [
+                "CivilTime", "ContractReport", "HTTPSyntax", "OpenAPIContract", "Scheduler0API", "Scheduler0Client",
+                "WireJSON",
+            ]),
         .executableTarget(
             name: "scheduler0-mock",
             dependencies: [
                 "CScheduler0Library", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CivilTime",
-                "MockCore", "UserInput",
+                "HTTPSyntax", "MockCore", "UserInput",
                 "MockServer", "OpenAPIContract", "Scheduler0Client", "Sockets", "SweepPlanner", "WireJSON",
                 argumentParser, logging,
             ],
@@ -141,7 +149,7 @@ let package = Package(
         tests("ContractReportTests", ["CivilTime", "ContractReport", "OpenAPIContract", "WireJSON"]),
         tests("APSchedulerTriggersTests", ["APSchedulerTriggers", "CivilTime"]),
         tests("CronTests", ["SeededTesting", "CivilTime", "Cron"]),
-        tests("SocketsTests", ["Sockets", nioCore, nioPosix, nioSSL]),
+        tests("SocketsTests", ["HTTPSyntax", "Sockets", nioCore, nioPosix, nioSSL]),
         tests(
             "MockCoreTests",
             [
@@ -150,7 +158,10 @@ let package = Package(
             ]),
         tests(
             "MockServerTests",
-            ["CivilTime", "MockCore", "MockServer", "Sockets", "WireJSON", logging, nioCore, nioPosix]),
+            [
+                "CivilTime", "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Sockets", "WireJSON", logging,
+                nioCore, nioPosix,
+            ]),
         tests(
             "Scheduler0ClientTests",
             [

@@ -1,8 +1,6 @@
 public import CivilTime
+package import HTTPSyntax
 public import WireJSON
-
-/// An HTTP header of a request, a response or a webhook. Public declarations spell the tuple out.
-package typealias Header = (name: String, value: String)
 
 /// A webhook to send: a value, carried out at the edge, whose outcome comes back to the world.
 public struct Delivery: Sendable, Identifiable {
@@ -40,7 +38,7 @@ public struct Delivery: Sendable, Identifiable {
         }
     }
 
-    package init(id: Int64, method: String, url: String, headers: [Header], body: [UInt8], cause: Cause = Cause()) {
+    package init(id: Int64, method: String, url: String, headers: Headers, body: [UInt8], cause: Cause = Cause()) {
         self.id = id
         self.method = method
         self.url = url

@@ -7,7 +7,7 @@ public final class Statistics: Sendable {
     let violations = Atomic<Int>(0)
     /// The report over all worlds, deleted ones included.
     package let liveReport = LiveReport()
-    private let told = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
+    private let reported = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
 
     init() {}
 
@@ -18,17 +18,17 @@ public final class Statistics: Sendable {
     public var contractViolations: Int { violations.load(ordering: .relaxed) }
 
     /// Where the real server would have done otherwise, over all worlds, in the order in which they were met.
-    public var differences: [Differences.Entry] { told.withLock(\.differences) }
+    public var differences: [Differences.Entry] { reported.withLock(\.differences) }
 
     /// Answers those that were not there before.
     func add(_ news: [Differences.Entry]) -> [Difference] {
-        told.withLock { told in
+        reported.withLock { reported in
             var new: [Difference] = []
             for entry in news {
-                if let index = told.differences.firstIndex(where: { $0.difference.name == entry.difference.name }) {
-                    told.differences[index].count += entry.count
+                if let index = reported.differences.firstIndex(where: { $0.difference.name == entry.difference.name }) {
+                    reported.differences[index].count += entry.count
                 } else {
-                    told.differences.append(entry)
+                    reported.differences.append(entry)
                     new.append(entry.difference)
                 }
             }
@@ -37,5 +37,5 @@ public final class Statistics: Sendable {
     }
 
     /// Whether the hint is given for the first time.
-    func isNew(_ hint: String) -> Bool { told.withLock { $0.hints.insert(hint).inserted } }
+    func isNew(_ hint: String) -> Bool { reported.withLock { $0.hints.insert(hint).inserted } }
 }

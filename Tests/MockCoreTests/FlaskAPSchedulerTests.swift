@@ -199,7 +199,7 @@ extension TestWorld {
     /// Calls the second API below `/scheduler`; the response has to keep its document.
     func flask(_ method: String, _ path: String, _ body: JSON? = nil, status: Int = 200) -> JSON {
         let call = HTTPRequest(method: method, path: "/scheduler\(path)", body: body?.serialized() ?? [])
-        let response = world.answerFlask(call, wall: wall)
+        let response = world.handleFlask(call, wall: wall)
         #expect(response.status == status, "\(method) \(path): \(response.text)")
         for violation in response.violations { Issue.record("\(method) \(path) \(response.status): \(violation)") }
         for failure in world.failures { Issue.record("\(method) \(path): \(failure)") }

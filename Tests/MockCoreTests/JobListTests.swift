@@ -57,7 +57,7 @@ import WireJSON
         let test = try TestWorld()
         let body = #"{"id":"a b","func":"m:f","trigger":"interval","seconds":5400}"#
         let call = HTTPRequest(method: "POST", path: "/scheduler/jobs", body: Array(body.utf8))
-        #expect(test.world.answerFlask(call, wall: test.wall).status == 200)
+        #expect(test.world.handleFlask(call, wall: test.wall).status == 200)
         let row = try #require(test.control("GET", "jobs").json["jobs"]?[0])
         #expect(row["id"] == "flask:a b")
         #expect(row["words"] == "every 90 minutes")

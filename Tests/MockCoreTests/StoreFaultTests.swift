@@ -56,7 +56,7 @@ import WireJSON
                 let call = HTTPRequest(
                     method: method, path: "/api/v1\(path)", headers: TestWorld.key.map { (name: $0.0, value: $0.1) },
                     body: body.serialized())
-                guard let response = test.world.answer(call, wall: test.wall).now else {
+                guard let response = test.world.handle(call, wall: test.wall).now else {
                     continue
                 }
                 if response.status != 500 { return response }

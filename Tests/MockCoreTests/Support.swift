@@ -39,7 +39,7 @@ final class TestWorld {
         let call = HTTPRequest(
             method: method, path: "/api/v1\(parts[0])", query: query,
             headers: headers.map { (name: $0.0, value: $0.1) }, body: bytes)
-        guard let answer = world.answer(call, wall: wall).now else {
+        guard let answer = world.handle(call, wall: wall).now else {
             Issue.record("\(method) \(target) has no reply yet")
             return .pageNotFound
         }

@@ -92,7 +92,7 @@ import WireJSON
         let call = HTTPRequest(
             method: "GET", path: "/api/v1/async-tasks/\(id)",
             headers: TestWorld.key.map { (name: $0.0, value: $0.1) })
-        guard case .wait(let wait) = test.world.answer(call, wall: test.wall) else {
+        guard case .wait(let wait) = test.world.handle(call, wall: test.wall) else {
             Issue.record("does not wait")
             return
         }

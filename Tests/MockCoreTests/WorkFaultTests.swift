@@ -69,13 +69,13 @@ import WireJSON
     @Test func theJobsOfTheSecondAPIHaveThemToo() throws {
         let body = #"{"id":"tick","func":"app:tick","trigger":"interval","minutes":10}"#
         let call = HTTPRequest(method: "POST", path: "/scheduler/jobs", body: Array(body.utf8))
-        #expect(test.world.answerFlask(call, wall: test.wall).status == 200)
+        #expect(test.world.handleFlask(call, wall: test.wall).status == 200)
         on("missed-run", ["times": 1, "where": ["job": "flask:tick"]])
         on("duplicate-run", ["after": 1, "times": 1])
         try test.advance(by: "PT30M")
         #expect(test.control("GET", "functions").json["calls"]?.arrayValue?.count == 3)
         on("status", ["times": 1, "where": ["path": "/scheduler/jobs"]])
-        let failed = test.world.answerFlask(HTTPRequest(method: "GET", path: "/scheduler/jobs"), wall: test.wall)
+        let failed = test.world.handleFlask(HTTPRequest(method: "GET", path: "/scheduler/jobs"), wall: test.wall)
         #expect(failed.status == 503)
         #expect(failed.text.contains("error_message"))
     }

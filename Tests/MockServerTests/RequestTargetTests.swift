@@ -1,3 +1,4 @@
+import HTTPSyntax
 import Testing
 
 @testable import MockServer
@@ -5,17 +6,17 @@ import Testing
 @Suite("Request targets")
 struct RequestTargetTests {
     private func query(_ target: String) -> [String] {
-        RequestTarget(target).query.map { "\($0.name)=\($0.value)" }
+        URLParts(requestTarget: target).queryItems.map { "\($0.name)=\($0.value)" }
     }
 
     @Test func thePathStaysAsSent() {
-        #expect(RequestTarget("/api/v1/jobs/1%2F2?x=1").path == "/api/v1/jobs/1%2F2")
-        #expect(RequestTarget("/a#b?c=d").path == "/a")
-        #expect(RequestTarget("").path == "/")
-        #expect(RequestTarget("*").path == "*")
-        #expect(RequestTarget("http://h:80/p?q=1").path == "/p")
-        #expect(RequestTarget("http://h?q=1").path == "/")
-        #expect(RequestTarget("/redirect?to=http://h/p").path == "/redirect")
+        #expect(URLParts(requestTarget: "/api/v1/jobs/1%2F2?x=1").path == "/api/v1/jobs/1%2F2")
+        #expect(URLParts(requestTarget: "/a#b?c=d").path == "/a")
+        #expect(URLParts(requestTarget: "").path == "/")
+        #expect(URLParts(requestTarget: "*").path == "*")
+        #expect(URLParts(requestTarget: "http://h:80/p?q=1").path == "/p")
+        #expect(URLParts(requestTarget: "http://h?q=1").path == "/")
+        #expect(URLParts(requestTarget: "/redirect?to=http://h/p").path == "/redirect")
     }
 
     @Test(arguments: [
@@ -23,7 +24,7 @@ struct RequestTargetTests {
         ("/a/./b", "/a/b"), ("/a/../b", "/b"), ("/../..", "/"), ("/a/.", "/a"), ("/a/..", "/"), ("/a/b/../", "/a/"),
     ])
     func anUncleanPathHasACleanOne(_ path: String, _ clean: String?) {
-        #expect(RequestTarget.cleaned(path) == clean)
+        #expect(URLParts.cleaned(path: path) == clean)
     }
 
     @Test func theQueryIsDecoded() {
@@ -46,13 +47,14 @@ struct RequestTargetTests {
         #expect(Destination(path: "/worlds/a/__sink/hook") == .sink(a, name: "hook"))
         #expect(Destination(path: "/worlds/a/scheduler/jobs") == .flask(a, path: "/scheduler/jobs"))
         #expect(Destination(path: "/scheduler") == .flask(.default, path: "/scheduler"))
-        #expect(Destination(path: "/schedulers") == .nowhere)
+        #expect(Destination(path: "/schedulers") == .nowhere(.default, path: "/schedulers"))
         #expect(Destination(path: "/api/s/jobs", flaskPrefix: "/api/s") == .flask(.default, path: "/scheduler/jobs"))
         #expect(Destination(path: "/openapi.json") == .document)
         #expect(Destination(path: "/worlds/a/page.js") == .page(.script))
         #expect(Destination(path: "/worlds/a") == .pageWithoutSlash)
-        for nowhere in ["/worlds/a/worlds/b/api/v1/jobs", "/worlds//api/v1/jobs", "/api/v11", ""] {
-            #expect(Destination(path: Substring(nowhere)) == .nowhere, "\(nowhere)")
+        #expect(Destination(path: "/worlds/a/worlds/b/api/v1/jobs") == .nowhere(a, path: "/worlds/b/api/v1/jobs"))
+        for nowhere: Substring in ["/worlds//api/v1/jobs", "/api/v11", ""] {
+            #expect(Destination(path: nowhere) == .nowhere(.default, path: nowhere), "\(nowhere)")
         }
     }
 

@@ -91,6 +91,16 @@ import Testing
         }
     }
 
+    /// Features are observers and rows of the control table; they do not reach into the actor or compare IDs.
+    @Test func theServerKeepsFeaturesOutOfTheRequestPath() throws {
+        let banned = ["extension WorldActor", "operation.id ==", "operation.id !=", "switch call.operation.id"]
+        for source in try Self.sources(under: "Sources/MockServer") + Self.sources(under: "Sources/MockCore/Control") {
+            for (index, line) in source.lines.enumerated() {
+                #expect(!banned.contains(where: line.contains), "\(source.path):\(index + 1): \(line)")
+            }
+        }
+    }
+
     /// The compiler cannot see into SQL, so this test keeps each table with its owner.
     @Test(arguments: [
         (folder: "MockCore", tables: ["schedules", "timers", "world"]),
@@ -124,7 +134,7 @@ import Testing
     @Test func theCoreKnowsNoSocketsAndNoConcurrency() throws {
         let folders = [
             "MockCore", "MockEngine", "APSchedulerTriggers", "Cron", "CivilTime", "ScheduleLanguage", "Suggestions",
-            "SweepPlanner",
+            "SweepPlanner", "HTTPSyntax",
             "OpenAPIContract",
             "WireJSON",
         ]

@@ -24,6 +24,7 @@ enum ClockControl {
     /// happened yet the seed is loaded anew, so that its dates are of that time and not from the future.
     private static func set(_ request: ControlRequest) throws -> HTTPResponse {
         let engine = request.engine
+        if !request.body.has("now") { try request.world.loadAwaitedSeed() }
         guard !request.world.isAdvancing, !request.world.standsForDeliveries else {
             throw ControlError(status: 409, error: "an advance is in progress", hint: "wait for it to finish")
         }

@@ -38,7 +38,7 @@ enum SinkControl {
                 "path": .string(row[3]), "headers": try JSON.parse(row[4] as String), "body": .string(row[5]),
             ]
         }
-        return query.answer(
+        return query.result(
             total: Int(total),
             [
                 "name": .string(request.name), "total": .int(total),

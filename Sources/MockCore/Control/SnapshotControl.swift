@@ -20,15 +20,14 @@ enum SnapshotControl {
         guard world.snapshots[request.name] != nil || world.snapshots.count < most else {
             throw ControlError(status: 409, error: "a world keeps at most \(most) snapshots", hint: "DELETE one first")
         }
-        if case .ticking = world.engine.clock.mode { try request.access { db in try world.engine.saveClock(db) } }
-        world.snapshots[request.name] = try world.engine.store.copied()
+        world.snapshots[request.name] = try Snapshot(of: world)
         return ControlResponse.json(["snapshots": names(world), "name": .string(request.name)], status: 201)
     }
 
     private static func restore(_ request: ControlRequest) throws -> HTTPResponse {
         guard let copy = request.world.snapshots[request.name] else { throw missing(request.name) }
         try request.world.mustNotAdvance()
-        try request.world.replaceContents(with: copy)
+        try copy.restore(into: request.world)
         return ControlResponse.done
     }
 

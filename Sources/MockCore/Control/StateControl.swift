@@ -3,7 +3,7 @@ import WireJSON
 /// The whole world: `/reset` and `/state`.
 enum StateControl {
     static let handlers: [String: ControlHandler] = [
-        "resetWorld": reset, "listDifferences": { ControlResponse.json($0.scheduler0.differences.json) },
+        "resetWorld": reset, "listDifferences": { ControlResponse.json($0.world.shared.differences.json) },
         "getState": get,
         // The server reads a document beside the world; here one comes after the other.
         "setState": { request in

@@ -1,13 +1,15 @@
-public import CivilTime
+package import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// Answers one control call. What the document asks of parameters and body is true already.
+/// Carries out one control call, whose parameters and body have been validated.
 typealias ControlHandler = @Sendable (ControlRequest) throws -> any HandlerReturn
 
-/// The handlers of all operations that a world answers, by operationId. A new call is described in `control.json` and has
-/// its handler in the file of its subject; health and the list of worlds are the server's own (`MockServer/Edge/Admin`).
-enum ControlHandlers {
+/// The handlers of the control operations that need only a world, by operation ID. The server's `ControlTable` lists all
+/// operations, and refers to these as `.core`.
+package enum ControlHandlers {
+    package static var operationIDs: Set<String> { Set(all.keys) }
+
     static let all: [String: ControlHandler] = [
         ClockControl.handlers, JobControl.handlers, OutcomeControl.handlers, SinkControl.handlers, TaskControl.handlers,
         FaultControl.handlers, PromptControl.handlers, FunctionControl.handlers, SettingsControl.handlers,
@@ -55,30 +57,28 @@ struct ControlRequest {
 
 extension World {
     /// What stands before `/api/v1` and `/__admin`: `/worlds/a`, or nothing.
-    private var basePath: String {
-        let parts = baseURL.split(separator: "/", maxSplits: 2)
-        return parts.count > 2 ? "/\(parts[2])" : ""
-    }
+    private var basePath: String { URLParts(baseURL).path }
 
     private static func controlError(_ error: any Error) -> ControlError {
         guard case WorldError.seed = error else { return .ours(error) }
         return ControlError(status: 409, error: "\(error)", hint: "the seed must be valid with this world's settings")
     }
 
-    /// Answers a call of the control API.
-    public func control(_ call: ControlCall, wall: Instant) -> HandlerResult {
+    /// Carries out a control call.
+    ///
+    /// - Parameter loadsSeed: A world that still awaits its seed loads it first.
+    package func control(_ call: ControlCall, loadsSeed: Bool = true, wall: Instant) -> HandlerResult {
         engine.clock.observe(wall)
         engine.catchUp()
         do {
-            let setsTime = call.operation.id == "setClock" && call.body.has("now")
-            if !setsTime, !["setSettings", "resetWorld"].contains(call.operation.id) { try loadAwaitedSeed() }
+            if loadsSeed { try loadAwaitedSeed() }
             guard let handler = ControlHandlers.all[call.operation.id] else {
                 throw WorldError.noHandler(operation: call.operation.id)
             }
             let answer = try handler(
                 ControlRequest(
                     world: self, parameters: call.parameters, body: call.body, rawBody: call.rawBody)
-            ).answer
+            ).result
             engine.catchUp()
             return answer
         } catch {

@@ -8,8 +8,6 @@ extension FlaskAPScheduler: MockedAPI {
     var pathPrefix: String { Self.pathPrefix }
     var contract: OpenAPIDocument { get throws { try Self.document.get() } }
 
-    func respond(to call: HTTPRequest) -> HandlerResult { .response(answer(call)) }
-
     func errorResponse(_ message: String, status: Int) -> HTTPResponse {
         .flask(["error_message": .string(message)], status: status)
     }

@@ -12,12 +12,14 @@ final class FlaskAPScheduler {
     }
 
     let engine: Engine
-    var quirks: Set<Quirk>
+    private let shared: SharedState
+    var quirks: Set<Quirk> { shared.quirks }
+    var differences: Differences { shared.differences }
+    var identifiers: Identifiers { shared.identifiers }
     /// The zone of new triggers that name none.
     var zone = Zone.utc
     /// The `user:password` that requests must send; empty for no authentication.
     var login = ""
-    let identifiers: Identifiers
     private(set) var state = State.running
     /// Whether the scheduler was stopped once: the real one then calls no function any more, but by hand.
     private(set) var hasStopped = false
@@ -27,13 +29,9 @@ final class FlaskAPScheduler {
 
     private static let mostTriggers = 10_000
 
-    let differences: Differences
-
-    init(engine: Engine, quirks: Set<Quirk>, identifiers: Identifiers, differences: Differences) {
-        self.differences = differences
+    init(engine: Engine, shared: SharedState) {
         self.engine = engine
-        self.quirks = quirks
-        self.identifiers = identifiers
+        self.shared = shared
         engine.add { [unowned self] db in FlaskRuns(api: self, db: db) }
     }
 
@@ -46,7 +44,7 @@ final class FlaskAPScheduler {
         try enter(setting.text("state").flatMap(State.init(rawValue:)) ?? .running, db)
     }
 
-    /// Takes over what the store says.
+    /// Reloads cached state from the database.
     func reload(_ db: Database) throws {
         state = try engine.value("flask_state", db).flatMap(State.init(rawValue:)) ?? .running
         hasStopped = try engine.value("flask_has_stopped", db) != nil
@@ -83,7 +81,7 @@ final class FlaskAPScheduler {
     /// Where in the jitter of its trigger a job's next run falls: drawn from the world's seed, the same whenever it is asked.
     func chance(of job: String, at microseconds: Int64) -> Double { identifiers.chance("jitter|\(job)", microseconds) }
 
-    // MARK: Answering
+    // MARK: Requests
 
     /// Its document, compiled in, with a handler for each operation.
     static let document = Result {
@@ -100,42 +98,41 @@ final class FlaskAPScheduler {
     static let handlers: [String: Handler] = FlaskScheduler.handlers
         .merging(FlaskJobs.handlers) { first, _ in first }
 
-    /// Answers a call whose path begins with `/scheduler`. What a handler throws undoes what it wrote.
-    func answer(_ call: HTTPRequest) -> HTTPResponse {
-        differences.beginRequest()
-        return differences.mark(route(call))
-    }
-
-    private func route(_ call: HTTPRequest) -> HTTPResponse {
+    /// Handles a request whose path begins with `/scheduler`. What a handler throws undoes what it wrote.
+    func serve(_ call: HTTPRequest) -> HandlerResult {
         do {
-            let method = call.method == "HEAD" ? "GET" : call.method
-            switch try Self.document.get().match(method: method, path: call.path) {
-            case .unknownPath: return FlaskProblem.unknownPath.response
-            case .methodNotAllowed(let allowed): return Self.refuse(call, allowed: allowed)
-            case .operation(let operation, let parameters):
-                let id = parameters["id"] ?? ""
-                // A slash in an id parts the path, escaped or not.
-                guard !id.contains("/"), let handler = Self.handlers[operation.id] else {
-                    return FlaskProblem.unknownPath.response
-                }
-                guard login.isEmpty || FlaskLogin.matches(call.header("Authorization"), login) else {
-                    throw FlaskProblem.accessDenied
-                }
-                var response = try engine.store.access { db in
-                    try engine.transaction(db) {
-                        try handler(FlaskRequest(api: self, db: db, id: id, body: call.body))
-                    }
-                }
-                response.operation = operation
-                return response
-            }
+            return .response(try route(call))
         } catch let problem as FlaskProblem {
-            return problem.response
+            return .response(problem.response)
         } catch {
-            engine.failures.append("\(error)")
             // The transaction was rolled back, so the scheduler's state in memory has to follow.
             try? engine.store.access(reload)
-            return .flask(["error_message": .string("internal error: \(type(of: error))")], status: 500)
+            let body: JSON = ["error_message": .string("internal error: \(type(of: error))")]
+            return engine.result(ofFailure: error, .flask(body, status: 500))
+        }
+    }
+
+    private func route(_ call: HTTPRequest) throws -> HTTPResponse {
+        let method = call.method == "HEAD" ? "GET" : call.method
+        switch try Self.document.get().match(method: method, path: call.path) {
+        case .unknownPath: return FlaskProblem.unknownPath.response
+        case .methodNotAllowed(let allowed): return Self.refuse(call, allowed: allowed)
+        case .operation(let operation, let parameters):
+            let id = parameters["id"] ?? ""
+            // A slash in an id parts the path, escaped or not.
+            guard !id.contains("/"), let handler = Self.handlers[operation.id] else {
+                return FlaskProblem.unknownPath.response
+            }
+            guard login.isEmpty || FlaskLogin.matches(call.header("Authorization"), login) else {
+                throw FlaskProblem.accessDenied
+            }
+            var response = try engine.store.access { db in
+                try engine.transaction(db) {
+                    try handler(FlaskRequest(api: self, db: db, id: id, body: call.body))
+                }
+            }
+            response.operation = operation
+            return response
         }
     }
 
@@ -176,7 +173,7 @@ struct FlaskRequest {
 // MARK: Responses
 
 extension HTTPResponse {
-    static let html: [(name: String, value: String)] = [("Content-Type", "text/html; charset=utf-8")]
+    static let html: Headers = [("Content-Type", "text/html; charset=utf-8")]
 
     static func flask(_ json: JSON, status: Int = 200) -> HTTPResponse {
         HTTPResponse(
@@ -187,7 +184,7 @@ extension HTTPResponse {
     static let flaskDone = HTTPResponse(status: 204, headers: html, body: .empty)
 
     /// A page as Flask's server writes them. Observed: flask-apscheduler 1.
-    static func page(_ status: Int, _ title: String, headers: [(name: String, value: String)] = [], _ text: String)
+    static func page(_ status: Int, _ title: String, headers: Headers = [], _ text: String)
         -> HTTPResponse
     {
         let heading = status < 400 ? title : "\(status) \(title)"

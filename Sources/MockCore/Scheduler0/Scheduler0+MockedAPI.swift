@@ -6,8 +6,6 @@ extension Scheduler0: MockedAPI {
     var pathPrefix: String { document.routes.prefix }
     var contract: OpenAPIDocument { document.contract }
 
-    func respond(to call: HTTPRequest) -> HandlerResult { answer(call) }
-
     func errorResponse(_ message: String, status: Int) -> HTTPResponse { .failure(.string(message), status: status) }
 
     func clockChanged(from before: Instant, _ db: Database) throws {

@@ -121,7 +121,4 @@ public struct ControlCall: Sendable {
     public let body: ControlValues
     /// As it was sent, for calls whose body may be longer than memory should hold (`x-long-body`).
     public let rawBody: LongBody
-
-    /// Whether the call has to wait until the clock has come to rest, and others like it wait for this one.
-    public var movesClock: Bool { operation.extensions["x-moves-clock"] == true }
 }

@@ -59,7 +59,7 @@ public struct ControlError: Error, Hashable, Sendable {
 
 /// Responses of the control API are bare JSON, without the envelope of the API under test.
 public enum ControlResponse {
-    static let headers: [(name: String, value: String)] = [("Content-Type", "application/json")]
+    static let headers: Headers = [("Content-Type", "application/json")]
 
     public static func json(_ json: JSON, status: Int = 200) -> HTTPResponse {
         HTTPResponse(status: status, headers: headers, body: .json(json))

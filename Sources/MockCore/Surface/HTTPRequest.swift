@@ -7,7 +7,7 @@ public struct HTTPRequest: Sendable {
     public var path: String
     /// Decoded, in the order sent.
     public var query: [(name: String, value: String)]
-    public var headers: [(name: String, value: String)]
+    package var headers: Headers
     public var body: [UInt8]
     /// The body when it is too long for memory; `body` is empty then.
     public var file: BodyFile?
@@ -16,9 +16,9 @@ public struct HTTPRequest: Sendable {
     /// The method as sent. `method` is GET where this is HEAD.
     package let sentMethod: String
 
-    public init(
+    package init(
         method: String, path: String, query: [(name: String, value: String)] = [],
-        headers: [(name: String, value: String)] = [], body: [UInt8] = []
+        headers: Headers = [], body: [UInt8] = []
     ) {
         self.method = method
         sentMethod = method
@@ -37,10 +37,7 @@ public struct HTTPRequest: Sendable {
 
     /// The first header `name`, compared without case; nil when absent or empty.
     public func header(_ name: String) -> String? {
-        for header in headers where header.name.isSame(ignoringCaseOf: name) {
-            return header.value.isEmpty ? nil : header.value
-        }
-        return nil
+        headers[name].flatMap { $0.isEmpty ? nil : $0 }
     }
 
     /// The first query parameter `name`; an empty value counts as missing. Read in source: server-behaviour 4.1.

@@ -26,7 +26,7 @@ public struct HTTPResponse: Sendable {
     }
 
     public var status: Int
-    public var headers: [(name: String, value: String)]
+    package var headers: Headers
     public var body: Body { didSet { encoded = nil } }
     /// If set, the server sends this and does not encode `body`.
     package var encoded: Encoded?
@@ -41,7 +41,7 @@ public struct HTTPResponse: Sendable {
     public var differences: [Difference] = []
     public var notes = Notes()
 
-    public init(status: Int, headers: [(name: String, value: String)] = [], body: Body) {
+    package init(status: Int, headers: Headers = [], body: Body) {
         self.status = status
         self.headers = headers
         self.body = body
@@ -82,24 +82,23 @@ extension HTTPResponse {
 
     /// The envelope around a good response: exactly `data` and `success`, in this order.
     /// Read in source: server-behaviour 0.1.
-    static func success(_ data: JSON, status: Int = 200, headers: [(name: String, value: String)] = []) -> HTTPResponse
-    {
+    static func success(_ data: JSON, status: Int = 200, headers: Headers = []) -> HTTPResponse {
         envelope(data, success: true, status: status, headers: headers)
     }
 
-    static func failure(_ data: JSON, status: Int, headers: [(name: String, value: String)] = []) -> HTTPResponse {
+    static func failure(_ data: JSON, status: Int, headers: Headers = []) -> HTTPResponse {
         envelope(data, success: false, status: status, headers: headers)
     }
 
     /// Done, nothing to say. Read in source: server-behaviour 0.1 (headers as others, no body).
     static let noContent = HTTPResponse(status: 204, headers: jsonHeaders, body: .empty)
 
-    private static let jsonHeaders: [(name: String, value: String)] = [
+    private static let jsonHeaders: Headers = [
         ("Content-Type", "application/json"), ("Access-Control-Allow-Origin", "*"),
     ]
 
     private static func envelope(
-        _ data: JSON, success: Bool, status: Int, headers: [(name: String, value: String)]
+        _ data: JSON, success: Bool, status: Int, headers: Headers
     ) -> HTTPResponse {
         HTTPResponse(
             status: status, headers: jsonHeaders + headers,

@@ -47,7 +47,7 @@ public struct WebhookResult: Sendable {
 }
 
 /// What a handler may return: a response, or a response that says when there will be one.
-protocol HandlerReturn { var answer: HandlerResult { get } }
+protocol HandlerReturn { var result: HandlerResult { get } }
 
-extension HTTPResponse: HandlerReturn { var answer: HandlerResult { .response(self) } }
-extension HandlerResult: HandlerReturn { var answer: HandlerResult { self } }
+extension HTTPResponse: HandlerReturn { var result: HandlerResult { .response(self) } }
+extension HandlerResult: HandlerReturn { var result: HandlerResult { self } }

@@ -18,7 +18,7 @@ public struct ListQuery: Sendable {
     }
 
     /// The list, once enough rows match; else the rows there are, as soon as the time is over.
-    public func answer(total: Int, _ list: JSON) -> HandlerResult {
+    public func result(total: Int, _ list: JSON) -> HandlerResult {
         guard total < atLeast else { return .response(ControlResponse.json(list)) }
         return .wait(Wait(bound: within, meanwhile: ControlResponse.json(list, status: 408)))
     }

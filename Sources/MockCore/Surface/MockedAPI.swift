@@ -9,7 +9,7 @@ protocol MockedAPI: AnyObject {
     /// The path that all of its routes start with.
     var pathPrefix: String { get }
     var contract: OpenAPIDocument { get throws }
-    func respond(to call: HTTPRequest) -> HandlerResult
+    func serve(_ call: HTTPRequest) -> HandlerResult
     /// An error response in this API's format, for injected faults.
     func errorResponse(_ message: String, status: Int) -> HTTPResponse
 

@@ -37,9 +37,9 @@ extension HTTPRequest {
 }
 
 extension Engine {
-    /// Answers a call with the faults that a test has put in its way.
-    func answer(
-        _ call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.ErrorResponse,
+    /// Handles a request with the faults that a test has put in its way.
+    func applyFaults(
+        to call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.ErrorResponse,
         _ ask: () -> HandlerResult
     ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }

@@ -73,8 +73,8 @@ extension World {
         engine.clock.observe(wall)
         try mustNotAdvance()
         do { try replaceContents(with: state.world.engine.store) } catch { throw .ours(error) }
-        scheduler0.differences.add(state.world.scheduler0.differences.entries)
-        scheduler0.hints += state.world.scheduler0.hints
+        shared.differences.add(state.world.shared.differences.entries)
+        shared.hints += state.world.shared.hints
         engine.catchUp()
         return ControlResponse.done
     }

@@ -30,8 +30,6 @@ extension World {
 
     package var hasOtherFaults: Bool { engine.faults.active.contains { $0.name != Self.injectedName } }
 
-    package var hasFrozenClock: Bool { engine.clock.isFrozen }
-
     /// The operation that a call of either API asks for, and its method and path template.
     package func route(of call: HTTPRequest) -> (operation: String, route: String)? {
         document.contract(serving: call.path).operation(of: call).map { ($0.id, "\($0.method) \($0.pathTemplate)") }

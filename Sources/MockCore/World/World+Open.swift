@@ -37,7 +37,7 @@ extension World {
                 try reload(db)
                 try resume(db)
                 if case .document(_, let name) = options.seed {
-                    scheduler0.hints.append("the seed \(name) has no effect: the database already has data")
+                    shared.hints.append("the seed \(name) has no effect: the database already has data")
                 }
             }
             return isNew
@@ -55,7 +55,7 @@ extension World {
         // Setting the clock of an untouched world is not a reset.
         let generation = engine.generation
         defer { if clock != nil { engine.generation = generation } }
-        if clock == nil { scheduler0.differences.forgetAll() }
+        if clock == nil { shared.differences.forgetAll() }
         var key: SeededStore.Key?
         if awaitsSeed, case .frozen(let now)? = clock, let settings { key = .init(now: now, settings: settings) }
         if let key, let contents = seededStore?[key] {
@@ -120,7 +120,7 @@ extension World {
         }
     }
 
-    /// Takes over what the store says.
+    /// Reloads cached state from the database.
     func reload(_ db: Database) throws {
         sinkExtent = nil
         awaitsSeed = false
@@ -142,11 +142,11 @@ extension World {
         if case .frozen(let instant) = options.clock, !engine.clock.isFrozen { engine.clock.set(.frozen(instant)) }
         let faults = engine.faults.active.filter { $0.left(at: engine.clock.latest) != 0 }.map(\.name)
         if !faults.isEmpty {
-            scheduler0.hints.append(
+            shared.hints.append(
                 "resumed with active faults: \(faults.joined(separator: ", ")); 'scheduler0-mock faults off' ends them")
         }
         guard !engine.clock.isFrozen else {
-            return scheduler0.hints.append(
+            return shared.hints.append(
                 "resumed with the clock frozen at \(engine.clock.latest); no job runs until "
                     + "'scheduler0-mock advance' or 'scheduler0-mock clock real'")
         }

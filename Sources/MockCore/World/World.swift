@@ -9,10 +9,11 @@ public final class World {
     public let options: WorldOptions
     public let document: APIDocument
     let engine: Engine
+    let shared: SharedState
     let scheduler0: Scheduler0
     let flask: FlaskAPScheduler
     let apis: [any MockedAPI]
-    var snapshots: [String: Store] = [:]
+    var snapshots: [String: Snapshot] = [:]
     var sinkExtent: Sinks.Extent?
     /// How much the store had been written to when the seed was loaded.
     private var changesWhenSeeded: Int64?
@@ -58,10 +59,9 @@ public final class World {
             throw WorldError.database(path: databasePath ?? ":memory:", reason: Store.reason(error))
         }
         engine = Engine(store: store, wall: wall, baseURL: options.baseURL, seed: options.randomSeed)
-        scheduler0 = try Scheduler0(engine: engine, options: options, document: document)
-        flask = FlaskAPScheduler(
-            engine: engine, quirks: scheduler0.quirks, identifiers: scheduler0.identifiers,
-            differences: scheduler0.differences)
+        shared = SharedState(options)
+        scheduler0 = try Scheduler0(engine: engine, shared: shared, options: options, document: document)
+        flask = FlaskAPScheduler(engine: engine, shared: shared)
         apis = [scheduler0, flask]
         scheduler0.reloadWorld = { [unowned self] db in try reload(db) }
     }
@@ -79,7 +79,7 @@ public final class World {
     /// What is there now is no seed, or was not loaded here.
     func noteTouched() { changesWhenSeeded = nil }
 
-    // MARK: What the edge has to know of the engine
+    // MARK: What the server has to know of the engine
 
     /// See `Engine.generation`.
     package var generation: Int { engine.generation }
@@ -100,17 +100,17 @@ public final class World {
     }
 
     /// What the real server would have done otherwise, as far as it was reported since the last call.
-    public func takeDifferences() -> [Differences.Entry] { scheduler0.differences.takeNews() }
+    public func takeDifferences() -> [Differences.Entry] { shared.differences.takeNews() }
 
     /// A request that has met differences has the number `id` in the record.
     public func note(request id: Int64, of differences: [Difference]) {
-        scheduler0.differences.note(request: id, of: differences)
+        shared.differences.note(request: id, of: differences)
     }
 
     /// Advice for whoever reads the log, since the last call.
     public func takeHints() -> [String] {
-        defer { scheduler0.hints = [] }
-        return scheduler0.hints
+        defer { shared.hints = [] }
+        return shared.hints
     }
 
     /// Failures that are ours (a failing statement), for the log; the caller empties it.

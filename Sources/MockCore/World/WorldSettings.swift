@@ -46,9 +46,9 @@ extension World {
 
     /// From now on; whoever calls this plans anew.
     func use(_ options: WorldOptions) {
+        shared.quirks = options.chosenQuirks
         scheduler0.use(options)
-        scheduler0.differences.switches = options.quirks
-        flask.quirks = scheduler0.quirks
+        shared.differences.switches = options.quirks
         (flask.zone, flask.login) = (options.flaskTimezone, options.flaskAuth)
     }
 

@@ -1,7 +1,41 @@
+import CivilTime
 import MockCore
 
-/// Carries a webhook to its receiver and tells how that went.
+/// Carries a webhook to its receiver and returns how that went.
 protocol DeliveryClient: Sendable {
     /// Never throws: a receiver that cannot be reached is an outcome.
-    func deliver(_ delivery: Delivery) async -> Delivered
+    ///
+    /// - Parameter sinkResponse: The response of the built-in sink that has the webhook already; its delay is yet to pass.
+    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered
+}
+
+/// Decides how a world's webhooks are sent, for example twice. It sends through the world, so observers hear of each.
+protocol DeliveryInterceptor: Sendable {
+    func deliver(_ delivery: Delivery, through world: isolated WorldActor) async -> Delivered
+}
+
+extension HTTPDeliveryClient: DeliveryClient {
+    /// Calls the receiver, unless a fault ends the delivery first.
+    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered {
+        if let sinkResponse { return await Delivered(sinkResponse) }
+        guard let fault = delivery.fault else { return await deliver(delivery) }
+        do { if fault.pause > .zero { try await Task.sleep(for: fault.pause.duration) } } catch {
+            return Delivered(outcome: .cancelled)
+        }
+        switch fault.end {
+        case .answered(let status): return Delivered(outcome: .answered(status: status))
+        case .refused: return Delivered(outcome: .failed(reason: "nothing listens there"))
+        case .timedOut: return Delivered(outcome: .timedOut)
+        case nil: return await deliver(delivery)
+        }
+    }
+}
+
+extension WebhookResult {
+    init(_ completed: CompletedDelivery) {
+        let outcome = completed.delivered.outcome
+        self.init(
+            succeeded: outcome.succeeded, reason: outcome.description,
+            took: Span(milliseconds: Int64(completed.took / .milliseconds(1))), id: completed.id)
+    }
 }

@@ -30,7 +30,7 @@ enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
 /// A delivery that has ended, and what it was answered.
 struct Delivered: Sendable {
     let outcome: DeliveryOutcome
-    var headers: [(name: String, value: String)] = []
+    var headers: Headers = []
     /// As much of it as came in time.
     var body: [UInt8] = []
 }

@@ -17,7 +17,7 @@ struct DeliveryRequest: Sendable {
 
     var method: String
     var url: String
-    var headers: [(name: String, value: String)]
+    var headers: Headers
     var body: [UInt8]
 
     /// The request to make after a response with `status`; nil when that answer is the last.
@@ -32,7 +32,7 @@ struct DeliveryRequest: Sendable {
         guard let base = HTTPAddress(url), let target = HTTPAddress(next.url)?.server else {
             throw .badLocation(location)
         }
-        next.headers.removeAll { $0.name.lowercased() == "referer" }
+        next.headers.remove("Referer")
         if target.usesTLS || !base.server.usesTLS {
             let scheme = base.server.usesTLS ? "https" : "http"
             next.headers.append(("Referer", "\(scheme)://\(base.server.authority)\(base.target)"))
@@ -40,10 +40,10 @@ struct DeliveryRequest: Sendable {
         if status < 307 {
             if method != "HEAD" { next.method = "GET" }
             next.body = []
-            next.headers.removeAll { ["content-type", "content-length"].contains($0.name.lowercased()) }
+            next.headers.remove("Content-Type", "Content-Length")
         }
         if target.host != base.server.host {
-            next.headers.removeAll { ["authorization", "cookie", "www-authenticate"].contains($0.name.lowercased()) }
+            next.headers.remove("Authorization", "Cookie", "WWW-Authenticate")
         }
         return next
     }
@@ -51,9 +51,9 @@ struct DeliveryRequest: Sendable {
 
 extension DeliveryRequest {
     /// The headers, with the name and password that the URL holds, as Go's client sends them.
-    var headersOnTheWire: [(name: String, value: String)] {
+    var headersOnTheWire: Headers {
         guard let login = HTTPAddress.basicAuthorization(in: url),
-            !headers.contains(where: { $0.name.lowercased() == "authorization" })
+            headers["Authorization"] == nil
         else { return headers }
         return headers + [("Authorization", login)]
     }

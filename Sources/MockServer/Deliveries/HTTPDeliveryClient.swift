@@ -6,7 +6,7 @@ import Sockets
 ///
 /// Redirects are followed as Go's client does, since that is what the real server's receivers meet.
 /// Read in source: server-behaviour 6.5.
-struct HTTPDeliveryClient: DeliveryClient {
+struct HTTPDeliveryClient: Sendable {
     static let redirectLimit = 10
     private static let bodyLimitBytes = 64 << 10
     /// The status decides, as with Go's client: a body that is long, or late, is not waited for.

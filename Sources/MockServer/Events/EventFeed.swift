@@ -28,12 +28,12 @@ final class EventFeed: Sendable {
     ///   one of them hears that he has missed something.
     init(firstID: Int64) { contents = Mutex(Contents(lastID: firstID)) }
 
-    func beginTelling() { contents.withLock { $0.hasBeenHeard = true } }
+    func beginPublishing() { contents.withLock { $0.hasBeenHeard = true } }
 
     /// Whether anybody has ever listened.
     var isHeard: Bool { contents.withLock { $0.hasBeenHeard } }
 
-    func tell(_ name: String, _ data: @autoclosure () -> JSON) {
+    func publish(_ name: String, _ data: @autoclosure () -> JSON) {
         guard isHeard else { return }
         let bytes = data().serialized()
         contents.withLock { contents in

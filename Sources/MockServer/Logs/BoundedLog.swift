@@ -31,12 +31,14 @@ final class BoundedLog<Row: LogRow>: Clearable {
 
     deinit { budget.left(ObjectIdentifier(self)) }
 
-    /// Writes a row; answers its id, and whether somebody waits for it.
-    func append(_ row: @autoclosure () -> Row) -> (id: Int64, isAwaited: Bool) {
+    /// Writes a row; returns its ID, and whether somebody waits for it.
+    ///
+    /// - Parameter id: Greater than all before; by default the next number.
+    func append(_ row: @autoclosure () -> Row, id: Int64? = nil) -> (id: Int64, isAwaited: Bool) {
         guard budget.mostRows > 0 else { return (0, false) }
         var row = row()
-        let (id, isAwaited, bytes) = contents.withLock { contents in
-            contents.lastID += 1
+        let (number, isAwaited, bytes) = contents.withLock { contents in
+            contents.lastID = id ?? contents.lastID + 1
             row.id = contents.lastID
             contents.rows.append(row)
             contents.bytes += row.bytes
@@ -47,7 +49,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
             return (row.id, contents.isAwaited, contents.bytes)
         }
         budget.note(self, bytes: bytes)
-        return (id, isAwaited)
+        return (number, isAwaited)
     }
 
     /// Forgets all rows; ids go on.

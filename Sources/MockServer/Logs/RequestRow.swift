@@ -11,8 +11,10 @@ struct RequestRow: LogRow {
     let call: HTTPRequest
     /// 0 when no response was sent.
     let status: Int
-    let answerHeaders: [Header]
-    let answerBody: [UInt8]
+    /// The status of the response, whether or not it was sent.
+    let intendedStatus: Int
+    let responseHeaders: Headers
+    let responseBody: [UInt8]
     let operation: String?
     let notes: Notes
     let differences: [Difference]
@@ -23,10 +25,11 @@ struct RequestRow: LogRow {
     /// `response` has been encoded.
     init(_ call: HTTPRequest, _ response: HTTPResponse, took: Duration) {
         self.call = call
-        answerHeaders = response.headers
-        if case .bytes(let bytes) = response.encoded { answerBody = bytes } else { answerBody = [] }
-        let isCutWhole = if case .cut = response.wireFault { answerBody.isEmpty } else { false }
+        responseHeaders = response.headers
+        if case .bytes(let bytes) = response.encoded { responseBody = bytes } else { responseBody = [] }
+        let isCutWhole = if case .cut = response.wireFault { responseBody.isEmpty } else { false }
         status = response.wireFault.hasStatus && !isCutWhole ? response.status : 0
+        intendedStatus = response.status
         operation = response.operationID
         notes = response.notes
         differences = response.differences
@@ -34,8 +37,7 @@ struct RequestRow: LogRow {
         self.took = took
     }
 
-    /// A header takes about 100 bytes, all else that is always there about 500.
-    var bytes: Int { 500 + 100 * (call.headers.count + answerHeaders.count) + call.body.count + answerBody.count }
+    var bytes: Int { 500 + call.memoryBytes + responseHeaders.memoryBytes + responseBody.count }
 
     private var milliseconds: JSON { .double((took / .microseconds(10)).rounded() / 100) }
 
@@ -50,7 +52,7 @@ struct RequestRow: LogRow {
 
     var summary: JSONObject {
         let checked = checked
-        let query = call.target.split(separator: "?", maxSplits: 1).dropFirst().first ?? ""
+        let query = URLParts(requestTarget: call.target).query ?? ""
         return [
             "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(call.sentMethod),
             "path": .string(call.path), "query": .string(String(SecretMask.shown(url: "?\(query)").dropFirst())),
@@ -68,20 +70,20 @@ struct RequestRow: LogRow {
         let nearest = operation == nil ? document.lookalikes(method: call.method, path: call.path) : []
         object.append("nearest", .array(nearest.map(JSON.string)))
         object.append("request", .message(call.headers, call.body))
-        object.append("answer", .message(answerHeaders, answerBody))
+        object.append("answer", .message(responseHeaders, responseBody))
         object.append("curl", .string(CurlLine(recorded).text))
         return .object(object)
     }
 
     var recorded: RecordedExchange {
-        let host = call.headers.first { $0.name.lowercased() == "host" }?.value ?? "localhost"
+        let host = call.headers["Host"] ?? "localhost"
         let isWhole = call.target.hasPrefix("http")
         return RecordedExchange(
             method: call.sentMethod, url: isWhole ? call.target : "http://\(host)\(call.target)",
             requestHeaders: call.headers.map { RecordedExchange.Field($0.name, $0.value) },
             requestBody: .whole(call.body), status: status,
-            responseHeaders: answerHeaders.map { RecordedExchange.Field($0.name, $0.value) },
-            responseBody: .whole(answerBody), durationMilliseconds: took / .milliseconds(1), startedAt: notes.at)
+            responseHeaders: responseHeaders.map { RecordedExchange.Field($0.name, $0.value) },
+            responseBody: .whole(responseBody), durationMilliseconds: took / .milliseconds(1), startedAt: notes.at)
     }
 }
 

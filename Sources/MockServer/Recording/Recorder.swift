@@ -1,22 +1,27 @@
 import CivilTime
 import MockCore
 import Synchronization
+import WireJSON
 
 /// The recording of a live world. It keeps the beginning, since no later step can be replayed without it.
-final class Recorder: Clearable {
+final class Recorder: Clearable, WorldObserver {
     static let mostBytes = 8 << 20
 
     private struct Contents {
         var recording: Recording
         var events = 0
         var bytes = 0
+        /// The steps that have no response yet, by the ID of their input.
+        var open: [Int: Int] = [:]
     }
 
     private let contents: Mutex<Contents>
     private let budget: LogBudget
+    private let archive: RecordingArchive?
 
     /// - Parameter isStored: Whether the world has a database, and so may have begun with other data than its seed.
-    init(_ world: World, name: String, isStored: Bool, wall: Instant, budget: LogBudget) {
+    init(_ world: World, name: String, isStored: Bool, wall: Instant, budget: LogBudget, archive: RecordingArchive?) {
+        self.archive = archive
         self.budget = budget
         var recording = Recording(world: name, options: world.options, began: wall, awaitsSeed: world.awaitsSeed)
         if budget.mostRows == 0 {
@@ -35,15 +40,47 @@ final class Recorder: Clearable {
 
     var recording: Recording { contents.withLock(\.recording) }
     var bytes: Int { contents.withLock(\.bytes) }
-    var isRecording: Bool { contents.withLock { $0.recording.incomplete == nil } }
+    private var isRecording: Bool { contents.withLock { $0.recording.incomplete == nil } }
+
+    /// `GET /__admin/recording`.
+    static func export(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
+        .response(ControlResponse.json(context.world.recorder.recording.json))
+    }
+
+    // MARK: Observing
+
+    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+        guard isRecording, let action = Recording.Action(input.kind), let step = append(action, in: turn) else {
+            return
+        }
+        if case .tick = action { return }
+        contents.withLock { $0.open[input.id] = step }
+    }
+
+    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {
+        guard let step = takeStep(of: input) else { return }
+        // The recording, the request log and the socket then share the bytes.
+        if case .api = input.kind { response.encode() }
+        complete(step, with: response, in: turn)
+    }
+
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
+        complete(takeStep(of: input), with: delivered, in: turn)
+    }
+
+    func willStop(isDeleted: Bool, in turn: WorldTurn) { archive?.add(self, isDeleted: isDeleted) }
+
+    private func takeStep(of input: WorldInput) -> Int? { contents.withLock { $0.open.removeValue(forKey: input.id) } }
+
+    // MARK: Steps
 
     /// Returns the index of the new step; nil when nothing is recorded any more.
     @discardableResult
-    func append(_ action: Recording.Action, _ actor: isolated WorldActor) -> Int? {
-        let wall = actor.wall, at = actor.world.now(wall: actor.wall)
+    func append(_ action: Recording.Action, in turn: WorldTurn) -> Int? {
+        let wall = turn.wall, at = turn.now
         let size =
             switch action {
-            case .request(_, let call): call.file == nil ? 100 * call.headers.count + call.body.count : Self.mostBytes
+            case .request(_, let call): call.file == nil ? call.memoryBytes : Self.mostBytes
             case .webhook(_, _, let body): body.count
             case .tick, .variant: 0
             }
@@ -52,18 +89,16 @@ final class Recorder: Clearable {
         }
     }
 
-    func respond(to step: Int?, _ response: HTTPResponse, _ actor: isolated WorldActor) {
-        if step != nil {
-            respond(
-                to: step, Delivered(outcome: .answered(status: response.status), body: response.recordedBody), actor)
-        }
+    func complete(_ step: Int?, with response: HTTPResponse, in turn: WorldTurn) {
+        let delivered = Delivered(outcome: .answered(status: response.status), body: response.recordedBody)
+        complete(step, with: delivered, in: turn)
     }
 
-    func respond(to step: Int?, _ delivered: Delivered, _ actor: isolated WorldActor) {
+    private func complete(_ step: Int?, with delivered: Delivered, in turn: WorldTurn) {
         guard let step,
             contents.withLock({ step < $0.recording.steps.count && $0.recording.steps[step].response == nil })
         else { return }
-        let wall = actor.wall
+        let wall = turn.wall
         _ = add(bytes: delivered.body.capacity) { steps, order in
             steps[step].response = .init(order: order, wall: wall, outcome: delivered.outcome, body: delivered.body)
         }
@@ -87,8 +122,9 @@ final class Recorder: Clearable {
 
     /// After a reset the world is its seed again, so an incomplete recording can start over. So must one that began
     /// with stored data: its replay would reset to that data.
-    func worldWasReset(to options: WorldOptions, wall: Instant) {
+    func didReset(in turn: WorldTurn) {
         guard budget.mostRows > 0 else { return }
+        let options = turn.world.options, wall = turn.wall
         contents.withLock { contents in
             var startsOver = contents.recording.incomplete != nil
             if case .document(_, "database") = contents.recording.options.seed { startsOver = true }
@@ -112,31 +148,5 @@ extension HTTPResponse {
     var recordedBody: [UInt8] {
         if case .bytes(let bytes)? = encoded { return bytes }
         return if case .pieces = body { [] } else { bodyBytes() }
-    }
-}
-
-/// Collects the recording of each world when it is deleted or the server stops.
-package final class RecordingArchive: Sendable {
-    private static let mostBytes = 64 << 20
-
-    private let contents = Mutex<(recordings: [Recording], bytes: Int, omitted: Int)>(([], 0, 0))
-
-    package init() {}
-
-    package var recordings: [Recording] { contents.withLock { $0.recordings } }
-    /// The number of deleted worlds that did not fit.
-    package var omitted: Int { contents.withLock { $0.omitted } }
-
-    func add(_ recorder: Recorder, isDeleted: Bool) {
-        let recording = recorder.recording, bytes = isDeleted ? recorder.bytes : 0
-        guard !recording.steps.isEmpty || recording.incomplete != nil else { return }
-        contents.withLock { contents in
-            if contents.bytes + bytes > Self.mostBytes {
-                contents.omitted += 1
-            } else {
-                contents.recordings.append(recording)
-                contents.bytes += bytes
-            }
-        }
     }
 }

@@ -3,7 +3,7 @@ import MockCore
 import Synchronization
 
 /// Sends what happens in one world to the reports that want it.
-final class WorldReports: Sendable {
+final class WorldReports: WorldObserver {
     /// The report of this world's test.
     let own = LiveReport()
     private let server: LiveReport
@@ -27,8 +27,7 @@ final class WorldReports: Sendable {
         if isCounted { server.add(checked, of: exchange, source: source) }
     }
 
-    func add(_ differences: [Differences.Entry]) {
-        guard !differences.isEmpty else { return }
+    func didMeet(_ differences: [Differences.Entry]) {
         let (source, isCounted) = test.withLock { $0 }
         own.add(differences, source: source)
         if isCounted { server.add(differences, source: source) }

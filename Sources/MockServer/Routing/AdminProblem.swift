@@ -31,7 +31,7 @@ enum AdminProblem {
         }
     }
 
-    private var extraHeaders: [(name: String, value: String)] {
+    private var extraHeaders: Headers {
         switch self {
         case .noToken, .wrongToken: [("WWW-Authenticate", "Bearer")]
         case .unknownWorld, .badWorldName, .defaultWorld, .noAdvance, .foreignPage, .foreignHost, .stopping, .dropped:

@@ -12,9 +12,9 @@ struct BrowserGuard: Sendable {
     var allowedOrigins: Set<String> = []
 
     /// The CORS response headers for a request from an allowed origin; empty for any other request.
-    func corsHeaders(for call: HTTPRequest) -> [(name: String, value: String)] {
+    func corsHeaders(for call: HTTPRequest) -> Headers {
         guard let origin = call.header("Origin"), allowedOrigins.contains(origin.lowercased()) else { return [] }
-        var headers: [(name: String, value: String)] = [
+        var headers: Headers = [
             ("Access-Control-Allow-Origin", origin), ("Access-Control-Allow-Credentials", "true"), ("Vary", "Origin"),
         ]
         guard call.method == "OPTIONS" else { return headers }
@@ -27,7 +27,7 @@ struct BrowserGuard: Sendable {
 
     /// What keeps a call out; nil when it may pass.
     func problem(host: String?, origin: String?) -> AdminProblem? {
-        if let origin, origin.lowercased().split(separator: "://").last.map(String.init) != host?.lowercased() {
+        if let origin, (URLParts(origin).authority ?? origin).lowercased() != host?.lowercased() {
             return .foreignPage(origin: origin)
         }
         guard let host, !isOwn(Self.name(host)) else { return nil }

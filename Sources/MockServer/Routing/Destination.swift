@@ -20,7 +20,8 @@ enum Destination: Equatable {
     case document
     /// `/worlds/<name>/…` with a name that no world can have.
     case badWorld(name: String)
-    case nowhere
+    /// None of these; `path` is what follows the world's prefix.
+    case nowhere(WorldName, path: Substring)
 
     /// - Parameter flaskPrefix: Where the second API is.
     init(path: Substring, flaskPrefix: String = "/scheduler") {
@@ -30,7 +31,7 @@ enum Destination: Equatable {
         }
         let text = world.prefix { $0 != "/" }
         guard let name = WorldName(segment: text) else {
-            self = text.isEmpty ? .nowhere : .badWorld(name: PercentEncoding.decoded(text))
+            self = text.isEmpty ? .nowhere(.default, path: path) : .badWorld(name: PercentEncoding.decoded(text))
             return
         }
         self =
@@ -49,7 +50,8 @@ enum Destination: Equatable {
             return .sink(world, name: name)
         }
         if path == "/openapi.json" { return .document }
-        return path.after("/").flatMap { WebUIFile(rawValue: String($0)) }.map(Destination.page) ?? .nowhere
+        return path.after("/").flatMap { WebUIFile(rawValue: String($0)) }.map(Destination.page)
+            ?? .nowhere(world, path: path)
     }
 }
 

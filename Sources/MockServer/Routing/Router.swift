@@ -3,7 +3,6 @@ import Logging
 import MockCore
 import OpenAPIContract
 import Synchronization
-import WireJSON
 
 /// From a request on the wire to the response on the wire: finds the world and asks it.
 struct Router: Sendable {
@@ -22,7 +21,7 @@ struct Router: Sendable {
     func respond(to request: HTTPRequest) async -> HTTPResponse {
         let logsRequests = logger.logLevel <= .debug
         let start = logsRequests ? clock.uptime : .zero
-        var response = await answer(request)
+        var response = await route(request)
         response.encode()
         statistics.requests.add(1, ordering: .relaxed)
         if logsRequests {
@@ -31,8 +30,8 @@ struct Router: Sendable {
         return response
     }
 
-    private func answer(_ request: HTTPRequest) async -> HTTPResponse {
-        if let clean = RequestTarget.cleaned(request.path) { return moved(request, to: clean) }
+    private func route(_ request: HTTPRequest) async -> HTTPResponse {
+        if let clean = URLParts.cleaned(path: request.path) { return moved(request, to: clean) }
         switch Destination(path: request.path[...], flaskPrefix: flaskPrefix) {
         case .api(let name, let path): return await callAPI(request.routed(to: path), world: name)
         case .flask(let name, let path):
@@ -47,65 +46,54 @@ struct Router: Sendable {
             return response
         case .admin(let name, let path):
             let call = request.routed(to: path)
-            guard let response = await admin.answer(call, world: name) else { return .pageNotFound }
-            if !response.violations.isEmpty { report(response.violations, of: call, world: name) }
-            if let hint = response.notes.hint { say(hint, response.status, call, world: name) }
+            guard let response = await admin.handle(call, world: name) else { return .pageNotFound }
+            logProblems(of: response, to: call, world: name)
             return response
         case .sink(let name, let sink): return await callSink(PercentEncoding.decoded(sink), request, world: name)
         case .page(let file): return page(request) ?? file.response
         case .pageWithoutSlash: return page(request) ?? .moved(to: "\(request.path)/\(request.queryText)")
         case .document: return showDocument(method: request.method)
         case .badWorld(let name): return AdminProblem.badWorldName(name).response
-        case .nowhere: return await strayed(request.routed(to: request.path))
+        case .nowhere(let name, let path): return await notFound(request.routed(to: path), world: name)
         }
     }
 
-    /// Answers a call of an API, and puts it into the log of its world.
+    /// Has a world handle a request to one of its APIs, and validates the response.
     func callAPI(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
         let check = ContractCheck(document.contract(serving: call.path), isStrict: isStrict)
         let start = clock.uptime
-        let world: WorldActor
+        let world: ServedWorld
         do { world = try await worlds.open(name) } catch { return error.envelope }
-        // A thread that serves other connections may answer only what cannot take long.
+        // A thread that serves other connections may run only what cannot take long.
         var response: HTTPResponse =
-            if let lane = world.lane.withLock(\.self) {
-                await LongWork.run(on: lane) { check(await world.answer(call), to: call) }
+            if let lane = world.actor.lane {
+                await LongWork.run(on: lane) { check(await world.actor.handle(call), to: call) }
             } else {
-                check(await world.answer(call), to: call)
+                check(await world.actor.handle(call), to: call)
             }
-        if !response.violations.isEmpty { report(response.violations, of: call, world: name) }
-        if let hint = response.notes.hint { say(hint, response.status, call, world: name) }
+        logProblems(of: response, to: call, world: name)
         response.encode()
-        let row = RequestRow(call, response, took: clock.uptime - start + response.delay.duration)
-        world.reports.add(row)
-        let (id, isAwaited) = world.requests.append(row)
-        world.events.tell(
-            "request",
-            [
-                "id": .int(id), "method": .string(call.sentMethod), "path": .string(call.path),
-                "status": .int(Int64(response.status)),
-            ])
-        if isAwaited || !response.differences.isEmpty { await world.logHasGrown(id, response.differences) }
+        await world.log(RequestRow(call, response, took: clock.uptime - start + response.delay.duration))
         return response
     }
 
-    /// A call beside all paths. Where it resembles one of the API, somebody has a wrong base URL.
-    private func strayed(_ call: HTTPRequest) async -> HTTPResponse {
-        let segments = call.path.split(separator: "/")
-        let path = segments.first == "worlds" ? "/" + segments.dropFirst(2).joined(separator: "/") : call.path
-        guard let nearest = document.contract.lookalikes(method: call.method, path: path).first,
-            let world = worlds.find(.default)
+    /// A request outside all prefixes. If it resembles one of the API, a client has a wrong base URL, and it is logged.
+    private func notFound(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
+        guard let nearest = document.contract.lookalikes(method: call.method, path: call.path).first,
+            let world = try? await worlds.open(name)
         else { return .pageNotFound }
-        let hint = "the API is at /api/v1: did you mean \(nearest)"
-        say(hint, 404, call, world: .default)
         var response = HTTPResponse.pageNotFound
-        response.notes = Notes(at: await world.now, hint: hint)
+        response.notes = Notes(
+            at: await world.withTurn { $0.now }, hint: "the API is at /api/v1: did you mean \(nearest)")
+        logProblems(of: response, to: call, world: name)
         response.encode()
-        let row = RequestRow(call, response, took: .zero)
-        world.reports.add(row)
-        let (id, isAwaited) = world.requests.append(row)
-        if isAwaited { await world.logHasGrown(id, []) }
-        return .pageNotFound
+        await world.log(RequestRow(call, response, took: .zero))
+        return response
+    }
+
+    private func logProblems(of response: HTTPResponse, to call: HTTPRequest, world name: WorldName) {
+        if !response.violations.isEmpty { report(response.violations, of: call, world: name) }
+        if let hint = response.notes.hint { say(hint, response.status, call, world: name) }
     }
 
     /// Tells whoever reads the log what a refused call probably meant.
@@ -130,9 +118,9 @@ struct Router: Sendable {
     private func callSink(_ sink: String, _ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
         // An address with a slip of the pen makes no world.
         guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
-        let answer = await world.receive(sink: sink, call)
-        var response = answer.response
-        if answer.takesRealTime { response.delay = answer.delay }
+        let received = await world.actor.receive(call, atSink: sink)
+        var response = received.response
+        if received.takesRealTime { response.delay = received.delay }
         return response
     }
 

@@ -24,6 +24,7 @@ struct Opened {
         case .failure(let error):
             throw StartError("the OpenAPI document compiled into this program cannot be used: \(error)")
         }
+        try Self.checkControlTable()
         let clock = WallClock()
         let statistics = Statistics()
         let worlds: Worlds
@@ -43,11 +44,20 @@ struct Opened {
             admin: Admin(
                 access: options.admin,
                 pages: BrowserGuard(allowedHosts: options.allowedHosts, allowedOrigins: options.allowedOrigins),
-                worlds: worlds,
-                clock: clock),
+                worlds: worlds),
             isStrict: options.world.strictContract,
             document: document, flaskPrefix: options.flaskPrefix, statistics: statistics, clock: clock,
             logger: options.logger)
+    }
+
+    private static func checkControlTable() throws(StartError) {
+        let mismatches: [String]
+        do { mismatches = ControlTable.mismatches(with: try ControlDocument.builtIn) } catch {
+            mismatches = [error.error]
+        }
+        guard mismatches.isEmpty else {
+            throw StartError("the control API of this program is inconsistent: \(mismatches.joined(separator: "; "))")
+        }
     }
 
     private static func reason(_ error: any Error, _ options: ServerOptions) -> StartError {

@@ -25,7 +25,7 @@ public final class RunningServer: Sendable {
                 for listener in listeners { group.addTask { try await listener.close(within: stopLimit) } }
             }
             opened.deliveryClient.close()
-            await opened.router.worlds.find(.default)?.closeDatabase()
+            await opened.router.worlds.closeDatabase()
             // Only now may another server have the data file.
             withExtendedLifetime(opened.lock) {}
         }
@@ -39,7 +39,8 @@ public final class RunningServer: Sendable {
             throw StartError(WorldName.rule)
         }
         do throws(WorldProblem) {
-            return WorldHandle(baseURL: baseURL + name.basePath, place: try worlds.openNow(name))
+            try worlds.create(name)
+            return WorldHandle(baseURL: baseURL + name.basePath, name: name, worlds: worlds)
         } catch {
             throw StartError("\(error.error); \(error.hint)")
         }
@@ -47,9 +48,8 @@ public final class RunningServer: Sendable {
 
     /// Repeats the first `steps` steps of the recording that the server was started with; returns the first difference.
     package func replay(_ recording: Recording, steps: Int) async -> String? {
-        await worlds.find(.default)?.replaySteps(of: recording, count: steps) {
-            await self.router.callAPI($0, world: .default)
-        }
+        guard var replayer = Replayer(router) else { return "the server was not started with a recording" }
+        return await replayer.replay(recording, count: steps)
     }
 
     /// Stops accepting, lets the requests in flight finish, and returns when all is closed.

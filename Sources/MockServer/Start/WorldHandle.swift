@@ -16,11 +16,13 @@ public struct WorldHandle: Sendable {
 
     /// The base URL for clients of this world.
     public let baseURL: String
-    private let place: Worlds.Place
+    private let name: WorldName
+    private let worlds: Worlds
 
-    init(baseURL: String, place: Worlds.Place) {
+    init(baseURL: String, name: WorldName, worlds: Worlds) {
         self.baseURL = baseURL
-        self.place = place
+        self.name = name
+        self.worlds = worlds
     }
 
     /// Back to the seed.
@@ -54,20 +56,28 @@ public struct WorldHandle: Sendable {
         try await call("GET", "sinks/\(PercentEncoding.segment(name))?limit=100000")["received"]?.arrayValue ?? []
     }
 
-    /// Any other call of the control API; `path` is what follows `/__admin/`, with its query, as it stands in a URL.
+    /// Makes any call of the control API, and returns the body of its response; null if it has none.
+    ///
+    /// ```swift
+    /// try await world.call("PUT", "faults/status", ["status": 503, "times": 1])
+    /// ```
+    ///
+    /// - Parameter path: What follows `/__admin/`, with its query, as it stands in a URL.
+    /// - Throws: ``ControlError`` for a response with a status of 400 or more, and for the event stream.
     @discardableResult
     public func call(_ method: String, _ path: String, _ body: JSON? = nil) async throws(ControlError) -> JSON {
         let call = HTTPRequest(method: method, target: "/\(path)", body: body?.serialized() ?? [])
-        let actor: WorldActor
-        do { actor = try await place.finished() } catch {
-            throw ControlError(status: 500, error: error.error, hint: error.hint)
+        let response = await ControlTable.dispatch(try ControlDocument.builtIn.read(call), world: name, of: worlds)
+        if case .produced? = response.encoded {
+            throw ControlError(
+                status: 400, error: "\(method) \(path) is a stream without an end",
+                hint: "read it over HTTP, at \(baseURL)/__admin/\(path)")
         }
-        let response = await actor.control(try ControlDocument.builtIn.read(call))
         let json: JSON
         switch response.body {
-        case .empty, .text: return .null
+        case .empty: return .null
         case .json(let whole): json = whole
-        case .pieces: do { json = try JSON.parse(response.bodyBytes()) } catch { throw .ours(error) }
+        case .pieces, .text: do { json = try JSON.parse(response.bodyBytes()) } catch { throw .ours(error) }
         }
         guard response.status < 400 else {
             throw ControlError(

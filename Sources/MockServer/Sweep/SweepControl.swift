@@ -10,40 +10,66 @@ import WireJSON
 #endif
 
 /// `/__admin/sweep`: the planner for front ends in other processes.
-extension WorldActor {
-    /// Nil for all other control calls.
-    func sweepControl(_ call: ControlCall) -> HTTPResponse? {
-        func field<Value: Decodable>(_ name: String) throws -> Value {
-            try JSONDecoder().decode(Value.self, from: Data((call.body.json[name] ?? []).serialized()))
+enum SweepControl {
+    static func beginRun(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        let id = context.call.body.text("variant") ?? ""
+        let variant = try checked { id.isEmpty ? nil : try Variant(id: id, .builtIn) }
+        context.world.sweep.beginRun(variant, in: turn)
+        return .response(ControlResponse.done)
+    }
+
+    static func endRun(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        .response(try response { context.world.sweep.endRun(in: turn) ?? Trace() })
+    }
+
+    static func plan(_ context: ServerCall) async -> HTTPResponse {
+        await compute(context) { body in
+            try FaultCatalogue.builtIn.validate(accepted: try body.decode("accept"))
+            let budget = body.number("budget").map { Int($0) } ?? Plan.defaultBudget
+            return Plan(try body.decode("passing"), all: body.flag("all"), budget: budget, .builtIn)
         }
-        func respond(_ value: some Encodable) throws -> HTTPResponse {
-            let encoder = JSONEncoder()
-            encoder.outputFormatting = .sortedKeys
-            return ControlResponse.json(try JSON.parse(Array(try encoder.encode(value))))
+    }
+
+    static func judge(_ context: ServerCall) async -> HTTPResponse {
+        await compute(context) { body in
+            let variant = try Variant(id: body.text("variant") ?? "", .builtIn)
+            return Trial(variant, passing: try body.decode("passing"), runs: try body.decode("runs"), .builtIn).step
         }
-        do {
-            switch call.operation.id {
-            case "beginSweepRun":
-                let id = call.body.text("variant") ?? ""
-                beginWatch(id.isEmpty ? nil : try Variant(id: id, .builtIn))
-                return ControlResponse.done
-            case "endSweepRun": return try respond(endWatch() ?? Trace())
-            case "planSweep":
-                try FaultCatalogue.builtIn.validate(accepted: try field("accept"))
-                let budget = call.body.number("budget").map { Int($0) } ?? Plan.defaultBudget
-                return try respond(Plan(try field("passing"), all: call.body.flag("all"), budget: budget, .builtIn))
-            case "judgeSweepVariant":
-                let variant = try Variant(id: call.body.text("variant") ?? "", .builtIn)
-                return try respond(
-                    Trial(variant, passing: try field("passing"), runs: try field("runs"), .builtIn).step)
-            case "summarizeSweep":
-                let option = call.body.text("acceptOption") ?? "--accept"
-                return try respond(SweepSummary(try field("tests"), acceptOption: option, .builtIn))
-            default: return nil
-            }
-        } catch {
+    }
+
+    static func summarize(_ context: ServerCall) async -> HTTPResponse {
+        await compute(context) { body in
+            SweepSummary(try body.decode("tests"), acceptOption: body.text("acceptOption") ?? "--accept", .builtIn)
+        }
+    }
+
+    /// Traces can be long, so this is no work for a connection's thread.
+    private static func compute(
+        _ context: ServerCall, _ work: @Sendable (ControlValues) throws -> any Encodable
+    ) async -> HTTPResponse {
+        await LongWork.run {
+            do { return try response { try work(context.call.body) } } catch { return .control(error: error) }
+        }
+    }
+
+    private static func response(_ value: () throws -> any Encodable) throws -> HTTPResponse {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        let result = try checked(value)
+        return ControlResponse.json(try JSON.parse(Array(try encoder.encode(result))))
+    }
+
+    /// What `work` throws is the caller's mistake.
+    private static func checked<Value>(_ work: () throws -> Value) throws(ControlError) -> Value {
+        do { return try work() } catch {
             let hint = error is SweepError ? "see docs/sweep.md" : "send traces and results as the server returned them"
-            return ControlError(status: 400, error: "\(error)", hint: hint).response
+            throw ControlError(status: 400, error: "\(error)", hint: hint)
         }
+    }
+}
+
+extension ControlValues {
+    fileprivate func decode<Value: Decodable>(_ name: String) throws -> Value {
+        try JSONDecoder().decode(Value.self, from: Data((json[name] ?? []).serialized()))
     }
 }

@@ -2,7 +2,7 @@ import MockCore
 
 /// The connection adds `Content-Length` and `Connection`. There is no `Date`, so that responses are reproducible.
 extension HTTPResponse {
-    init(status: Int, headers: [Header] = [], encoded: Encoded = .bytes([])) {
+    init(status: Int, headers: Headers = [], encoded: Encoded = .bytes([])) {
         self.init(status: status, headers: headers, body: .empty)
         self.encoded = encoded
     }

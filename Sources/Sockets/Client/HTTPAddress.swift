@@ -1,3 +1,5 @@
+import HTTPSyntax
+
 #if canImport(FoundationEssentials)
     import FoundationEssentials
 #else

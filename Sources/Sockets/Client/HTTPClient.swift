@@ -1,3 +1,4 @@
+import HTTPSyntax
 import NIOCore
 import NIOHTTP1
 import NIOPosix
@@ -47,7 +48,7 @@ public final class HTTPClient: Sendable {
 
         /// The first header `name`, compared without case.
         public func header(_ name: String) -> String? {
-            headers.first { $0.name.lowercased() == name.lowercased() }?.value
+            headers[name]
         }
     }
 

@@ -63,7 +63,7 @@ enum Housekeeping: String, CaseIterable {
         let first = created.flatMap { $0.month(around: now).start == now ? $0 : nil } ?? now
         let next = first.month(around: api.engine.clock.latest).end
         let new = try quota.monthly(account: account)
-        api.fewerExecutions.add(new - left, account: account, because: .executionsNeverRenewed)
+        api.quirkState.fewerExecutions.add(new - left, account: account, because: .executionsNeverRenewed)
         try db.run(
             "UPDATE accounts SET execution_count = ?, count_modified = ?, next_reset_date = ? WHERE id = ?",
             [new, now, next, account])

@@ -113,7 +113,7 @@ final class JobRuns: JobSource {
         if api.quirks.contains(.attemptsArePaid) {
             _ = try ledger.take(account: account)
         } else {
-            api.fewerExecutions.add(1, account: account, because: .attemptsArePaid)
+            api.quirkState.fewerExecutions.add(1, account: account, because: .attemptsArePaid)
         }
     }
 

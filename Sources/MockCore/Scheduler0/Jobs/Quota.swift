@@ -56,7 +56,7 @@ struct QuotaLedger {
     /// Takes one run off; false when nothing is left.
     mutating func take(account: Int64) throws -> Bool {
         let left = try remaining[account] ?? quota.remaining(account: account)
-        quota.api.fewerExecutions.report(quota.api, account: account, left: left)
+        quota.api.quirkState.fewerExecutions.report(quota.api, account: account, left: left)
         guard left > 0 else {
             exhausted.insert(account)
             return false

@@ -8,7 +8,7 @@ struct WebhookCall {
 
     /// POST when no method is stored; the body is sent with every method.
     func delivery(id: Int64, body: JSON) -> Delivery {
-        var headers: [(name: String, value: String)] = [("Content-Type", "application/json")]
+        var headers: Headers = [("Content-Type", "application/json")]
         headers.append((Delivery.timeHeader, api.engine.clock.now.rfc3339()))
         if let secret = executor.webhookSecret, !secret.isEmpty {
             headers.append(("X-Webhook-Secret", secret))

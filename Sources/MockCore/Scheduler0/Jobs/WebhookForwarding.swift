@@ -6,7 +6,7 @@ extension Scheduler0 {
         // An exported executor keeps its original path and query after the name of its sink.
         let original = url.hasPrefix(sinks) ? url.dropFirst(sinks.count).drop { $0 != "/" && $0 != "?" } : ""
         if original.hasPrefix("/") { return base + original }
-        let afterScheme = url.drop { $0 != "/" }.dropFirst(2)
-        return base + afterScheme.drop { $0 != "/" && $0 != "?" }
+        let parts = URLParts(url)
+        return base + parts.path + parts.querySuffix
     }
 }

@@ -7,17 +7,12 @@ extension Scheduler0 {
     /// envelope. The contract check that follows is `ContractCheck`.
     ///
     /// Read in source: server-behaviour 2.2; an unknown path is a 404 before anything is asked of the caller.
-    func answer(_ call: HTTPRequest) -> HandlerResult {
+    func serve(_ call: HTTPRequest) -> HandlerResult {
         headers = []
-        differences.beginRequest()
-        let answer = route(call)
-        guard case .response(var response) = answer else {
-            // It will be asked again, or a call has to be made first.
-            differences.forgetRequest()
-            return answer
-        }
+        let result = route(call)
+        guard case .response(var response) = result else { return result }
         response.headers += headers
-        return .response(differences.mark(response))
+        return .response(response)
     }
 
     private func route(_ call: HTTPRequest) -> HandlerResult {
@@ -47,14 +42,14 @@ extension Scheduler0 {
                 }
                 route.handler = handler
             }
-            let answer = answer(call, route: route, parameters: parameters)
+            let answer = runHandler(call, route: route, parameters: parameters)
             guard case .response(var response) = answer else { return answer }
             if handlers == nil { response.operation = operation }
             return .response(response)
         }
     }
 
-    private func answer(_ call: HTTPRequest, route: Route, parameters: [String: String]) -> HandlerResult {
+    private func runHandler(_ call: HTTPRequest, route: Route, parameters: [String: String]) -> HandlerResult {
         do {
             return try engine.store.access { db in
                 let request: Request
@@ -62,7 +57,7 @@ extension Scheduler0 {
                 case .refused(let response): return .response(response)
                 case .admitted(let admitted): request = admitted
                 }
-                guard route.writes else { return try route.handler(request).answer }
+                guard route.writes else { return try route.handler(request).result }
                 return try write(route, request)
             }
         } catch let problem as Problem {
@@ -74,7 +69,8 @@ extension Scheduler0 {
             response.notes.hint = problem.advice.flatMap { hint($0, call) }
             return .response(response)
         } catch {
-            return failure(error)
+            let message = "internal error: \(Self.summary(of: error))"
+            return engine.result(ofFailure: error, .failure(.string(message), status: 500))
         }
     }
 
@@ -119,22 +115,11 @@ extension Scheduler0 {
     /// A write: one transaction, and an entry of the raft log when it succeeds.
     private func write(_ route: Route, _ request: Request) throws -> HandlerResult {
         try engine.transaction(request.db) {
-            let answer = try route.handler(request).answer
+            let answer = try route.handler(request).result
             if case .response(let response) = answer, response.status >= 400 { return answer }
             try countWrite(request.db)
             return answer
         }
-    }
-
-    /// A failing statement is our fault: 500, and the reason in the log. When another process holds the file, the request is
-    /// tried again for a while first.
-    private func failure(_ error: any Error) -> HandlerResult {
-        let response = HTTPResponse.failure(.string("internal error: \(Self.summary(of: error))"), status: 500)
-        if (error as? DatabaseError)?.isBusy == true {
-            return .wait(Wait(bound: .seconds(10), retry: Span(milliseconds: 50), meanwhile: response))
-        }
-        engine.failures.append("\(error)")
-        return .response(response)
     }
 
     private static func summary(of error: any Error) -> String {

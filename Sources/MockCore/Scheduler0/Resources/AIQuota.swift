@@ -39,7 +39,7 @@ struct AIQuota {
     var json: JSON { ["limit": .int(limit), "used": .int(used), "remaining": .int(remaining)] }
 
     /// What remains is counted before the request that asks. Read in source: server-behaviour 9.4.
-    private func headers(remaining: Int64) -> [(name: String, value: String)] {
+    private func headers(remaining: Int64) -> Headers {
         [
             ("X-RateLimit-Limit", String(limit)), ("X-RateLimit-Remaining", String(remaining)),
             ("X-RateLimit-Reset", String(reset.secondsRoundedDown)),

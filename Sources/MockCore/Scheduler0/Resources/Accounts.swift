@@ -91,7 +91,7 @@ enum Accounts {
     /// The count is what remains. Read in source: server-behaviour 9.3.
     private static func executionCount(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
-        request.api.fewerExecutions.reportCount(request.api, account: id)
+        request.api.quirkState.fewerExecutions.reportCount(request.api, account: id)
         reportSpentTokens(id, request)
         let json = try request.db.first(
             "SELECT execution_count, tokens, date_created, count_modified, next_reset_date FROM accounts WHERE id = ?",
@@ -111,7 +111,7 @@ enum Accounts {
         let id = try pathID(request)
         let count = try accountFields(request).uint("count") ?? 0
         try mustExist(id, request)
-        request.api.fewerExecutions.reportCount(request.api, account: id)
+        request.api.quirkState.fewerExecutions.reportCount(request.api, account: id)
         return .success(["newExecutionCount": .int(try add(count, to: "execution_count", of: id, request))])
     }
 
@@ -132,7 +132,7 @@ enum Accounts {
     }
 
     private static func reportSpentTokens(_ account: Int64, _ request: Request) {
-        guard request.api.tokenSpenders.contains(account) else { return }
+        guard request.api.quirkState.tokenSpenders.contains(account) else { return }
         _ = request.api.follows(.promptsCostNoToken, "the real server shows more tokens, because prompts cost none")
     }
 

@@ -17,8 +17,8 @@ enum AsyncTasks {
             try mayRead(task, request)
         else { throw Problem.taskUnknown }
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
-        if let state = request.api.taskEvents[task.id], state == .inProgress || state == task.state {
-            request.api.taskEvents[task.id] = state == .inProgress ? .success : nil
+        if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
+            request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil
             return HTTPResponse.success(task.event(state))
         }
         let response = HTTPResponse.success(task.json)
@@ -61,7 +61,7 @@ enum AsyncTasks {
                 (isDone ? TaskState.success : .notStarted).rawValue, request.now, isDone ? request.now : nil,
             ])
         try request.db.prune("tasks", newest: id, keeping: 10_000, where: "state > 1")
-        if service == createJob, request.has(.taskEventsFirst) { api.taskEvents[id] = .inProgress }
+        if service == createJob, request.has(.taskEventsFirst) { api.quirkState.taskEvents[id] = .inProgress }
         if !isDone { try TaskQueue(api: api, db: request.db).setDue(id, api.taskPace.due(from: request.now)) }
         return requestID
     }

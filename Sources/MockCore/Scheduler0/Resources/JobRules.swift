@@ -161,7 +161,7 @@ struct JobRules {
         let advice =
             "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
             + "or sync_time=True in pytest."
-        api.hints.append("\(cause). \(advice)")
+        api.shared.hints.append("\(cause). \(advice)")
         if api.quirks.contains(quirk) { throw problem }
         api.differences.note(quirk.name, .status(problem.status)) {
             Difference(

@@ -9,7 +9,7 @@ import WireJSON
 struct PlatformCredits {
     /// What the real server answers, by the end of the path and the method.
     static let paths: [String: [String: Handler]] = [
-        "/credits": ["GET": { try PlatformCredits.open($0).answer }],
+        "/credits": ["GET": { try PlatformCredits.open($0).response }],
         "/credit": ["POST": credit], "/auto-topup": ["PUT": setTopUp], "/ledger": ["GET": ledger],
     ]
 
@@ -89,7 +89,7 @@ struct PlatformCredits {
         return try PlatformCredits(ofAccount: Accounts.pathAccount(request), request)
     }
 
-    private var answer: HTTPResponse {
+    private var response: HTTPResponse {
         .success([
             "account_id": .int(account), "balance_micros": .int(balance), "balance_usd": Self.dollars(balance),
             "auto_topup_enabled": .bool(topUp.isOn), "auto_topup_threshold_micros": .int(topUp.threshold),
@@ -115,10 +115,10 @@ struct PlatformCredits {
         if let key = entry.key,
             try request.db.count("SELECT COUNT(*) FROM credit_ledger WHERE idempotency_key = ?", [key]) > 0
         {
-            return credits.answer
+            return credits.response
         }
         try credits.add(entry)
-        return credits.answer
+        return credits.response
     }
 
     private static func setTopUp(_ request: Request) throws -> HTTPResponse {
@@ -130,7 +130,7 @@ struct PlatformCredits {
             return topUp
         }
         try credits.save()
-        return credits.answer
+        return credits.response
     }
 
     private static func read<Value>(_ request: Request, _ body: (Fields) throws -> Value) throws -> Value {

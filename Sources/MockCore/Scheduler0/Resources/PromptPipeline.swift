@@ -127,7 +127,7 @@ struct PromptPipeline {
     }
 
     private func takeToken() throws {
-        request.api.tokenSpenders.insert(try request.accountID)
+        request.api.quirkState.tokenSpenders.insert(try request.accountID)
         try request.db.run(
             "UPDATE accounts SET tokens = tokens - 1 WHERE id = ? AND tokens > 0", [request.accountID])
     }

@@ -57,7 +57,7 @@ final class SeedRows {
         try Housekeeping.setMissing(api: api, db: db)
         for job in resumedJobs { try planner.plan(job: job) }
         guard !borrowed.isEmpty else { return }
-        api.hints.append(
+        api.shared.hints.append(
             "a seed replaces the quickstart world; \(reader.file) has no accounts, so it gets the quickstart "
                 + borrowed.joined(separator: ", "))
     }

@@ -3,15 +3,10 @@ import ContractReport
 import MockCore
 import WireJSON
 
-/// A webhook that was sent, and how that went.
-struct DeliveryRow: LogRow {
-    var id: Int64 = 0
-    let delivery: Delivery
-    let delivered: Delivered
-    let took: Duration
-
+/// A row of the delivery log.
+extension CompletedDelivery: LogRow {
     var bytes: Int {
-        700 + 100 * (delivery.headers.count + delivered.headers.count) + delivery.body.count + delivered.body.count
+        700 + delivery.headers.memoryBytes + delivered.headers.memoryBytes + delivery.body.count + delivered.body.count
     }
 
     private var outcome: DeliveryOutcome { delivered.outcome }

@@ -24,15 +24,15 @@ final class Worlds: Sendable {
     }
 
     /// A name that somebody has used, and the world that is made for it or there already.
-    enum Place {
-        case made(WorldActor)
-        case making(Task<Result<WorldActor, WorldProblem>, Never>)
+    private enum Place {
+        case made(ServedWorld)
+        case making(Task<Result<ServedWorld, WorldProblem>, Never>)
 
         /// The world, if it is there already.
-        var world: WorldActor? { if case .made(let world) = self { world } else { nil } }
+        var world: ServedWorld? { if case .made(let world) = self { world } else { nil } }
 
         /// The world, as soon as it is there.
-        func finished() async throws(WorldProblem) -> WorldActor {
+        func finished() async throws(WorldProblem) -> ServedWorld {
             switch self {
             case .made(let world): world
             case .making(let task): try await task.value.get()
@@ -40,7 +40,7 @@ final class Worlds: Sendable {
         }
     }
 
-    private struct Shelf {
+    private struct Registry {
         var places: [WorldName: Place] = [:]
         var isStopped = false
         /// The worlds of tests that have ended, by `WorldName.number`, in two generations to bound their memory.
@@ -50,7 +50,7 @@ final class Worlds: Sendable {
     /// Whether the seed is loaded in the time of an ordinary request: to hand that to another thread would double it.
     let loadsSeedQuickly: Bool
     private let recipe: Recipe
-    private let shelf = Mutex(Shelf())
+    private let registry = Mutex(Registry())
     private let givesMemoryBack = Atomic(false)
 
     /// Makes the default world. Errors are the core's: an unreadable database, a wrong seed.
@@ -58,100 +58,100 @@ final class Worlds: Sendable {
         self.recipe = recipe
         loadsSeedQuickly = recipe.options.seed.isSmall
         let world = try Self.make(.default, recipe)
-        shelf.withLock { $0.places[.default] = .made(world) }
-        Task { await world.wakeUp() }
+        registry.withLock { $0.places[.default] = .made(world) }
+        Task { await world.actor.worldChanged() }
     }
 
     /// The world of that name, if there is one.
-    func find(_ name: WorldName) -> WorldActor? { shelf.withLock { $0.places[name] }?.world }
+    func find(_ name: WorldName) -> ServedWorld? { registry.withLock { $0.places[name] }?.world }
 
     /// The world of that name, made now if there is none yet.
     ///
     /// - Parameter awaitsSeed: A new world loads its seed after the settings and the clock that the caller sets next.
-    func open(_ name: WorldName, awaitsSeed: Bool = false) async throws(WorldProblem) -> WorldActor {
+    func open(_ name: WorldName, awaitsSeed: Bool = false) async throws(WorldProblem) -> ServedWorld {
         if let world = find(name) { return world }
         let world = try await loadsSeedQuickly || awaitsSeed ? makeHere(name, awaitsSeed: awaitsSeed) : makeAside(name)
-        await world.wakeUp()
+        await world.actor.worldChanged()
         return world
     }
 
-    /// As `open`, for a caller that cannot suspend. The world may still be in the making for another caller.
-    func openNow(_ name: WorldName) throws(WorldProblem) -> Place {
-        if let place = shelf.withLock({ $0.places[name] }) { return place }
+    /// Creates the world if there is none yet, for a caller that cannot suspend.
+    func create(_ name: WorldName) throws(WorldProblem) {
+        guard registry.withLock({ $0.places[name] == nil }) else { return }
         let world = try make(name).get()
         let place = try place(name) { .made(world) }
-        Task { await place.world?.wakeUp() }
-        return place
+        Task { await place.world?.actor.worldChanged() }
     }
 
-    /// Of two first calls each may make one; both get that which was on the shelf first.
-    private func makeHere(_ name: WorldName, awaitsSeed: Bool) async throws(WorldProblem) -> WorldActor {
+    /// Of two first calls each may make one; both get that which was registered first.
+    private func makeHere(_ name: WorldName, awaitsSeed: Bool) async throws(WorldProblem) -> ServedWorld {
         let world = try make(name, awaitsSeed: awaitsSeed).get()
         return try await place(name) { .made(world) }.finished()
     }
 
-    private func makeAside(_ name: WorldName) async throws(WorldProblem) -> WorldActor {
+    private func makeAside(_ name: WorldName) async throws(WorldProblem) -> ServedWorld {
         let place = try place(name) { .making(Task(executorPreference: LongWork.threads) { self.make(name) }) }
         if case .making(let task) = place {
             let world = try? await place.finished()
             // Unless it was dropped meanwhile. What could not be made leaves its name free.
-            shelf.withLock { if case .making(task) = $0.places[name] { $0.places[name] = world.map(Place.made) } }
+            registry.withLock { if case .making(task) = $0.places[name] { $0.places[name] = world.map(Place.made) } }
         }
         return try await place.finished()
     }
 
     private func place(_ name: WorldName, otherwise new: () -> Place) throws(WorldProblem) -> Place {
-        try shelf.withLock { shelf throws(WorldProblem) -> Place in
-            if let place = shelf.places[name] { return place }
-            guard !shelf.isStopped else { throw .stopping }
-            if shelf.closed.recent.contains(name.number) || shelf.closed.older.contains(name.number) {
+        try registry.withLock { registry throws(WorldProblem) -> Place in
+            if let place = registry.places[name] { return place }
+            guard !registry.isStopped else { throw .stopping }
+            if registry.closed.recent.contains(name.number) || registry.closed.older.contains(name.number) {
                 throw .testEnded(name)
             }
-            guard shelf.places.count <= recipe.limit else { throw .tooMany(limit: recipe.limit) }
+            guard registry.places.count <= recipe.limit else { throw .tooMany(limit: recipe.limit) }
             let place = new()
-            shelf.places[name] = place
+            registry.places[name] = place
             return place
         }
     }
 
-    private func make(_ name: WorldName, awaitsSeed: Bool = false) -> Result<WorldActor, WorldProblem> {
+    private func make(_ name: WorldName, awaitsSeed: Bool = false) -> Result<ServedWorld, WorldProblem> {
         Result { try Self.make(name, recipe, awaitsSeed: awaitsSeed) }.mapError { .cannotMake(name, "\($0)") }
     }
 
     /// Every world that is there, the default one first.
     var names: [WorldName] {
-        let names = shelf.withLock { Array($0.places.keys) }
+        let names = registry.withLock { Array($0.places.keys) }
         return [.default] + names.filter { $0 != .default }.sorted()
     }
 
     /// Forgets a world; false when there is none. The default world stays.
     func drop(_ name: WorldName) async -> Bool {
-        guard name != .default, let place = shelf.withLock({ $0.places.removeValue(forKey: name) }),
+        guard name != .default, let place = registry.withLock({ $0.places.removeValue(forKey: name) }),
             let world = try? await place.finished()
         else { return false }
-        await world.stop(because: .dropped)
+        await world.actor.stop(with: AdminProblem.dropped.response, isDeleted: true)
         giveMemoryBack()
         return true
     }
 
     /// Drops a test's world. A late request gets an error instead of creating it again.
     func close(_ name: WorldName) async {
-        shelf.withLock { shelf in
-            if shelf.closed.recent.count >= 50_000 { shelf.closed = ([], shelf.closed.recent) }
-            _ = shelf.closed.recent.insert(name.number)
+        registry.withLock { registry in
+            if registry.closed.recent.count >= 50_000 { registry.closed = ([], registry.closed.recent) }
+            _ = registry.closed.recent.insert(name.number)
         }
         _ = await drop(name)
     }
 
     /// Lets a new test use the name.
     func reopen(_ name: WorldName) {
-        shelf.withLock { shelf in
-            _ = shelf.closed.recent.remove(name.number)
-            _ = shelf.closed.older.remove(name.number)
+        registry.withLock { registry in
+            _ = registry.closed.recent.remove(name.number)
+            _ = registry.closed.older.remove(name.number)
         }
     }
 
     var statistics: Statistics { recipe.statistics }
+    var clock: WallClock { recipe.clock }
 
     /// Once for all worlds that are dropped within a second, since it goes through all memory.
     private func giveMemoryBack() {
@@ -165,19 +165,26 @@ final class Worlds: Sendable {
 
     /// Ends whatever waits in any world; calls are answered still.
     func stop() async {
-        let places = shelf.withLock { shelf in
-            shelf.isStopped = true
-            return Array(shelf.places.values)
+        let places = registry.withLock { registry in
+            registry.isStopped = true
+            return Array(registry.places.values)
         }
-        for place in places { await place.world?.stop(because: .stopping) }
+        for place in places { await place.world?.actor.stop(with: AdminProblem.stopping.response, isDeleted: false) }
     }
 
-    private static func make(_ name: WorldName, _ recipe: Recipe, awaitsSeed: Bool = false) throws -> WorldActor {
+    /// Called after the last request, so that the database file is complete without its write-ahead log.
+    func closeDatabase() async {
+        do { try await find(.default)?.withTurn { try $0.world.closeDatabase() } } catch {
+            recipe.logger.warning("keep the -wal file with the database, because it still holds data: \(error)")
+        }
+    }
+
+    private static func make(_ name: WorldName, _ recipe: Recipe, awaitsSeed: Bool = false) throws -> ServedWorld {
         var options = recipe.options
         options.baseURL += name.basePath
         // Worlds never see each other, nor the backups of another, nor its secrets.
         options.backupDirectory += name.folder
         if name != .default { options.randomSeed ^= name.number }
-        return try WorldActor(name: name, options: options, awaitsSeed: awaitsSeed, recipe)
+        return try ServedWorld(name: name, options: options, awaitsSeed: awaitsSeed, recipe)
     }
 }

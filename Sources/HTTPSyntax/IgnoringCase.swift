@@ -1,7 +1,6 @@
 extension String {
-    /// Whether both texts are the same but for the case of ASCII letters; asked for every header and member, so it makes
-    /// no copies.
-    func isSame(ignoringCaseOf other: String) -> Bool {
+    /// Whether both strings are the same but for the case of ASCII letters. Makes no copies.
+    package func isSame(ignoringCaseOf other: String) -> Bool {
         guard utf8.count == other.utf8.count else { return false }
         if self == other { return true }
         return zip(utf8, other.utf8).allSatisfy { $0 == $1 || Self.isSameLetter($0, $1) }

@@ -1,0 +1,25 @@
+package typealias Header = (name: String, value: String)
+
+/// Headers in the order in which they were sent. Names are compared without case.
+///
+/// An array of pairs, because that is what the released APIs of `Sockets` and `OpenAPIContract` take.
+package typealias Headers = [Header]
+
+extension Headers {
+    /// The value of the first header of that name.
+    package subscript(name: String) -> String? {
+        for header in self where header.name.isSame(ignoringCaseOf: name) { return header.value }
+        return nil
+    }
+
+    package func values(of name: String) -> [String] {
+        filter { $0.name.isSame(ignoringCaseOf: name) }.map(\.value)
+    }
+
+    package mutating func remove(_ names: String...) {
+        removeAll { header in names.contains { $0.isSame(ignoringCaseOf: header.name) } }
+    }
+
+    /// About how much memory they hold: their text, and 100 bytes for each.
+    package var memoryBytes: Int { reduce(0) { $0 + 100 + $1.name.utf8.count + $1.value.utf8.count } }
+}

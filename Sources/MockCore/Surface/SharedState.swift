@@ -1,0 +1,28 @@
+import CivilTime
+
+/// What the mocked APIs of one world have in common. The world owns it.
+final class SharedState {
+    /// The quirks that are on.
+    var quirks: Set<Quirk>
+    let differences = Differences()
+    let identifiers: Identifiers
+    /// Advice for the server's log, which prints each once.
+    var hints: [String] = []
+
+    init(_ options: WorldOptions) {
+        quirks = options.chosenQuirks
+        identifiers = Identifiers(seed: options.randomSeed)
+    }
+}
+
+extension Engine {
+    /// A failing statement is our fault: `response`, and the reason in the log. When another process has locked the
+    /// database, the request is retried for a while first.
+    func result(ofFailure error: any Error, _ response: HTTPResponse) -> HandlerResult {
+        if (error as? DatabaseError)?.isBusy == true {
+            return .wait(Wait(bound: .seconds(10), retry: Span(milliseconds: 50), meanwhile: response))
+        }
+        failures.append("\(error)")
+        return .response(response)
+    }
+}

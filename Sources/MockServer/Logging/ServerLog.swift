@@ -1,0 +1,46 @@
+import ContractReport
+import Logging
+import MockCore
+
+/// Writes one world's webhooks, differences, hints and failures to the server's log.
+struct ServerLog: WorldObserver {
+    private let name: WorldName
+    private let logger: Logger
+    private let statistics: Statistics
+    private let repeats = Repeats()
+
+    init(of name: WorldName, logger: Logger, statistics: Statistics) {
+        self.name = name
+        self.logger = logger
+        self.statistics = statistics
+    }
+
+    private var metadata: Logger.Metadata { ["world": "\(name)"] }
+
+    func didComplete(_ completed: CompletedDelivery, in turn: WorldTurn) {
+        let delivery = completed.delivery, outcome = completed.delivered.outcome
+        let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
+        let line = "webhook \(delivery.method) \(SecretMask.shown(url: delivery.url)): \(outcome)\(fault)"
+        if outcome.succeeded {
+            logger.log(level: turn.world.isClockFrozen ? .debug : .info, "\(line)", metadata: metadata)
+        } else if let line = repeats.line(line) {
+            logger.warning("\(line)", metadata: metadata)
+        }
+    }
+
+    /// One line for each name, however many worlds and requests meet it.
+    func didMeet(_ differences: [Differences.Entry]) {
+        for difference in statistics.add(differences) {
+            logger.warning(
+                "differs from the real server (\(difference.name)): \(difference.sentence). \(difference.instead)",
+                metadata: metadata)
+        }
+    }
+
+    func didChange(in turn: WorldTurn) {
+        for hint in turn.world.takeHints() where statistics.isNew(hint) { logger.warning("\(hint)") }
+        guard !turn.world.failures.isEmpty else { return }
+        for failure in turn.world.failures { logger.error("\(failure)", metadata: metadata) }
+        turn.world.failures = []
+    }
+}

@@ -1,0 +1,51 @@
+import CivilTime
+import MockCore
+import WireJSON
+
+/// The webhooks that one world has sent, and the control calls that read and resend them.
+struct DeliveryLog: WorldObserver {
+    let rows: BoundedLog<CompletedDelivery>
+
+    init(in budget: LogBudget) { rows = BoundedLog(in: budget) }
+
+    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) { _ = rows.append(delivery, id: delivery.id) }
+
+    func didReset(in turn: WorldTurn) { rows.clear() }
+
+    /// `near` chooses among the runs of one job; what was asked for then is that run, with all its attempts.
+    static func list(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        let rows = context.world.deliveries.rows, filters = context.parameters
+        guard let near = filters.instant("near") else {
+            let hidden = context.world.sweep.addedDeliveries
+            return rows.list(
+                as: "deliveries", filters, where: { $0.passes(filters) && !hidden.contains($0.id) }, \.summary)
+        }
+        guard filters.has("job") else {
+            throw ControlError(status: 400, error: "near needs a job", hint: "as in ?job=7&near=2026-01-01T09:00:00Z")
+        }
+        let runs = rows.all.filter { $0.passes(filters) }.map(\.delivery.cause.runAt)
+        let run = runs.min { abs(($0 - near).milliseconds) < abs(($1 - near).milliseconds) }
+        return rows.list(
+            as: "deliveries", filters, where: { $0.passes(filters) && $0.delivery.cause.runAt == run }, \.summary)
+    }
+
+    static func find(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        .response(ControlResponse.json(try row(context).whole))
+    }
+
+    /// Sends a webhook of the log once more, and returns its new row.
+    static func sendAgain(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        let earlier: CompletedDelivery
+        do { earlier = try row(context) } catch { return error.response }
+        let world = actor.turn.world, delivery = world.again(earlier.delivery)
+        let completed = await actor.deliverNow(
+            delivery, sinkResponse: world.handToSink(delivery, wall: actor.turn.wall))
+        guard completed.id != 0 else { return ControlError.superseded.response }
+        actor.worldChanged()
+        return ControlResponse.json(.object(completed.summary))
+    }
+
+    private static func row(_ context: WorldCall) throws(ControlError) -> CompletedDelivery {
+        try context.world.deliveries.rows.row(context.parameters, kind: "delivery", path: "deliveries")
+    }
+}

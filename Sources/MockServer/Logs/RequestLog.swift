@@ -1,0 +1,48 @@
+import ContractReport
+import MockCore
+import OpenAPIContract
+import WireJSON
+
+/// What clients sent to the APIs of one world, and the control calls that read it. `ServedWorld.log` adds the rows.
+struct RequestLog: WorldObserver {
+    let rows: BoundedLog<RequestRow>
+
+    init(in budget: LogBudget) { rows = BoundedLog(in: budget) }
+
+    func didReset(in turn: WorldTurn) { rows.clear() }
+
+    static func list(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        let rows = context.world.requests.rows, filters = context.parameters
+        do throws(ControlError) { try turn.world.checkRequestFilter(filters) } catch {
+            // Requests to unknown paths are logged too, and a test may look or wait for one.
+            let isWaiting = filters.number("atLeast") ?? 0 > 0 && !filters.has("operation")
+            guard isWaiting || rows.all.contains(where: { $0.passes(filters) }) else { throw error }
+        }
+        return rows.list(as: "requests", filters, where: { $0.passes(filters) }, \.summary)
+    }
+
+    static func find(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        let row = try context.world.requests.rows.row(context.parameters, kind: "request", path: "requests")
+        return .response(ControlResponse.json(row.whole(turn.world.document.contract)))
+    }
+
+    static func archive(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
+        let writer = HARWriter(creator: "scheduler0-mock", version: mockServerVersion)
+        return .response(ControlResponse.json(writer.json(context.world.requests.rows.all.map(\.recorded))))
+    }
+
+    static func clear(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
+        context.world.requests.rows.clear()
+        return .response(ControlResponse.done)
+    }
+}
+
+extension RequestRow {
+    fileprivate func passes(_ filters: ControlValues) -> Bool {
+        if let method = filters.text("method"), call.sentMethod != method.uppercased() { return false }
+        if let path = filters.text("path"), !isAt(path) { return false }
+        if let wanted = filters.text("operation"), operation != wanted { return false }
+        if let wanted = filters.number("status"), status != Int(wanted) { return false }
+        return true
+    }
+}

@@ -1,0 +1,39 @@
+import MockCore
+import OpenAPIContract
+import WireJSON
+
+extension Recording.Action {
+    /// Nil for an input that is not recorded.
+    init?(_ input: WorldInput.Kind) {
+        switch input {
+        case .api(let request): self = .request(.api, request)
+        case .sink(let request): self = .request(.sink, request)
+        case .control(let call, let properties):
+            guard properties.isRecorded else { return nil }
+            self = .request(.control, HTTPRequest(repeating: call))
+        case .webhook(let delivery): self = .webhook(id: delivery.id, url: delivery.url, body: delivery.body)
+        case .tick: self = .tick
+        }
+    }
+}
+
+extension HTTPRequest {
+    /// The request that leads to this control call. Headers are left out: one of them is the admin token.
+    fileprivate init(repeating call: ControlCall) {
+        var path = call.operation.pathTemplate
+        var query: [(name: String, value: String)] = []
+        for (name, value) in call.parameters.json.objectValue ?? [:] {
+            let text = value.stringValue ?? value.text
+            if call.operation.pathTemplate.contains("{\(name)}") {
+                path = path.replacing("{\(name)}", with: PercentEncoding.segment(text))
+            } else {
+                query.append((name, text))
+            }
+        }
+        self.init(method: call.operation.method, path: path, query: query)
+        switch call.rawBody {
+        case .bytes(let bytes): body = bytes
+        case .file(let long): file = long
+        }
+    }
+}

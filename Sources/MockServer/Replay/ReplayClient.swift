@@ -1,0 +1,69 @@
+import MockCore
+import Synchronization
+
+/// The delivery client of a replay. It calls no outside address: a webhook waits until `Replayer` comes to its recorded
+/// outcome. As an observer it lets `Replayer` see how far the world has come.
+final class ReplayClient: DeliveryClient, WorldObserver {
+    private struct State {
+        var isReplaying: Bool
+        var webhooks: [Delivery.ID: (body: [UInt8], waiter: CheckedContinuation<Delivered, Never>)] = [:]
+        var returning = 0
+        var requestsBegun = 0
+    }
+
+    private static let notSent = Delivered(outcome: .failed(reason: "not sent: a replay calls no outside address"))
+
+    private let state: Mutex<State>
+
+    init(isReplaying: Bool) { state = Mutex(State(isReplaying: isReplaying)) }
+
+    var requestsBegun: Int { state.withLock(\.requestsBegun) }
+    /// Webhooks that wait for their recorded outcome.
+    var waitingCount: Int { state.withLock(\.webhooks.count) }
+    /// Whether a webhook has its outcome and has not reached the world with it yet.
+    var isReturning: Bool { state.withLock { $0.returning > 0 } }
+
+    func body(ofWaiting id: Delivery.ID) -> [UInt8]? { state.withLock { $0.webhooks[id]?.body } }
+
+    /// False when no such webhook waits.
+    func complete(_ id: Delivery.ID, with delivered: Delivered) -> Bool {
+        state.withLock { state in
+            guard let webhook = state.webhooks.removeValue(forKey: id) else { return false }
+            state.returning += 1
+            webhook.waiter.resume(returning: delivered)
+            return true
+        }
+    }
+
+    /// From now on webhooks fail at once, unless they are for a built-in sink.
+    func finish() {
+        state.withLock { state in
+            state.isReplaying = false
+            for webhook in state.webhooks.values { webhook.waiter.resume(returning: Self.notSent) }
+            state.webhooks = [:]
+        }
+    }
+
+    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered {
+        if let sinkResponse, !state.withLock(\.isReplaying) { return await Delivered(sinkResponse) }
+        return await withCheckedContinuation { waiter in
+            state.withLock { state in
+                guard state.isReplaying, state.webhooks[delivery.id] == nil else {
+                    return waiter.resume(returning: Self.notSent)
+                }
+                state.webhooks[delivery.id] = (delivery.body, waiter)
+            }
+        }
+    }
+
+    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+        switch input.kind {
+        case .api, .control, .sink: state.withLock { $0.requestsBegun += 1 }
+        case .webhook, .tick: break
+        }
+    }
+
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
+        state.withLock { $0.returning = max(0, $0.returning - 1) }
+    }
+}

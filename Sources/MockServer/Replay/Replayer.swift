@@ -1,0 +1,162 @@
+import CivilTime
+import MockCore
+import OpenAPIContract
+import SweepPlanner
+import Synchronization
+
+/// Repeats the steps of a recording in the default world, and compares the responses. It runs in that world's actor, so
+/// that it sees the world only between two turns.
+struct Replayer {
+    /// A repeated request, which may wait for later steps.
+    private final class PendingRequest: Sendable {
+        let response = Mutex<HTTPResponse?>(nil)
+        var isDone: Bool { response.withLock { $0 != nil } }
+    }
+
+    private let router: Router
+    private let world: ServedWorld
+    private let client: ReplayClient
+    /// By the index of their step.
+    private var requests: [Int: (pending: PendingRequest, task: Task<Void, Never>)] = [:]
+
+    /// Nil unless the server was started with a recording.
+    init?(_ router: Router) {
+        guard let world = router.worlds.find(.default), let client = world.replay else { return nil }
+        self.router = router
+        self.world = world
+        self.client = client
+    }
+
+    /// Repeats the first `count` steps; returns the first difference, or nil.
+    mutating func replay(_ recording: Recording, count: Int) async -> String? {
+        await replay(recording, count: count, world.actor)
+    }
+
+    private mutating func replay(_ recording: Recording, count: Int, _ actor: isolated WorldActor) async -> String? {
+        var events: [(order: Int, index: Int, response: Recording.Response?)] = []
+        for (index, step) in recording.steps.enumerated() {
+            events.append((step.order, index, nil))
+            if let response = step.response { events.append((response.order, index, response)) }
+        }
+        let last = recording.steps.dropFirst(count).first?.order ?? .max
+        var difference: String?
+        for event in events.sorted(by: { $0.order < $1.order }) where event.order < last && difference == nil {
+            let step = recording.steps[event.index]
+            let found: String?
+            if let response = event.response {
+                found = await complete(step, event.index, response, actor)
+            } else {
+                found = await begin(step, event.index, actor)
+            }
+            difference = found.map { "step \(event.index + 1) (\(step.action.title), at \(step.at)): \($0)" }
+        }
+        // An advance that was cut short stops at its next webhook.
+        await wait(actor) {
+            requests.values.allSatisfy(\.pending.isDone) || client.waitingCount > 0 || actor.hasWaitingRequests
+        }
+        if actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
+        world.sweep.endRun(in: actor.turn)
+        for request in requests.values { request.task.cancel() }
+        client.finish()
+        return difference
+    }
+
+    private mutating func begin(_ step: Recording.Step, _ index: Int, _ actor: isolated WorldActor) async -> String? {
+        actor.setWall(step.wall)
+        switch step.action {
+        case .tick: tick(actor)
+        case .variant(let id): world.sweep.beginRun(try? Variant(id: id, .builtIn), in: actor.turn)
+        case .webhook(let id, _, let body):
+            if !actor.turn.world.isClockFrozen { tick(actor) }
+            await wait(actor) { client.body(ofWaiting: id) != nil }
+            guard let sent = client.body(ofWaiting: id) else { return "the webhook was not sent" }
+            return BodyComparison.difference(recorded: body, replayed: sent)
+        case .request(let target, let call):
+            // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
+            await wait(actor) { actor.openDeliveryCount <= client.waitingCount }
+            let begun = client.requestsBegun, pending = PendingRequest()
+            let task = Task { [router, world] in
+                let response = await Self.repeatRequest(call, to: target, router, world)
+                pending.response.withLock { $0 = response }
+            }
+            requests[index] = (pending, task)
+            await wait(actor) { client.requestsBegun != begun || pending.isDone }
+        }
+        return nil
+    }
+
+    private mutating func complete(
+        _ step: Recording.Step, _ index: Int, _ recorded: Recording.Response, _ actor: isolated WorldActor
+    ) async -> String? {
+        switch step.action {
+        case .tick, .variant: return nil
+        case .webhook(let id, _, _):
+            actor.setWall(recorded.wall)
+            guard client.complete(id, with: Delivered(outcome: recorded.outcome, body: recorded.body)) else {
+                return "the webhook was not sent"
+            }
+            await wait(actor) { !client.isReturning }
+            return nil
+        case .request(_, let call):
+            // A long poll had ended by now.
+            if call.method == "GET" {
+                actor.setWall(recorded.wall)
+                requests[index]?.task.cancel()
+            }
+            let pending = requests[index]?.pending
+            await wait(actor) { pending?.isDone != false }
+            guard let response = pending?.response.withLock({ $0 }) else {
+                return "no response; the call waits for a webhook that was not recorded"
+            }
+            requests[index] = nil
+            if case .answered(let status) = recorded.outcome, status != response.status {
+                return "the status is \(response.status), but \(status) was recorded"
+            }
+            return BodyComparison.difference(recorded: recorded.body, replayed: response.recordedBody)
+        }
+    }
+
+    private func tick(_ actor: isolated WorldActor) {
+        actor.turn.world.tick(wall: actor.turn.wall)
+        actor.worldChanged()
+    }
+
+    private static func repeatRequest(
+        _ call: HTTPRequest, to target: Recording.Target, _ router: Router, _ world: ServedWorld
+    ) async -> HTTPResponse {
+        switch target {
+        case .api: return await router.callAPI(call, world: .default)
+        case .sink:
+            let sink = PercentEncoding.decoded(call.path.split(separator: "/").last ?? "")
+            return await world.actor.receive(call, atSink: sink).response
+        case .control:
+            do throws(ControlError) {
+                let read = try ControlDocument.builtIn.read(call)
+                return await ControlTable.dispatch(read, world: .default, of: router.worlds)
+            } catch {
+                return error.response
+            }
+        }
+    }
+
+    /// Lets the world work until the condition holds, or its clock has not moved for five seconds.
+    private func wait(_ actor: isolated WorldActor, until condition: () -> Bool) async {
+        var idle = 0, time = actor.turn.now
+        while !condition(), idle < 5_000 {
+            idle = time == actor.turn.now ? idle + 1 : 0
+            time = actor.turn.now
+            if idle < 20 { await Task.yield() } else { try? await Task.sleep(for: .milliseconds(1)) }
+        }
+    }
+}
+
+extension Recording.Action {
+    fileprivate var title: String {
+        switch self {
+        case .request(let target, let call): "\(call.method) \(target == .control ? "/__admin" : "")\(call.path)"
+        case .webhook(_, let url, _): "webhook to \(url)"
+        case .tick: "tick"
+        case .variant(let id): "variant \(id)"
+        }
+    }
+}

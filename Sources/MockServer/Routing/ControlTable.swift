@@ -1,0 +1,141 @@
+import MockCore
+import OpenAPIContract
+import WireJSON
+
+/// Every operation of the control API, by its ID in `control.json`. HTTP, `WorldHandle` and replay all dispatch here.
+enum ControlTable {
+    private static let operations: [String: ControlOperation] = [
+        // The server
+        "getHealth": .init(.server(ServerControl.health)),
+        "getControlDocument": .init(.server(ServerControl.document)),
+        "listWorlds": .init(.server(ServerControl.listWorlds)),
+        "dropWorld": .init(.server(ServerControl.dropWorld)),
+        "listenToEvents": .init(.server(ServerControl.listen)),
+
+        // Test runners
+        "beginTest": .init(.server(TestControl.begin)),
+        "getTestReport": .init(.server(TestControl.testReport)),
+        "endTest": .init(.server(TestControl.end)),
+        "startReport": .init(.server(TestControl.startReport)),
+        "getReport": .init(.server(TestControl.serverReport)),
+        "getLogin": .init(.core, isObserved: false),
+
+        // The clock
+        "getClock": .init(.core, .readsClock),
+        "setClock": .init(.core, .setsClock, loadsSeed: false),
+        "advanceClock": .init(.core, .advancesClock),
+        "endAdvance": .init(.world(WorldControl.endAdvance)),
+
+        // Jobs
+        "listAllJobs": .init(.core),
+        "makeJob": .init(.core, event: "job"),
+        "changeJob": .init(.core, event: "job"),
+        "runJob": .init(.core, .runsJob, event: "job"),
+        "explainJob": .init(.core),
+        "listSchedule": .init(.core),
+        "getTimeline": .init(.core, isRecorded: false),
+        "readSentence": .init(.core),
+
+        // Executors and sinks
+        "listLocalExecutors": .init(.core),
+        "getOutcomes": .init(.core),
+        "setOutcomes": .init(.core),
+        "forgetOutcomes": .init(.core),
+        "getSink": .init(.core),
+        "setSinkAnswers": .init(.core),
+        "forgetSink": .init(.core),
+
+        // Faults
+        "listFaults": .init(.core),
+        "listFaultCatalogue": .init(.core, isRecorded: false),
+        "setFault": .init(.core, event: "fault"),
+        "endFault": .init(.core, event: "fault"),
+        "endFaults": .init(.core, event: "fault"),
+        "getClusterState": .init(.core),
+        "setClusterState": .init(.core),
+
+        // Tasks, prompts and Flask-APScheduler's functions
+        "getTasks": .init(.core),
+        "setTaskPace": .init(.core, event: "task"),
+        "moveTask": .init(.core, event: "task"),
+        "getPrompts": .init(.core),
+        "setPrompts": .init(.core),
+        "forgetPrompts": .init(.core),
+        "listFunctionCalls": .init(.core),
+        "getFunction": .init(.core),
+        "setFunction": .init(.core),
+        "forgetFunction": .init(.core),
+
+        // Logs
+        "listRequests": .init(.turn(RequestLog.list), isRecorded: false),
+        "getRequest": .init(.turn(RequestLog.find), isRecorded: false),
+        "getRequestsAsHAR": .init(.turn(RequestLog.archive), isRecorded: false),
+        "forgetRequests": .init(.turn(RequestLog.clear)),
+        "listDeliveries": .init(.turn(DeliveryLog.list), isRecorded: false),
+        "getDelivery": .init(.turn(DeliveryLog.find), isRecorded: false),
+        "sendDelivery": .init(.world(DeliveryLog.sendAgain)),
+        "listDifferences": .init(.core, isRecorded: false),
+        "getRecording": .init(.turn(Recorder.export), isObserved: false),
+
+        // The whole world
+        "resetWorld": .init(.world(WorldControl.reset), .resets, loadsSeed: false, event: "clock"),
+        "getSettings": .init(.core),
+        "setSettings": .init(.core, loadsSeed: false, event: "clock"),
+        "getState": .init(.core, isRecorded: false),
+        "setState": .init(.world(WorldControl.loadState), .replacesState, event: "clock"),
+        "listSnapshots": .init(.core),
+        "saveSnapshot": .init(.core, event: "clock"),
+        "forgetSnapshot": .init(.core, event: "clock"),
+        "restoreSnapshot": .init(.core, event: "clock"),
+
+        // The sweep
+        "beginSweepRun": .init(.turn(SweepControl.beginRun), isObserved: false),
+        "endSweepRun": .init(.turn(SweepControl.endRun), isObserved: false),
+        "planSweep": .init(.server(SweepControl.plan)),
+        "judgeSweepVariant": .init(.server(SweepControl.judge)),
+        "summarizeSweep": .init(.server(SweepControl.summarize)),
+    ]
+
+    /// Where the table and the OpenAPI document of the control API disagree. A server starts only if nowhere.
+    static func mismatches(with document: ControlDocument) -> [String] {
+        let documented = document.contract.operations, core = ControlHandlers.operationIDs
+        var found = Set(operations.keys).subtracting(documented.map(\.id)).map { "\($0) is not in control.json" }
+        for operation in documented {
+            guard let row = operations[operation.id] else {
+                found.append("\(operation.id) is not in ControlTable")
+                continue
+            }
+            if case .core = row.handler, !core.contains(operation.id) { found.append("\(operation.id) has no handler") }
+            if row.properties.movesClock != (operation.extensions["x-moves-clock"] == true) {
+                found.append("x-moves-clock of \(operation.id) disagrees with its effect in ControlTable")
+            }
+        }
+        return found.sorted()
+    }
+
+    static func operation(of call: ControlCall) throws -> ControlOperation {
+        guard let found = operations[call.operation.id] else {
+            throw WorldError.noHandler(operation: call.operation.id)
+        }
+        return found
+    }
+
+    /// Carries out a control call. Its world is created if the operation needs one.
+    static func dispatch(
+        _ call: ControlCall, headers: Headers = [], world name: WorldName, of worlds: Worlds
+    ) async -> HTTPResponse {
+        do {
+            let operation = try operation(of: call), effect = operation.properties.effect
+            if case .server(let run) = operation.handler {
+                return try await run(ServerCall(call: call, headers: headers, name: name, worlds: worlds))
+            }
+            let world = try await worlds.open(name, awaitsSeed: effect == .setsClock)
+            // A thread that serves other connections may run only what cannot take long.
+            let isQuick = effect == .resets && worlds.loadsSeedQuickly && world.actor.lane == nil
+            if isQuick { return await operation.run(call, in: world) }
+            return await LongWork.run { await operation.run(call, in: world) }
+        } catch {
+            return .control(error: error)
+        }
+    }
+}

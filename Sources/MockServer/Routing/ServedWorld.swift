@@ -1,0 +1,82 @@
+import CivilTime
+import MockCore
+
+/// A world as the server holds it: its actor and its observers. Only this type knows which observers there are.
+final class ServedWorld: Sendable {
+    let actor: WorldActor
+    let requests: RequestLog
+    let deliveries: DeliveryLog
+    let reports: WorldReports
+    let events: WorldEvents
+    let recorder: Recorder
+    let sweep: SweepObserver
+    /// Of the default world, in a server that was started with a recording.
+    let replay: ReplayClient?
+
+    /// - Parameter awaitsSeed: The world loads its seed after the settings and the clock that a test sets next.
+    init(name: WorldName, options: WorldOptions, awaitsSeed: Bool, _ recipe: Worlds.Recipe) throws {
+        let instruments = recipe.instruments
+        let replayed = name == .default ? instruments.replay : nil
+        let path = name == .default ? recipe.databasePath : nil, began = replayed?.began ?? recipe.clock.now
+        var chosen = replayed?.options ?? options
+        chosen.backupDirectory = options.backupDirectory
+        let world =
+            try replayed?.awaitsSeed ?? awaitsSeed
+            ? World(awaitingSeed: chosen, sharing: recipe.seededStore, document: recipe.document, wall: began)
+            : World(options: chosen, databasePath: path, document: recipe.document, wall: began)
+
+        requests = RequestLog(in: recipe.logBudget)
+        deliveries = DeliveryLog(in: recipe.logBudget)
+        reports = WorldReports(of: name, server: recipe.statistics.liveReport)
+        events = WorldEvents(clock: recipe.clock)
+        recorder = Recorder(
+            world, name: name.text, isStored: path != nil, wall: began, budget: recipe.logBudget,
+            archive: instruments.archive)
+        sweep = SweepObserver(of: name, session: instruments.sweep, recorder: recorder, clock: recipe.clock)
+        replay = replayed.map { _ in ReplayClient(isReplaying: true) }
+        let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
+
+        // The sweep comes first: what it does to the world before a call has to be recorded before that call.
+        var observers: [any WorldObserver] = [sweep, recorder, requests, deliveries, reports, events, log]
+        var client = recipe.deliveryClient
+        if instruments.replay != nil { client = replay ?? ReplayClient(isReplaying: false) }
+        if let replay { observers.append(replay) }
+        actor = WorldActor(
+            world, wall: began, clock: recipe.clock, followsClock: instruments.replay == nil, client: client,
+            interceptor: sweep, observers: observers)
+    }
+
+    /// Reports and logs a request whose response is ready. This rarely needs a turn of the actor.
+    func log(_ row: RequestRow) async {
+        reports.add(row)
+        let (id, isAwaited) = requests.rows.append(row)
+        events.didLog(row, id: id)
+        guard isAwaited || !row.differences.isEmpty else { return }
+        await Self.didLog(row.differences, id: id, in: actor)
+    }
+
+    private static func didLog(_ differences: [Difference], id: Int64, in actor: isolated WorldActor) {
+        actor.turn.world.note(request: id, of: differences)
+        actor.wakeWaitingRequests()
+    }
+
+    /// Runs `body` in a turn of the actor.
+    func withTurn<Value: Sendable>(_ body: @Sendable (WorldTurn) throws -> Value) async rethrows -> Value {
+        try await Self.run(body, in: actor)
+    }
+
+    private static func run<Value: Sendable>(
+        _ body: @Sendable (WorldTurn) throws -> Value, in actor: isolated WorldActor
+    ) rethrows -> Value {
+        actor.readClock()
+        return try body(actor.turn)
+    }
+}
+
+/// What a command attaches to the worlds of its server.
+package struct Instruments: Sendable {
+    package var sweep: SweepSession?
+    package var archive: RecordingArchive?
+    /// The default world is rebuilt from it, and no world sends webhooks.
+    package var replay: Recording?
+}

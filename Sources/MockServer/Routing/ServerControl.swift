@@ -1,0 +1,39 @@
+import MockCore
+import WireJSON
+
+/// The control calls about the server itself: its health, its worlds and their event streams.
+enum ServerControl {
+    static func health(_ context: ServerCall) -> HTTPResponse {
+        ControlResponse.json([
+            "status": "ok", "version": .string(mockServerVersion),
+            "uptimeSeconds": .int(context.worlds.clock.uptime.components.seconds),
+        ])
+    }
+
+    static func document(_ context: ServerCall) throws -> HTTPResponse {
+        let text = String(decoding: try ControlDocument.builtIn.bytes, as: UTF8.self)
+        return HTTPResponse(status: 200, headers: [("Content-Type", "application/json")], body: .text(text))
+    }
+
+    static func listWorlds(_ context: ServerCall) -> HTTPResponse {
+        let worlds = context.worlds.names.map { ["name": .string($0.text), "basePath": .string($0.basePath)] as JSON }
+        return ControlResponse.json(["worlds": .array(worlds)])
+    }
+
+    static func dropWorld(_ context: ServerCall) async -> HTTPResponse {
+        let text = context.call.parameters.text("name") ?? "", name = WorldName(text)
+        if name == .default { return AdminProblem.defaultWorld.response }
+        guard let name else { return AdminProblem.badWorldName(text).response }
+        guard await context.worlds.drop(name) else { return AdminProblem.unknownWorld(text).response }
+        return ControlResponse.done
+    }
+
+    /// A browser that reconnects says in a header where it left off.
+    static func listen(_ context: ServerCall) async throws -> HTTPResponse {
+        let since = context.call.parameters.number("since") ?? context.headers["Last-Event-ID"].flatMap { Int64($0) }
+        let world = try await context.worlds.open(context.name)
+        var response = await world.withTurn { world.events.listen(since: since, in: $0) }.response
+        response.notes.isBeyondTheDocument = true
+        return response
+    }
+}

@@ -1,0 +1,40 @@
+import MockCore
+import OpenAPIContract
+
+/// Control calls that go to the core, and those that need more than one turn of the world's actor.
+enum WorldControl {
+    static func runInCore(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        let call = context.call, properties = context.properties
+        let handler: @Sendable (WorldTurn) -> HandlerResult = { turn in
+            turn.world.control(call, loadsSeed: properties.loadsSeed, wall: turn.wall)
+        }
+        guard properties.movesClock else { return await actor.resolve(writes: call.operation.method != "GET", handler) }
+        // Set forward, the clock has passed runs: their webhooks complete before the response, as after an advance.
+        return await actor.moveClock(thenAwaitingDeliveries: properties.effect == .setsClock, handler)
+    }
+
+    static func endAdvance(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        await actor.endAdvance() ?? AdminProblem.noAdvance.response
+    }
+
+    static func reset(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        while actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
+        return await runInCore(context, actor)
+    }
+
+    /// The document is read beside the world, which is served meanwhile.
+    static func loadState(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        let world = actor.turn.world, generation = world.generation
+        defer { actor.worldChanged() }
+        do throws(ControlError) {
+            let overrides = context.parameters.text("settings")
+            let load = try world.load(context.call.rawBody, overrides: overrides, wall: actor.turn.wall)
+            let state = try await LongWork.run { Result { () throws(ControlError) in try load.read() } }.get()
+            guard world.generation == generation else { throw ControlError.superseded }
+            return try world.take(state, wall: actor.turn.wall)
+        } catch {
+            if error.status == 500 { world.failures.append(error.error) }
+            return error.response
+        }
+    }
+}

@@ -1,0 +1,292 @@
+import CivilTime
+import MockCore
+import Synchronization
+
+/// One world and its turn-taking: calls are served one after the other, and other worlds run beside it.
+///
+/// The core decides. This actor gives it the time, waits where the core says to wait, sends its webhooks and wakes it
+/// when something falls due. Everything else is an observer.
+actor WorldActor {
+    private let world: World
+    private let clock: WallClock
+    /// Without it the time moves only through ``setWall(_:)``, and no alarm rings.
+    private let followsClock: Bool
+    private let client: any DeliveryClient
+    private let interceptor: (any DeliveryInterceptor)?
+    private let observers: [any WorldObserver]
+
+    private var wall: Instant
+    private let polls = LongPolls()
+    private let moves: ClockMoves
+    private var deliveries = DeliveryQueue()
+    private var alarm = Alarm()
+    private var lastInputID = 0
+    private var lastDeliveryID: Int64 = 0
+    private let chosenLane = Mutex<LongWork?>(nil)
+
+    init(
+        _ world: sending World, wall: Instant, clock: WallClock, followsClock: Bool, client: any DeliveryClient,
+        interceptor: (any DeliveryInterceptor)?, observers: [any WorldObserver]
+    ) {
+        self.world = world
+        moves = ClockMoves(of: world)
+        self.wall = wall
+        self.clock = clock
+        self.followsClock = followsClock
+        self.client = client
+        self.interceptor = interceptor
+        self.observers = observers
+    }
+
+    /// After changing the world through this, call ``worldChanged()``.
+    var turn: WorldTurn { WorldTurn(world: world, wall: wall) }
+    var hasWaitingRequests: Bool { polls.hasWaiters }
+    var openDeliveryCount: Int { deliveries.openCount }
+    /// The thread for its requests once the world is so large that one may take long; nil: where they came in.
+    nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
+    private var isStopped: Bool { moves.stopResponse != nil }
+
+    // MARK: Requests
+
+    /// Handles a request to a mocked API.
+    func handle(_ request: HTTPRequest) async -> HTTPResponse {
+        let input = begin(.api(request))
+        let response = await resolve(writes: request.method != "GET") {
+            $0.world.handle(request, wall: $0.wall)
+        } afterTimeout: {
+            world.giveUp(request, after: $0, wall: wall)
+        }
+        return finish(input, response)
+    }
+
+    /// Runs the handler of a control call between the observers' hooks.
+    func control(
+        _ call: ControlCall, _ properties: ControlProperties,
+        by handler: @Sendable (isolated WorldActor) async -> HTTPResponse
+    ) async -> HTTPResponse {
+        readClock()
+        guard properties.isObserved else { return await handler(self) }
+        let input = begin(.control(call, properties))
+        let response = finish(input, await handler(self))
+        if properties.effect == .resets, response.status < 400 { for each in observers { each.didReset(in: turn) } }
+        return response
+    }
+
+    /// Takes in a request to a built-in sink.
+    func receive(_ request: HTTPRequest, atSink sink: String) -> SinkResponse {
+        let input = begin(.sink(request))
+        let received = world.receive(sink: sink, call: request, wall: wall)
+        _ = finish(input, received.response)
+        worldChanged()
+        return received
+    }
+
+    /// Calls `handler` and does what its result asks for, until there is a response.
+    func resolve(
+        writes: Bool, _ handler: (WorldTurn) -> HandlerResult, afterTimeout: (Wait) -> HTTPResponse = { $0.meanwhile }
+    ) async -> HTTPResponse {
+        func attempt() -> HandlerResult {
+            defer { if writes { worldChanged() } else { worldRead() } }
+            return handler(turn)
+        }
+        var result = attempt()
+        if case .wait(let wait) = result {
+            let generation = world.generation
+            result = await polls.wait(wait, clock: clock) { isOver in
+                readClock()
+                // A write that waited for a locked database is not retried in a world that has been replaced.
+                if wait.retry != nil, world.generation != generation { return .wait(wait) }
+                let retried = attempt()
+                if case .wait = retried, !isOver { return nil }
+                return retried
+            }
+        }
+        switch result {
+        case .response(let response): return response
+        case .wait(let wait): return afterTimeout(wait)
+        case .webhook(let webhook): return await complete(webhook)
+        // Begun out of turn, which no call does: see `moveClock`.
+        case .advance: return world.endAdvance()
+        }
+    }
+
+    private func begin(_ kind: WorldInput.Kind) -> WorldInput {
+        if case .webhook = kind {} else { readClock() }
+        lastInputID += 1
+        let input = WorldInput(id: lastInputID, kind: kind)
+        for each in observers { each.willHandle(input, in: turn) }
+        return input
+    }
+
+    private func finish(_ input: WorldInput, _ response: consuming HTTPResponse) -> HTTPResponse {
+        for each in observers { each.didHandle(input, &response, in: turn) }
+        return response
+    }
+
+    // MARK: Time
+
+    /// Runs a handler that moves the clock, or needs it to stand. The task is apart from the threads of connections.
+    func moveClock(
+        thenAwaitingDeliveries: Bool, _ handler: @escaping @Sendable (WorldTurn) -> HandlerResult
+    ) async -> HTTPResponse {
+        let ticket = moves.newTicket(), generation = world.generation
+        let move: @Sendable () async -> HTTPResponse = {
+            await self.move(ticket, generation, thenAwaitingDeliveries, handler)
+        }
+        // Whoever sets up a test has chosen a thread that suits its seed.
+        let staysHere = world.awaitsSeed
+        return await withTaskCancellationHandler {
+            staysHere ? await move() : await Task(executorPreference: LongWork.threads) { await move() }.value
+        } onCancel: {
+            Task { await self.end(ticket) }
+        }
+    }
+
+    private func move(
+        _ ticket: ClockMoves.Ticket, _ generation: Int, _ awaitsDeliveries: Bool,
+        _ handler: (WorldTurn) -> HandlerResult
+    ) async -> HTTPResponse {
+        await moves.begin(ticket)
+        var response = moves.stopResponse ?? ControlError.superseded.response
+        defer { moves.finish(ticket, with: response) }
+        guard !isStopped, world.generation == generation else { return response }
+        let result = handler(turn)
+        if case .advance = result {
+            response = await moves.advance(ticket) { worldChanged() }
+        } else {
+            response = await resolve(writes: true) { _ in result }
+        }
+        if awaitsDeliveries, response.status < 400 {
+            await moves.awaitDeliveries(ticket)
+            response = ControlResponse.json(world.clockOverview)
+        }
+        return response
+    }
+
+    private func end(_ ticket: ClockMoves.Ticket) { moves.end(ticket) }
+
+    /// Ends the move of the clock that is under way, and returns its response.
+    func endAdvance() async -> HTTPResponse? { await moves.endCurrent() }
+
+    /// The wall clock as the core sees it never goes back.
+    func setWall(_ instant: Instant) { wall = max(wall, instant) }
+
+    func readClock() { if followsClock { setWall(clock.now) } }
+
+    private func setAlarm(atLeast shortest: Span) {
+        alarm.set(to: world.nextWakeUp, now: clock.now, atLeast: shortest) { await self.ring() }
+    }
+
+    private func ring() {
+        guard !Task.isCancelled else { return }
+        // A long sleep is slept in parts.
+        if let due = world.nextWakeUp, due > clock.now { return setAlarm(atLeast: Alarm.shortestRepeat) }
+        _ = begin(.tick)
+        world.tick(wall: wall)
+        setAlarm(atLeast: Alarm.shortestRepeat)
+        worldChanged()
+    }
+
+    // MARK: Webhooks
+
+    /// Sends a webhook that a response waits for, and reports it unless the world was replaced meanwhile (ID 0).
+    func deliverNow(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> CompletedDelivery {
+        let generation = world.generation, start = clock.uptime
+        let delivered = await deliver(delivery, sinkResponse: sinkResponse)
+        guard world.generation != generation else { return report(delivery, delivered, since: start) }
+        return CompletedDelivery(id: 0, delivery: delivery, delivered: delivered, took: clock.uptime - start)
+    }
+
+    /// One exchange with a receiver, past the interceptor.
+    func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
+        // Under a frozen clock nothing about a sink depends on the outside.
+        if let sinkResponse, !sinkResponse.takesRealTime { return await Delivered(sinkResponse) }
+        let input = begin(.webhook(delivery))
+        let delivered = await client.deliver(delivery, sinkResponse: sinkResponse)
+        readClock()
+        for each in observers { each.didSend(input, delivered, in: turn) }
+        return delivered
+    }
+
+    /// Numbers a delivery that has ended, and passes it to the observers.
+    @discardableResult
+    func report(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) -> CompletedDelivery {
+        lastDeliveryID += 1
+        let completed = CompletedDelivery(
+            id: lastDeliveryID, delivery: delivery, delivered: delivered, took: clock.uptime - start)
+        for each in observers { each.didComplete(completed, in: turn) }
+        return completed
+    }
+
+    private func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered {
+        if let interceptor, sinkResponse == nil { return await interceptor.deliver(delivery, through: self) }
+        return await send(delivery, sinkResponse: sinkResponse)
+    }
+
+    private func complete(_ webhook: PendingWebhook) async -> HTTPResponse {
+        let completed = await deliverNow(webhook.delivery)
+        defer { worldChanged() }
+        return world.finish(webhook, WebhookResult(completed), wall: wall)
+    }
+
+    /// Starts what the world has launched, as far as the limits allow. Each outcome goes back as soon as it is in, so a
+    /// slow receiver does not hold up the others. (With a frozen clock the world itself puts them in order.)
+    private func startDeliveries() {
+        if deliveries.generation != world.generation {
+            deliveries.generation = world.generation
+            deliveries.drop { !world.awaits($0) }
+        }
+        deliveries.append(world.takeDeliveries())
+        while !isStopped, let delivery = deliveries.popStartable() {
+            let start = clock.uptime, sinkResponse = world.handToSink(delivery, wall: wall)
+            let task = Task { settle(delivery, await deliver(delivery, sinkResponse: sinkResponse), since: start) }
+            deliveries.started(delivery, task)
+        }
+    }
+
+    private func settle(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) {
+        deliveries.deliveryCompleted(delivery)
+        // What was cancelled has no outcome: a database remembers it, and the next start delivers it again.
+        guard !isStopped else { return }
+        // A reset has forgotten the job, and the log is that of the new world.
+        guard world.awaits(delivery.id) else { return startDeliveries() }
+        report(delivery, delivered, since: start)
+        world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: wall)
+        worldChanged()
+    }
+
+    // MARK: After a call
+
+    /// To be called after whatever may have changed the world, and at its start for work left from before a restart.
+    func worldChanged() {
+        polls.worldChanged()
+        moves.worldChanged()
+        worldRead()
+    }
+
+    /// To be called after every call: time may have moved even where nothing was asked to change.
+    private func worldRead() {
+        startDeliveries()
+        if followsClock, !isStopped, world.nextWakeUp != alarm.due {
+            setAlarm(atLeast: .zero)
+            // A call may have run what the old alarm stood for, and whoever waits for that has to hear of it.
+            polls.worldChanged()
+        }
+        let differences = world.takeDifferences()
+        if !differences.isEmpty { for each in observers { each.didMeet(differences) } }
+        for each in observers { each.didChange(in: turn) }
+        if world.isLarge != (lane != nil) { chosenLane.withLock { $0 = world.isLarge ? .nextLane() : nil } }
+    }
+
+    /// Lets waiting requests try again, after a change outside the world.
+    func wakeWaitingRequests() { polls.worldChanged() }
+
+    /// Ends what waits: long polls return at once, moves of the clock get `response`, and deliveries are cancelled.
+    func stop(with response: HTTPResponse, isDeleted: Bool) {
+        for each in observers { each.willStop(isDeleted: isDeleted, in: turn) }
+        moves.stop(with: response)
+        polls.stop()
+        alarm.cancel()
+        deliveries.cancel()
+    }
+}

@@ -1,0 +1,66 @@
+import CivilTime
+import MockCore
+
+/// Hears what happens in one world. Each method is called synchronously, in a turn of the world's actor.
+protocol WorldObserver: Sendable {
+    func willHandle(_ input: WorldInput, in turn: WorldTurn)
+    /// A request has its response. An observer that needs the bytes encodes it, so that this is done only once.
+    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn)
+    /// A webhook's receiver has responded or failed. The world does not know yet.
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn)
+    /// A delivery has ended, and its outcome still matters to the world.
+    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn)
+    func didMeet(_ differences: [Differences.Entry])
+    /// Called after everything that may have changed the world or moved its clock.
+    func didChange(in turn: WorldTurn)
+    func didReset(in turn: WorldTurn)
+    func willStop(isDeleted: Bool, in turn: WorldTurn)
+}
+
+extension WorldObserver {
+    func willHandle(_ input: WorldInput, in turn: WorldTurn) {}
+    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {}
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {}
+    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {}
+    func didMeet(_ differences: [Differences.Entry]) {}
+    func didChange(in turn: WorldTurn) {}
+    func didReset(in turn: WorldTurn) {}
+    func willStop(isDeleted: Bool, in turn: WorldTurn) {}
+}
+
+/// Access to a world during one turn of its actor. It is not `Sendable`, so it cannot leave the actor.
+struct WorldTurn {
+    let world: World
+    /// The one reading of the wall clock that the core sees for this event.
+    let wall: Instant
+
+    /// What the world's clock shows.
+    var now: Instant { world.now(wall: wall) }
+}
+
+/// Something that a world takes from outside.
+struct WorldInput: Sendable {
+    enum Kind: Sendable {
+        case api(HTTPRequest)
+        case control(ControlCall, ControlProperties)
+        /// A request to a built-in sink.
+        case sink(HTTPRequest)
+        /// A webhook leaves; its outcome will come from outside.
+        case webhook(Delivery)
+        /// A running clock reached something that was due.
+        case tick
+    }
+
+    /// Unique in its world: inputs overlap, and this pairs the end of one with its beginning.
+    let id: Int
+    let kind: Kind
+}
+
+/// A webhook that was sent, and how that went.
+struct CompletedDelivery: Sendable {
+    /// Its number in the delivery log.
+    var id: Int64
+    let delivery: Delivery
+    let delivered: Delivered
+    let took: Duration
+}
