@@ -105,7 +105,7 @@ extension HandlerResult {
         switch self {
         case .response(let response): response
         case .wait(let wait): wait.meanwhile
-        case .call, .advance: nil
+        case .webhook, .advance: nil
         }
     }
 }
