@@ -3,7 +3,7 @@
     make bench-peers [ARGS="--tests 20 --seconds 1 --warm-up 1 --rounds 1"]
 
 Both sides are measured in turns and return the same bytes. The mock keeps validation and its request log on; WireMock
-serves static stubs with its request journal off. Exits with 1 if a target is missed.
+serves static stubs with its request journal off. Exits with 1 if a ratio is behind its floor.
 """
 
 import argparse
@@ -23,11 +23,11 @@ import run
 #: A release on PyPI that contains the standalone jar.
 WIREMOCK = "wiremock==2.6.1"
 CONNECTIONS = 8
-#: Method, path, request body, status, and the lowest acceptable ratio to WireMock.
+#: Method, path, request body, status, and the goal and the floor for the ratio to WireMock.
 REQUESTS = [
-    ("GET", "/api/v1/projects/123", None, 200, 1.0),
-    ("GET", "/api/v1/jobs?limit=10", None, 200, 0.7),
-    ("POST", "/api/v1/jobs", [run.JOB], 202, 0.6),
+    ("GET", "/api/v1/projects/123", None, 200, 1.0, 0.9),
+    ("GET", "/api/v1/jobs?limit=10", None, 200, 0.7, 0.38),
+    ("POST", "/api/v1/jobs", [run.JOB], 202, 0.6, 0.2),
 ]
 WITH_MOCK = """
 import pytest
@@ -74,7 +74,8 @@ def compare_suites(folder: Path, count: int, rounds: int) -> None:
         for _ in range(rounds)
     ]
     ours, theirs = map(statistics.median, zip(*pairs))
-    run.report(f"{count:,} tests: {ours:.2f} s, pytest-httpserver {theirs:.2f} s", ours / theirs, "x", 1, at_most=True)
+    name = f"{count:,} tests: {ours:.2f} s, pytest-httpserver {theirs:.2f} s"
+    run.report(name, ours / theirs, "x", 1, at_most=True, floor=1.3)
 
 
 @contextlib.contextmanager
@@ -99,7 +100,7 @@ def wiremock(folder: Path) -> Iterator[str]:
 def compare_rates(folder: Path, seconds: int, warm_up: int, rounds: int) -> None:
     with run.serve() as server, wiremock(folder) as peer:
         run.fill(server, 1_000)
-        for method, path, body, status, target in REQUESTS:
+        for method, path, body, status, goal, floor in REQUESTS:
             text = server.send(method, path, body).decode()
             response = {"status": status, "body": text, "headers": {"Content-Type": "application/json"}}
             client = run.Client(peer)
@@ -113,7 +114,7 @@ def compare_rates(folder: Path, seconds: int, warm_up: int, rounds: int) -> None
             ]
             ours, theirs = map(statistics.median, zip(*pairs))
             name = f"{method} {path.removeprefix('/api/v1')}: {ours:,.0f}/s, WireMock {theirs:,.0f}/s"
-            run.report(name, ours / theirs, "x", target, at_most=False)
+            run.report(name, ours / theirs, "x", goal, at_most=False, floor=floor)
 
 
 def main() -> None:

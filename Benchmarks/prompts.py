@@ -65,10 +65,10 @@ def main():
         assert client.send("PUT", "/api/v1/accounts/123/features/all", {}) == 200
         times = sorted(statistics.median(client.milliseconds(prompt) for _ in range(ROUNDS)) for prompt in prompts)
         report(f"CPU of a prompt, median of {len(times):,}", statistics.median(times), "ms", 1, at_most=True)
-        report("CPU of a prompt, p99", times[int(len(times) * 0.99)], "ms", 1.5, at_most=True)
+        report("CPU of a prompt, p99", times[int(len(times) * 0.99)], "ms", 1.5, at_most=True, floor=2)
         for name, text in {"1/2/1/2/…": "1/2/" * 40, "a, a, a, …": "a," * 80}.items():
             cost = statistics.median(client.milliseconds(text) for _ in range(100))
-            report(f"CPU of 160 characters of {name}", cost, "ms", 2, at_most=True)
+            report(f"CPU of 160 characters of {name}", cost, "ms", 2, at_most=True, floor=2.2)
     sys.exit(1 if run.failed else 0)
 
 

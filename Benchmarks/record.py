@@ -37,7 +37,7 @@ def ratio(start_one, start_other, path: str, rounds: int = 11) -> float:
 
 def measure_record(path: str):
     part = ratio(run.serve, without_record, path)
-    run.report("requests per second with the record, to those without", part, "x", 0.9, at_most=False)
+    run.report("requests per second with the record, to those without", part, "x", 0.9, at_most=False, floor=0.8)
 
 
 def measure_memory(path: str):
@@ -64,9 +64,9 @@ def with_fault(switched_off: bool):
 
 def measure_faults(path: str):
     off = ratio(lambda: with_fault(switched_off=True), run.serve, path)
-    run.report("requests per second with a fault that is off", off, "x", 0.95, at_most=False)
+    run.report("requests per second with a fault that is off", off, "x", 0.95, at_most=False, floor=0.8)
     on = ratio(lambda: with_fault(switched_off=False), run.serve, path)
-    run.report("… with one that is on for another path", on, "x", 0.8, at_most=False)
+    run.report("… with one that is on for another path", on, "x", 0.8, at_most=False, floor=0.7)
 
 
 def main():

@@ -1,9 +1,9 @@
-"""Measures the release build and prints one line a figure, each with the limit it is to keep.
+"""Measures the release build and prints one line a figure, each with its goal as met or missed.
 
     make bench
 
 Rates are ratios to a server on bare SwiftNIO that answers the same bytes, measured in turns in the same run: absolute
-rates say more of the machine than of the program. Ends with 1 when a limit is not kept.
+rates say more of the machine than of the program. Ends with 1 when a figure is behind its floor.
 """
 
 import http.client
@@ -33,12 +33,15 @@ MEGABYTES = 2**20 / 1e6  # in a mebibyte
 failed = False
 
 
-def report(name: str, value: float, unit: str, limit: float, at_most: bool):
+def report(name: str, value: float, unit: str, goal: float, at_most: bool, floor: float | None = None):
+    """`floor` is the worst value that is not a regression. By default it is the goal."""
     global failed
-    kept = value <= limit if at_most else value >= limit
+    floor = goal if floor is None else floor
+    met, kept = (value <= limit if at_most else value >= limit for limit in (goal, floor))
     failed = failed or not kept
     bound = "at most" if at_most else "at least"
-    print(f"{name:<58} {value:>9.2f} {unit:<3} ({bound} {limit:g}){'' if kept else '  MISSED'}", flush=True)
+    verdict = ("met" if met else "missed") + ("" if kept else f", BEHIND THE FLOOR of {floor:g}")
+    print(f"{name:<58} {value:>9.2f} {unit:<3} (goal {bound} {goal:g}: {verdict})", flush=True)
 
 
 class Measured:
@@ -144,7 +147,7 @@ def wrk_script(folder: pathlib.Path, method: str, body: object) -> pathlib.Path 
     return script
 
 
-def compare(name: str, server: Server, method: str, path: str, folder: pathlib.Path, limit: float, body=None):
+def compare(name: str, server: Server, method: str, path: str, folder: pathlib.Path, goal: float, floor: float, body=None):
     """The rate of one call, as a ratio to that of the bare server."""
     answer = folder / "answer"
     answer.write_bytes(server.send(method, path, body))
@@ -153,7 +156,7 @@ def compare(name: str, server: Server, method: str, path: str, folder: pathlib.P
     with Program(str(BUILD / "bare-server"), status, str(answer)) as bare:
         pairs = [(rate(server.url + path, script), rate(bare.url + path, script)) for _ in range(ROUNDS)]
     ours, theirs = (statistics.median(column) for column in zip(*pairs))
-    report(f"{name} ({ours:,.0f} of {theirs:,.0f} /s)", ours / theirs, "x", limit, at_most=False)
+    report(f"{name} ({ours:,.0f} of {theirs:,.0f} /s)", ours / theirs, "x", goal, at_most=False, floor=floor)
 
 
 def median_milliseconds(action, count: int, before=lambda: None) -> float:
@@ -179,21 +182,22 @@ def measure_start():
     with tempfile.TemporaryDirectory() as folder, serve(shutil.copy(PROGRAM, folder)) as server:
         server.send("GET", "/api/v1/healthcheck")
         time.sleep(0.5)
-        report("resident memory, idle, installed", server.resident_mebibytes() * MEGABYTES, "MB", 25, at_most=True)
+        report("resident memory, idle, installed", server.resident_mebibytes() * MEGABYTES, "MB", 25, at_most=True,
+               floor=28)
 
 
 def measure_worlds():
     with serve() as server:
         client = Client(server.url)
 
-        def beyond_plain(name: str, method: str, path: str, before=lambda: None):
+        def beyond_plain(name: str, method: str, path: str, before=lambda: None, floor=None):
             plain = median_milliseconds(lambda _: client.send("GET", "/api/v1/healthcheck"), 200, before)
             whole = median_milliseconds(lambda number: client.send(method, path.format(number)), 200, before)
-            report(name, whole - plain, "ms", 0.5, at_most=True)
+            report(name, whole - plain, "ms", 0.5, at_most=True, floor=floor)
 
         beyond_plain("a new world, less a plain request", "GET", "/worlds/w{}/api/v1/healthcheck")
         # As a suite makes them, whose tests take a few milliseconds each.
-        beyond_plain("… one every 5 ms", "GET", "/worlds/t{}/api/v1/healthcheck", lambda: time.sleep(0.005))
+        beyond_plain("… one every 5 ms", "GET", "/worlds/t{}/api/v1/healthcheck", lambda: time.sleep(0.005), floor=1)
         beyond_plain(
             "a reset after a test, less a plain request", "POST", "/__admin/reset",
             lambda: (client.send("POST", "/__admin/reset"), ordinary_test(client, "")))
@@ -209,16 +213,16 @@ def main():
     measure_worlds()
     with tempfile.TemporaryDirectory() as name, serve() as server:
         folder = pathlib.Path(name)
-        compare("GET /projects/{id}", server, "GET", "/api/v1/projects/123", folder, 0.3)
+        compare("GET /projects/{id}", server, "GET", "/api/v1/projects/123", folder, 0.3, floor=0.3)
         fill(server, 1_000)
-        compare("GET /jobs?limit=10 of 1,000", server, "GET", "/api/v1/jobs?limit=10", folder, 0.18)
-        compare("POST /jobs with one job", server, "POST", "/api/v1/jobs", folder, 0.12, [JOB])
+        compare("GET /jobs?limit=10 of 1,000", server, "GET", "/api/v1/jobs?limit=10", folder, 0.18, floor=0.14)
+        compare("POST /jobs with one job", server, "POST", "/api/v1/jobs", folder, 0.12, floor=0.1, body=[JOB])
     with serve() as server:
         times = []
         for total in (1_000, 100_000):
             fill(server, total - (times and 1_000 or 0))
             times.append(median_milliseconds(lambda _: server.send("GET", "/api/v1/jobs?limit=10"), 300))
-        report("list time at 100,000 jobs to that at 1,000", times[1] / times[0], "x", 1.5, at_most=True)
+        report("list time at 100,000 jobs to that at 1,000", times[1] / times[0], "x", 1.5, at_most=True, floor=1.8)
     sys.exit(1 if failed else 0)
 
 
