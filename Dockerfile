@@ -7,7 +7,7 @@ WORKDIR /source
 COPY . .
 RUN make notices && mkdir /data
 
-# The program needs nothing of a system but its kernel; certificates are for webhooks over https.
+# The program needs only a kernel and /proc, which Docker mounts. The certificates are for HTTPS webhooks.
 FROM scratch
 COPY --from=build /etc/ssl/certs/ca-certificates.crt /etc/ssl/certs/
 COPY --from=build /source/.build/release/scheduler0-mock /usr/local/bin/
@@ -18,7 +18,9 @@ USER 65534:65534
 WORKDIR /data
 # Long state documents pass through a file.
 ENV TMPDIR=/data
+# Not in CMD, which the arguments of `docker run` replace.
+ENV SCHEDULER0_MOCK_HOST=0.0.0.0
 EXPOSE 7070
 HEALTHCHECK --interval=10s --timeout=6s --start-period=2s CMD ["scheduler0-mock", "healthcheck"]
 ENTRYPOINT ["scheduler0-mock"]
-CMD ["serve", "--host", "0.0.0.0"]
+CMD ["serve"]

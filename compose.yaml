@@ -3,9 +3,9 @@ services:
   scheduler0:
     build: .
     # With --database the jobs are still there after a restart.
-    command: [serve, --host, 0.0.0.0, --database, /data/scheduler0.db]
+    command: [serve, --database, /data/scheduler0.db]
     volumes: [scheduler0:/data]
-    # For you: the page, and the control API under /__admin.
+    # For you: the web UI, and the control API under /__admin.
     ports: ["127.0.0.1:7070:7070"]
 
   # Put your own app here. Webhooks reach it by its name: http://app:8000/…
