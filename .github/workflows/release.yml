@@ -1,6 +1,6 @@
 # Push a tag such as v0.1.0: the tests run, and the wheels for Linux (x86-64, ARM) and the image are built, tested and
 # attached to a release. The tag must be the version in Sources/MockServer/Version.swift. The macOS wheel is added
-# afterwards if it builds; it never holds up the release.
+# afterwards, so a failure there is reported but does not hold up the release.
 #
 # To publish them as well, set variables of the repository: PUBLISH_WHEELS=true (with this workflow as trusted publisher on
 # the package index), and IMAGE, the image's name with its registry (with the secrets IMAGE_USER and IMAGE_TOKEN).
@@ -13,15 +13,7 @@ permissions:
 
 jobs:
   test:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    container: swift:6.3-bookworm
-    steps:
-      - uses: actions/checkout@v4
-      - run: apt-get -qq update && apt-get -qq install --yes make python3-venv
-      - uses: actions/setup-node@v4
-        with: { node-version: "20" }
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE" && bash .ci/run
+    uses: ./.github/workflows/ci.yml
 
   linux:
     strategy:
@@ -40,7 +32,6 @@ jobs:
 
   macos:
     needs: release
-    continue-on-error: true
     runs-on: macos-26
     timeout-minutes: 60
     permissions: { contents: write }
@@ -60,8 +51,9 @@ jobs:
       - uses: actions/checkout@v4
       - run: docker build --tag scheduler0-mock .
       - run: |
-          docker run --detach --name mock scheduler0-mock
+          docker run --detach --name mock --publish 127.0.0.1:7070:7070 scheduler0-mock serve --profile server
           timeout 30 sh -c 'until docker exec mock scheduler0-mock healthcheck; do sleep 1; done'
+          curl --fail http://127.0.0.1:7070/api/v1/healthcheck
           docker save scheduler0-mock | gzip >scheduler0-mock-image.tar.gz
       - uses: actions/upload-artifact@v4
         with: { name: image, path: scheduler0-mock-image.tar.gz }

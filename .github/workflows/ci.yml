@@ -1,0 +1,37 @@
+name: CI
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_call:
+permissions:
+  contents: read
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      image: swift:6.3-bookworm
+      # Tests check that processes have ended, so orphans must be reaped.
+      options: --init
+    steps:
+      - uses: actions/checkout@v4
+      - run: apt-get -qq update && apt-get -qq install --yes make python3-venv zstd
+      - uses: actions/setup-node@v4
+        with: { node-version: "20" }
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - name: Resolve the dependencies
+        id: versions
+        run: |
+          swift package --scratch-path "$RUNNER_TEMP/resolve" resolve
+          echo "key=$({ swift --version 2>&1; cat Package.resolved Makefile; } | sha256sum | cut -c-32)" >>"$GITHUB_OUTPUT"
+      # The dependencies' sources and objects. Our own modules are compiled again, because a checkout is newer.
+      - uses: actions/cache@v4
+        with:
+          path: .build
+          key: build-${{ runner.arch }}-${{ steps.versions.outputs.key }}
+      - run: bash .ci/run
