@@ -9,6 +9,10 @@ from scheduler0_mock.binary import find_program
 pytest_plugins = ["pytester"]
 
 
+def pytest_configure(config):
+    config.addinivalue_line("markers", "extra: needs Go, Node, a gateway or a browser, so only `make test-all` runs it")
+
+
 @pytest.fixture(scope="session")
 def program():
     """The path of the program under test."""

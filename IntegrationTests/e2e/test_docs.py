@@ -36,6 +36,7 @@ def test_shell_samples_print_what_their_comments_say(page, tmp_path):
         assert expected in output, command
 
 
+@pytest.mark.extra
 def test_the_javascript_sample(cli, tmp_path):
     (tmp_path / "report.mjs").write_text(blocks("docs/ci.md", "js")[0] + """
 function makeDailyReport() { return admin("POST", "jobs", { spec: "0 0 9 * * *", timezone: "UTC" }) }
@@ -45,6 +46,7 @@ test("a misspelt fault throws", () => assert.rejects(admin("PUT", "faults/no-lee
     assert done.returncode == 0 and "pass 2" in done.stdout, done.stdout + done.stderr
 
 
+@pytest.mark.extra
 def test_the_go_sample(cli, tmp_path):
     (tmp_path / "report_test.go").write_text(blocks("docs/ci.md", "go")[0] + """
 func makeDailyReport(t *testing.T, world string) {

@@ -35,6 +35,7 @@ def example(tmp_path):
     return shutil.copytree(Path(__file__).parents[2] / "Examples/node-digests", tmp_path, dirs_exist_ok=True)
 
 
+@pytest.mark.extra
 def test_the_bugs_of_the_node_example_are_found(cli, example):
     result = cli("sweep", *NOW, "--save", "saved", "--report", "junit=out.xml", "--", "node", "--test", timeout=400)
     assert causes(result) == ["month-end", "response-lost:createJobs", "task-repeated:createJobs", "webhook-twice"]
@@ -45,6 +46,7 @@ def test_the_bugs_of_the_node_example_are_found(cli, example):
     assert [cli("replay", file).returncode for file in re.findall(r"Recording: (.*)", result.stdout)] == [0] * 4
 
 
+@pytest.mark.extra
 def test_the_fixed_node_example_has_no_findings(cli, example):
     subprocess.run(["patch", "-p1", "-i", "fix.patch"], cwd=example, check=True)
     result = cli("sweep", *NOW, "--", "node", "digests.test.mjs", timeout=400)

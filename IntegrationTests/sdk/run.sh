@@ -4,21 +4,12 @@
 set -euo pipefail
 folder="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 repository="$(cd "$folder/../.." && pwd)"
-python="${PYTHON:-python3}"
 versions=(1.0.0 1.2.0)
 export SCHEDULER0_MOCK="${SCHEDULER0_MOCK:-$repository/.build/debug/scheduler0-mock}"
-export PYTHONPATH="$repository/python" PYTHONDONTWRITEBYTECODE=1 PIP_DISABLE_PIP_VERSION_CHECK=1
+export PYTHONPATH="$repository/python" PYTHONDONTWRITEBYTECODE=1
 
 for version in "${versions[@]}"; do
-    environment="$repository/.venv/sdk-$version"
-    requirements="$folder/requirements-$version.txt"
-    # The copy of the requirements is written last: its being there, and equal, means the environment is whole.
-    if ! cmp -s "$requirements" "$environment/requirements.txt"; then
-        rm -rf "$environment"
-        "$python" -m venv "$environment"
-        "$environment/bin/pip" install --quiet --no-deps --requirement "$requirements"
-        cp "$requirements" "$environment/requirements.txt"
-    fi
+    bash "$repository/.ci/venv" "sdk-$version" "$folder/requirements-$version.txt" >/dev/null
 done
 
 scratch="$(mktemp -d)"
