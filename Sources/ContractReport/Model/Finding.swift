@@ -102,4 +102,10 @@ public struct Finding: Sendable, Hashable {
         operationIDs += other.operationIDs.filter { !operationIDs.contains($0) }
         checkNames += other.checkNames.filter { !checkNames.contains($0) }
     }
+
+    mutating func removeOccurrence(in place: String?) {
+        count -= 1
+        if let index = occurrences.lastIndex(where: { $0.source == place }) { occurrences.remove(at: index) }
+        if let first = occurrences.first { source = first.source }
+    }
 }

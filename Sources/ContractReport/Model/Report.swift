@@ -20,6 +20,7 @@ public struct Report: Sendable {
     /// One for each cause, in the order met.
     public private(set) var findings: [Finding]
     private var placeByCause: [FindingKey: Int] = [:]
+    private var keptByKind: [Finding.Kind: Int] = [:]
     /// Contract violations that are accepted.
     public var baseline: Baseline?
     /// What the server checked is known for.
@@ -33,8 +34,10 @@ public struct Report: Sendable {
     private(set) var failedOperations: Set<String> = []
     /// Overrides the severity of a kind of finding, as `--fail-on-ignored` does. Set it before adding findings.
     package var severities: [Finding.Kind: Finding.Severity] = [:]
+    /// The names of differences from the real server that do not fail the run.
+    package var acceptedDifferences: Set<String> = []
     public private(set) var faultCounts: [Finding.Severity: Int] = [:]
-    /// The most findings kept.
+    /// The most findings kept. A test run keeps so many of each kind, so that none hides the kind that fails a test.
     public let findingLimit: Int
     public var coverage: Coverage
     /// Requests that were answered or should have been.
@@ -105,13 +108,28 @@ public struct Report: Sendable {
             findings[place].add(finding, occurrenceLimit: findingLimit == .max ? .max : 1_000)
             return false
         }
-        if findings.count < findingLimit {
+        if kind == .tests ? keptByKind[finding.kind, default: 0] < findingLimit : findings.count < findingLimit {
+            keptByKind[finding.kind, default: 0] += 1
             placeByCause[key] = findings.count
             findings.append(finding)
         } else {
             omit(finding.kind, finding.severity, count: finding.count)
         }
         return true
+    }
+
+    /// Takes back one occurrence of a difference, because the client has shown that it is not affected.
+    package mutating func withdraw(_ difference: Finding) {
+        let finding = judged(difference)
+        let key = FindingKey(cause: finding.cause.id, kind: finding.kind, severity: finding.severity)
+        guard let place = placeByCause[key] else { return }
+        faultCounts[finding.severity, default: 0] -= finding.faultCount
+        findings[place].removeOccurrence(in: finding.source)
+        guard findings[place].count == 0 else { return }
+        findings.remove(at: place)
+        keptByKind[finding.kind, default: 0] -= 1
+        placeByCause[key] = nil
+        placeByCause = placeByCause.mapValues { $0 > place ? $0 - 1 : $0 }
     }
 
     mutating func omit(_ kind: Finding.Kind, _ severity: Finding.Severity, count: Int) {
@@ -121,7 +139,9 @@ public struct Report: Sendable {
     /// With the severity that it has here.
     private func judged(_ finding: Finding) -> Finding {
         var finding = finding.settled
-        finding.severity = severities[finding.kind] ?? finding.severity
+        let isAccepted = finding.severity == .accepted || acceptedDifferences.contains(finding.summary?.cause ?? "")
+        finding.severity =
+            finding.kind == .difference && isAccepted ? .accepted : severities[finding.kind] ?? finding.severity
         guard finding.severity == .violation else { return finding }
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation

@@ -36,13 +36,17 @@ package struct RunSummary: Sendable {
         for finding in findings.prefix(Self.limitPerSection) {
             let text = FindingText(finding)
             if finding.kind == .difference, let summary = finding.summary {
-                lines.append(PlainText.oneLine("  \(summary.cause) (\(finding.count)): \(summary.message)"))
+                let count = "\(finding.count)\(finding.severity == .accepted ? ", accepted" : "")"
+                lines.append(PlainText.oneLine("  \(summary.cause) (\(count)): \(summary.message)"))
             } else {
                 let place = finding.operationIDs.isEmpty ? text.title : finding.operationIDs.joined(separator: ", ")
                 lines.append("  \(PlainText.short(PlainText.oneLine(place), 100)) (\(finding.count)): \(text.sentence)")
             }
             if let advice = text.advice { lines.append("    \(advice)") }
             if let source = finding.source { lines.append("    first in \(PlainText.oneLine(source))") }
+            if finding.kind == .difference, finding.severity == .violation, let name = finding.summary?.cause {
+                lines.append("    to accept it: --accept-difference \(PlainText.oneLine(name))")
+            }
         }
         let more = findings.count - Self.limitPerSection
         return lines + (more > 0 ? ["  and \(more) more; an HTML or JSON report has them all"] : [])

@@ -70,7 +70,7 @@ struct Environment: Sendable {
             || name.contains(/_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT_\d+_(TCP|UDP|SCTP)(_PROTO|_PORT|_ADDR)?)$/)
     }
 
-    private static let ofThePythonPackage = ["BINARY", "STRICT", "TOKEN"].map { prefix + $0 }
+    private static let ofThePythonPackage = ["BINARY", "STRICT", "SYNC_TIME", "TOKEN"].map { prefix + $0 }
 
     private static func choices<Value: ExpressibleByArgument>(of type: Value.Type) -> String {
         let values = type.allValueStrings

@@ -1,10 +1,14 @@
 import ArgumentParser
 import ContractReport
+import MockCore
 
 /// The options that decide whether a test run passes; `exec` and `report` share them.
 struct VerdictFlags: ParsableArguments {
     @Flag(help: "Exit 1 if the real server would have behaved differently.")
     var failOnDifferences = false
+
+    @Option(help: ArgumentHelp("Do not fail on this difference from the real server. Repeatable.", valueName: "name"))
+    var acceptDifference: [String] = []
 
     @Flag(help: "Exit 1 if a request violated the OpenAPI document.")
     var strictRequests = false
@@ -25,6 +29,20 @@ struct VerdictFlags: ParsableArguments {
         }
         if try ignored.fails(environment) { report.severities[.ignored] = .violation }
         report.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
+        report.acceptedDifferences = Set(try acceptedDifferences(environment))
+    }
+
+    /// In the environment the names are separated by commas.
+    func acceptedDifferences(_ environment: Environment) throws(CommandFailure) -> [String] {
+        let listed: String = try environment.value(nil, "accept-difference") ?? ""
+        let given = acceptDifference.isEmpty ? [listed] : acceptDifference
+        let names = given.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(String.init)
+        for name in names where Quirk(name: name) == nil {
+            let guess = Spelling.nearest(to: name, among: Quirk.allCases.map(\.name)).map { "did you mean \($0)? " }
+            throw .cannotStart(
+                "--accept-difference: unknown difference \(name); \(guess ?? "")scheduler0-mock differences lists them")
+        }
+        return names
     }
 }
 

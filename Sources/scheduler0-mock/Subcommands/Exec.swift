@@ -61,7 +61,9 @@ struct Exec: ParsableCommand {
         server.statistics.startReport(with: report)
         let result = Result {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
-            variables["SCHEDULER0_EXEC"] = try Self.pluginInstructions(server, world, options.world, environment).text
+            let accepted = report.acceptedDifferences.sorted()
+            variables["SCHEDULER0_EXEC"] =
+                try Self.pluginInstructions(server, world, options.world, environment, accepting: accepted).text
             return try ChildProcess(command: command, environment: variables).wait()
         }
         try waitFor { try await server.stop() }
@@ -82,7 +84,8 @@ struct Exec: ParsableCommand {
 
     /// Tells the pytest plugin to use this server, and which of its own defaults not to apply.
     static func pluginInstructions(
-        _ server: RunningServer, _ world: WorldFlags, _ options: WorldOptions, _ environment: Environment
+        _ server: RunningServer, _ world: WorldFlags, _ options: WorldOptions, _ environment: Environment,
+        accepting differences: [String] = []
     ) throws(CommandFailure) -> JSON {
         var seed: JSON = [:]
         if case .document(let document, _) = options.seed { seed = document }
@@ -93,6 +96,7 @@ struct Exec: ParsableCommand {
             "url": .string(server.baseURL), "settings": options.chosenSettings,
             "apiLevel": options.chosenSettings["apiLevel"] ?? seed["settings"]?["apiLevel"] ?? .null,
             "clock": .bool(mode == .real || now != nil || seed["clock"] != nil),
+            "acceptDifferences": .array(differences.map(JSON.string)),
         ]
     }
 }
