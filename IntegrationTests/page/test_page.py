@@ -353,7 +353,7 @@ class PageTests(InBrowser):
         page.press("#sentence", "Enter")
         expect(page.locator(".words")).to_have_text("09:00 Mon–Fri")
         expect(page.locator("#sentence")).to_have_value("")
-        self.assertEqual(self.world.call("GET", "jobs")["jobs"][0]["spec"], "0 9 * * 1-5")
+        self.assertEqual(self.world.call("GET", "jobs")["jobs"][0]["spec"], "0 0 9 * * 1-5")
 
     def test_a_fault_is_switched_on_counts_and_is_switched_off(self):
         page = self.live("#tab=faults")

@@ -175,6 +175,8 @@ import WireJSON
         // What is answered can be made a job as it is.
         let job = try #require(read["jobs"]?[0])
         #expect(test.control("POST", "jobs", job).json["next"] == "2026-01-01T08:00:00Z")
+        #expect(job["spec"] == "0 0 9 * * 1-5")
+        #expect(test.control("GET", "differences").json["differences"] == [])
     }
 
     @Test func aSingleRunHasNoCron() throws {
@@ -188,7 +190,7 @@ import WireJSON
         let read = try TestWorld().control("POST", "sentence", ["text": "30 9 * * 1-5"]).json
         #expect(read["spans"] == [["from": 0, "to": 12, "means": "at 09:30 on weekdays"]])
         #expect(read["next"]?[0] == "2026-01-01T09:30:00Z")
-        #expect(read["jobs"] == [["timezone": "UTC", "spec": "30 9 * * 1-5"]])
+        #expect(read["jobs"] == [["timezone": "UTC", "spec": "0 30 9 * * 1-5"]])
     }
 
     @Test func whatNoCronSaysIsRefusedWithTheReason() throws {

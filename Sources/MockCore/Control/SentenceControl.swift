@@ -19,7 +19,7 @@ enum SentenceControl {
                 status: 422, error: errorResponse.explanation,
                 hint: "try a phrase such as \"every weekday at 9am\" or \"on the 1st of each month at noon\"")
         case .jobs(let jobs):
-            let plans = jobs.map { Plan($0, secondsFirst: api.quirks.contains(.cronSecondsFirst)) }
+            let plans = jobs.map(Plan.init)
             let next = Set(plans.flatMap { $0.instants(from: now, count: 5, api.timetables) }).sorted().prefix(5)
             return ControlResponse.json([
                 "spans": .array(spans(of: text)),
@@ -32,14 +32,22 @@ enum SentenceControl {
 
     /// Who can write a cron need not say it in words.
     private static func answer(spec: String, timezone: String, _ now: Instant, _ api: Scheduler0) -> HTTPResponse {
-        let plan = Plan(spec: spec, timezone: timezone), end = JSON.int(Int64(spec.utf16.count))
-        let words = SpecWords.words(spec, secondsFirst: api.quirks.contains(.cronSecondsFirst))
+        let secondsFirst = api.quirks.contains(.cronSecondsFirst), end = JSON.int(Int64(spec.utf16.count))
+        let plan = Plan(spec: sixFields(spec, secondsFirst: secondsFirst), timezone: timezone)
+        let words = SpecWords.words(spec, secondsFirst: secondsFirst)
         return ControlResponse.json([
             "spans": [["from": 0, "to": end, "means": .string(words)]], "cronExpression": .string(spec),
             "timezone": .string(timezone),
             "next": .array(plan.instants(from: now, count: 5, api.timetables).map { .string($0.rfc3339()) }),
             "jobs": [plan.json],
         ])
+    }
+
+    /// The same schedule in six fields, which the API documentation and the real server read alike.
+    private static func sixFields(_ spec: String, secondsFirst: Bool) -> String {
+        let fields = spec.split(whereSeparator: \.isWhitespace)
+        guard fields.count == 5 else { return spec }
+        return (secondsFirst ? fields + ["*"] : ["0"] + fields).joined(separator: " ")
     }
 
     private static func spans(of text: String) -> [JSON] {
@@ -65,13 +73,13 @@ enum SentenceControl {
             self.timezone = timezone
         }
 
-        init(_ job: JobConfiguration, secondsFirst: Bool) {
+        init(_ job: JobConfiguration) {
             timezone = job.timezone
             guard job.recurrence != .none else {
                 start = job.startDate ?? job.nextRunAt
                 return
             }
-            spec = job.cronExpression.map { secondsFirst ? "0 \($0)" : $0 }
+            spec = job.cronExpression.map { sixFields($0, secondsFirst: false) }
             start = job.startDate
             end = job.endDate
         }
