@@ -15,18 +15,20 @@ struct DeliveryLog: WorldObserver {
     /// `near` chooses among the runs of one job; what was asked for then is that run, with all its attempts.
     static func list(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
         let rows = context.world.deliveries.rows, filters = context.parameters
+        let search = try LogSearch(filters)
+        func passes(_ row: CompletedDelivery) -> Bool { row.passes(filters) && search.matches(row) }
         guard let near = filters.instant("near") else {
             let hidden = context.world.sweep.addedDeliveries
             return rows.list(
-                as: "deliveries", filters, where: { $0.passes(filters) && !hidden.contains($0.id) }, \.summary)
+                as: "deliveries", filters, where: { passes($0) && !hidden.contains($0.id) }, \.summary)
         }
         guard filters.has("job") else {
             throw ControlError(status: 400, error: "near needs a job", hint: "as in ?job=7&near=2026-01-01T09:00:00Z")
         }
-        let runs = rows.all.filter { $0.passes(filters) }.map(\.delivery.cause.runAt)
+        let runs = rows.all.filter(passes).map(\.delivery.cause.runAt)
         let run = runs.min { abs(($0 - near).milliseconds) < abs(($1 - near).milliseconds) }
         return rows.list(
-            as: "deliveries", filters, where: { $0.passes(filters) && $0.delivery.cause.runAt == run }, \.summary)
+            as: "deliveries", filters, where: { passes($0) && $0.delivery.cause.runAt == run }, \.summary)
     }
 
     static func find(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {

@@ -18,7 +18,11 @@ struct RequestLog: WorldObserver {
             let isWaiting = filters.number("atLeast") ?? 0 > 0 && !filters.has("operation")
             guard isWaiting || rows.all.contains(where: { $0.passes(filters) }) else { throw error }
         }
-        return rows.list(as: "requests", filters, where: { $0.passes(filters) }, \.summary)
+        let search = try LogSearch(filters)
+        var tasks: [String: String] = [:]
+        for job in search.jobs { tasks[job] = try Int64(job).flatMap(turn.world.task(creating:)) }
+        return rows.list(
+            as: "requests", filters, where: { $0.passes(filters) && search.matches($0, tasks: tasks) }, \.summary)
     }
 
     static func find(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {

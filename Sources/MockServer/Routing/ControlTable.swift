@@ -81,6 +81,7 @@ enum ControlTable {
         "resetWorld": .init(.world(WorldControl.reset), .resets, loadsSeed: false, event: "clock"),
         "getSettings": .init(.core),
         "setSettings": .init(.core, loadsSeed: false, event: "clock"),
+        "listResources": .init(.core, isRecorded: false),
         "getState": .init(.core, isRecorded: false),
         "setState": .init(.world(WorldControl.loadState), .replacesState, event: "clock"),
         "listSnapshots": .init(.core),

@@ -1,0 +1,24 @@
+import WireJSON
+
+/// `/resources`: the projects, executors and credentials of all accounts, as the API returns them.
+enum ResourceControl {
+    static let handlers: [String: ControlHandler] = ["listResources": list]
+
+    private static func list(_ request: ControlRequest) throws -> HTTPResponse {
+        let api = request.scheduler0, limit = request.parameters.number("limit") ?? 0
+        func rows(_ table: String, _ columns: String, _ json: (Row) -> JSON) throws -> JSON {
+            let source = "FROM \(table) WHERE date_deleted IS NULL"
+            return try request.access { db in
+                let total = try db.count("SELECT COUNT(*) \(source)")
+                let rows = try db.all("SELECT \(columns) \(source) ORDER BY id LIMIT ?", [limit], json)
+                return ["total": .int(total), "rows": .array(rows)]
+            }
+        }
+        let projects = try rows("projects", StoredProject.columns) { StoredProject($0).json(api.quirks) }
+        let credentials = try rows("credentials", StoredCredential.columns) {
+            StoredCredential($0).members(api.quirks).json
+        }
+        let executors = try rows("executors", StoredExecutor.columns) { StoredExecutor($0).members(api).json }
+        return ControlResponse.json(["projects": projects, "executors": executors, "credentials": credentials])
+    }
+}
