@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 public import Logging
 import WireJSON
 
@@ -31,26 +32,17 @@ public struct LineLogHandler: LogHandler {
         if dropped > 0 { pairs["droppedLines"] = "\(dropped)" }
         let extra = pairs.sorted { $0.key < $1.key }
         let time = clock.now.rfc3339()
-        let line: [UInt8]
+        let line: String
         switch format {
         case .text:
-            let pairs = extra.map { " \($0.key)=\(Self.oneLine("\($0.value)"))" }.joined()
-            line = Array("\(time) \(event.level) \(Self.oneLine("\(event.message)"))\(pairs)\n".utf8)
+            let pairs = extra.map { " \($0.key)=\(PlainText.oneLine("\($0.value)"))" }.joined()
+            line = "\(time) \(event.level) \(PlainText.oneLine("\(event.message)"))\(pairs)"
         case .json:
             var object: JSONObject = ["time": .string(time), "level": .string("\(event.level)")]
             object["message"] = .string("\(event.message)")
             for (key, value) in extra { object[key] = .string("\(value)") }
-            line = JSON.object(object).serialized(escapingHTML: false) + [UInt8(ascii: "\n")]
+            line = String(decoding: JSON.object(object).serialized(escapingHTML: false), as: UTF8.self)
         }
-        LogOutput.write(line, reporting: dropped)
+        LogOutput.write(Array("\(PlainText.printable(line))\n".utf8), reporting: dropped)
     }
-
-    /// Text from outside, a path say, cannot begin a line of its own or move the cursor.
-    static func oneLine(_ text: String) -> String {
-        guard text.unicodeScalars.contains(where: { $0.value < 0x20 || $0.value == 0x7f }) else { return text }
-        return text.unicodeScalars.map { scalar in
-            scalar.value < 0x20 || scalar.value == 0x7f ? "\\u{\(String(scalar.value, radix: 16))}" : String(scalar)
-        }.joined()
-    }
-
 }

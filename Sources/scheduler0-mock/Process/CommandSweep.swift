@@ -28,7 +28,7 @@ struct CommandSweep {
 
     private static func passed(_ run: SweepRunner.Run, _ problem: String) throws(CommandFailure) -> SweepRunner.Run {
         if run.exitCode == 0 { return run }
-        Standard.error.write(run.output)
+        Standard.error.write(Array(run.output.utf8))
         throw .cannotStart(run.exitCode == nil ? "the command exceeds --timeout without any variant" : problem)
     }
 

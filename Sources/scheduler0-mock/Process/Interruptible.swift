@@ -58,15 +58,11 @@ final class ProgressLine: Sendable {
         }
         let failures = failed == 0 ? "" : ", \(failed) failed"
         let text = "\(done) checks\(failures)  \(check.fullName)".prefix(100)
-        Standard.error.write("\r\u{1b}[2K\(text)")
+        end()
+        Standard.error.write(String(text))
     }
 
     func end() {
-        if isShown { Standard.error.write("\r\u{1b}[2K") }
+        if isShown { Standard.error.write(Array("\r\u{1b}[2K".utf8)) }
     }
-}
-
-extension Standard {
-    /// Whether a person is reading.
-    var isTerminal: Bool { isatty(number) == 1 }
 }

@@ -1,3 +1,5 @@
+import ContractReport
+
 #if canImport(Glibc)
     import Glibc
 #else
@@ -14,10 +16,17 @@ struct Standard: Sendable {
     /// The file descriptor.
     var number: Int32 { descriptor }
 
-    @discardableResult
-    func write(_ text: String) -> Bool { write(Array(text.utf8)) }
+    /// Whether a person is reading.
+    var isTerminal: Bool { isatty(descriptor) == 1 }
 
-    /// Writes all of it; returns false when that fails, as it does when nobody reads any more.
+    /// Writes text, which may quote a user or a server: terminal escapes and CI commands in it are escaped.
+    /// Colours stay when standard output is a terminal.
+    @discardableResult
+    func write(_ text: String) -> Bool {
+        write(Array(PlainText.printable(text, keepingColours: descriptor == STDOUT_FILENO && isTerminal).utf8))
+    }
+
+    /// Writes all bytes as they are; returns false when that fails, as it does when nobody reads any more.
     @discardableResult
     func write(_ bytes: [UInt8]) -> Bool {
         var rest = bytes[...]

@@ -60,8 +60,11 @@ struct ReportFlags: ParsableArguments {
                 } catch {
                     throw .cannotStart("the report \(path) cannot be written")
                 }
-            } else {
+            } else if destination.format == .text || destination.format == .json {
                 Standard.output.write(text)
+            } else {
+                // Markup and GitHub's annotations have their own escaping.
+                Standard.output.write(Array(text.utf8))
             }
             guard destination.format == .github, let path = environment.variables["GITHUB_STEP_SUMMARY"], !path.isEmpty
             else { continue }
