@@ -165,6 +165,44 @@ def test_the_first_difference_is_named(recording, replay):
     assert replay(recording, "--until", step["step"])[0] == 0
 
 
+def test_an_older_release_may_differ_as_intended(scheduler0_mock, assert_replays, replay):
+    for _ in range(2):
+        api(scheduler0_mock, "GET", "/api/v1/projects/123")
+    scheduler0_mock.call("GET", "jobs/7/schedule", taken=(404,))
+    recording = assert_replays(scheduler0_mock)
+    for step in recording["steps"][-3:]:
+        body = json.loads(step["response"]["body"])
+        if step["kind"] == "api":
+            del body["data"]["createdBy"]
+        else:
+            body["error"] = "there is no such job"
+        step["response"]["body"] = json.dumps(body)
+    assert replay(recording)[0] == 1
+    del recording["revision"]
+    code, output = replay(recording)
+    added, reworded, result = output.splitlines()
+    assert code == 0
+    assert "/data/createdBy is" in added
+    assert added.endswith("the field is new (and 1 more like it)")
+    assert reworded.endswith("the wording has changed")
+    assert result.endswith("made by an older release, and differs only as noted.")
+
+
+def test_a_replay_ends_where_a_corrected_status_leads_elsewhere(scheduler0_mock, assert_replays, replay):
+    api(scheduler0_mock, "GET", "/api/v1/projects/123")
+    scheduler0_mock.call("PUT", "state", {"projects": [{"id": 5}]})
+    api(scheduler0_mock, "GET", "/api/v1/projects/123")
+    recording = assert_replays(scheduler0_mock)
+    before, load, after = recording["steps"][-3:]
+    load["response"]["status"] = 400
+    after["response"].update(status=200, body=before["response"]["body"])
+    assert replay(recording)[0] == 1
+    code, output = replay({**recording, "revision": 0})
+    assert code == 0
+    assert f"this may follow from step {load['step']}" in output
+    assert f"Replayed {load['step']} of {after['step']} steps" in output
+
+
 @pytest.mark.parametrize(
     ("damage", "message"),
     [

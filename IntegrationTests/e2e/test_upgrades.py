@@ -187,6 +187,11 @@ def test_recording(cli, file):
     assert f"Replayed {count} of {count} steps" in result.stdout
 
 
+@each_file("recordings/*.json")
+def test_the_revision_of_recordings_was_raised_after_the_release(scheduler0_mock, file):
+    assert json.loads(file.read_text()).get("revision", 0) < scheduler0_mock.call("GET", "recording")["revision"]
+
+
 @each_file("seed.yaml")
 def test_yaml_seed(file):
     before = json.loads(file.with_name("seed-yaml-state.json").read_text())

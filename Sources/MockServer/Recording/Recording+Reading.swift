@@ -18,6 +18,7 @@ extension Recording {
         }
         let start = file["start"]
         self.init(world: try file.text("world"), options: try Self.options(start), began: try start.instant("wall"))
+        revision = json["revision"] == .none ? 0 : try file.number("revision")
         awaitsSeed = start.json["awaitsSeed"] == true
         incomplete = json["incomplete"]?.stringValue
         for (index, step) in try file.read("steps", { $0.arrayValue }).enumerated() {

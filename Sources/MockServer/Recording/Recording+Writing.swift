@@ -19,7 +19,8 @@ extension Recording {
         }
         return [
             "format": .string(Self.format), "version": .int(Self.version), "server": .string(mockServerVersion),
-            "world": .string(world), "incomplete": incomplete.map(JSON.string) ?? .null,
+            "revision": .int(Int64(revision)), "world": .string(world),
+            "incomplete": incomplete.map(JSON.string) ?? .null,
             "stepCount": .int(Int64(steps.count)), "start": secrets.replacing(in: start),
             "steps": secrets.replacing(in: .array(steps)),
         ]

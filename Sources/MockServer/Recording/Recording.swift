@@ -33,6 +33,11 @@ package struct Recording: Sendable {
         let body: [UInt8]
     }
 
+    /// Counts the releases that write recordings, from 0. Raise it once after each release.
+    package static let revision = 1
+
+    /// Of the program that made the recording.
+    package internal(set) var revision = Recording.revision
     package let world: String
     var options: WorldOptions
     /// The wall clock when the world was made.

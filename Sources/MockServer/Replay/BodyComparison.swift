@@ -1,40 +1,57 @@
 import WireJSON
 
+/// One place where a replayed body differs from the recorded one.
+struct BodyDifference: CustomStringConvertible {
+    /// Field names and array indices; they continue into JSON that is inside a string.
+    let path: [String]
+    let recorded: JSON?
+    let replayed: JSON?
+
+    var isAddedField: Bool { recorded == nil && path.last.map { Int($0) == nil } == true }
+
+    var description: String {
+        let place = path.isEmpty ? "the body" : path.map { "/\($0)" }.joined()
+        return "\(place) is \(Self.shown(replayed)), but \(Self.shown(recorded)) was recorded"
+    }
+
+    private static func shown(_ value: JSON?) -> String {
+        guard let text = value?.text else { return "nothing" }
+        return text.count > 200 ? "\(text.prefix(200))…" : text
+    }
+}
+
 /// Compares a replayed body with the recorded one.
 enum BodyComparison {
     /// Measured durations, and a length that changes when a secret is replaced.
     private static let ignored: Set<String> = ["milliseconds", "durationMs", "finishedAt", "content-length"]
 
-    /// The first difference; nil when there is none.
-    static func difference(recorded: [UInt8], replayed: [UInt8]) -> String? {
-        guard recorded != replayed else { return nil }
+    static func differences(recorded: [UInt8], replayed: [UInt8]) -> [BodyDifference] {
+        guard recorded != replayed else { return [] }
         let texts = [recorded, replayed].map { JSON.string(String(decoding: $0, as: UTF8.self)) }
-        return difference(texts[0], texts[1], at: "")
+        return differences(texts[0], texts[1], at: [])
     }
 
-    private static func difference(_ recorded: JSON?, _ replayed: JSON?, at place: String) -> String? {
-        guard recorded != replayed else { return nil }
+    private static func differences(_ recorded: JSON?, _ replayed: JSON?, at path: [String]) -> [BodyDifference] {
+        guard recorded != replayed else { return [] }
         switch (recorded, replayed) {
         case (.object(let old)?, .object(let new)?):
-            // What the mock derives from a secret differs for its stand-in.
-            for key in old.keys + new.keys.filter({ old[$0] == nil }) where !ignored.contains(key) {
-                if SecretReplacer.isSecret(key), old[key]?.kindName == new[key]?.kindName { continue }
-                if let found = difference(old[key], new[key], at: "\(place)/\(key)") { return found }
+            return (old.keys + new.keys.filter { old[$0] == nil }).flatMap { key -> [BodyDifference] in
+                // What the mock derives from a secret differs for its stand-in.
+                let isDerived = SecretReplacer.isSecret(key) && old[key]?.kindName == new[key]?.kindName
+                return isDerived || ignored.contains(key) ? [] : differences(old[key], new[key], at: path + [key])
             }
-            return nil
         case (.array(let old)?, .array(let new)?):
-            for index in 0..<max(old.count, new.count) {
-                if let found = difference(recorded?[index], replayed?[index], at: "\(place)/\(index)") { return found }
+            return (0..<max(old.count, new.count)).flatMap {
+                differences(recorded?[$0], replayed?[$0], at: path + [String($0)])
             }
-            return nil
         case (.string(let old)?, .string(let new)?):
             if let old = JSON(embeddedIn: old), let new = JSON(embeddedIn: new) {
-                return difference(old, new, at: place)
+                return differences(old, new, at: path)
             }
-            if withoutFolders(old) == withoutFolders(new) { return nil }
+            if withoutFolders(old) == withoutFolders(new) { return [] }
         default: break
         }
-        return "\(place.isEmpty ? "the body" : place) is \(shown(replayed)), but \(shown(recorded)) was recorded"
+        return [BodyDifference(path: path, recorded: recorded, replayed: replayed)]
     }
 
     /// A replay keeps its backups in another directory, which messages about them name.
@@ -43,10 +60,5 @@ enum BodyComparison {
             let last = text.lastIndex(of: "/")
         else { return text }
         return "\(text[..<first])\(text[last...])"
-    }
-
-    private static func shown(_ value: JSON?) -> String {
-        guard let text = value?.text else { return "nothing" }
-        return text.count > 200 ? "\(text.prefix(200))…" : text
     }
 }

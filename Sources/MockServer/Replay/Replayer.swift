@@ -13,6 +13,8 @@ struct Replayer {
         var isDone: Bool { response.withLock { $0 != nil } }
     }
 
+    private let recording: Recording
+    private var verdict: ReplayVerdict
     private let router: Router
     private let world: ServedWorld
     private let client: ReplayClient
@@ -20,27 +22,26 @@ struct Replayer {
     private var requests: [Int: (pending: PendingRequest, task: Task<Void, Never>)] = [:]
 
     /// Nil unless the server was started with a recording.
-    init?(_ router: Router) {
+    init?(_ recording: Recording, _ router: Router) {
         guard let world = router.worlds.find(.default), let client = world.replay else { return nil }
+        self.recording = recording
+        verdict = ReplayVerdict(of: recording)
         self.router = router
         self.world = world
         self.client = client
     }
 
-    /// Repeats the first `count` steps; returns the first difference, or nil.
-    mutating func replay(_ recording: Recording, count: Int) async -> String? {
-        await replay(recording, count: count, world.actor)
-    }
+    /// Repeats the first `count` steps, up to the first difference that is not intended.
+    mutating func replay(count: Int) async -> ReplayVerdict { await replay(count: count, world.actor) }
 
-    private mutating func replay(_ recording: Recording, count: Int, _ actor: isolated WorldActor) async -> String? {
+    private mutating func replay(count: Int, _ actor: isolated WorldActor) async -> ReplayVerdict {
         var events: [(order: Int, index: Int, response: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {
             events.append((step.order, index, nil))
             if let response = step.response { events.append((response.order, index, response)) }
         }
         let last = recording.steps.dropFirst(count).first?.order ?? .max
-        var difference: String?
-        for event in events.sorted(by: { $0.order < $1.order }) where event.order < last && difference == nil {
+        for event in events.sorted(by: { $0.order < $1.order }) where event.order < last {
             let step = recording.steps[event.index]
             let found: String?
             if let response = event.response {
@@ -48,7 +49,9 @@ struct Replayer {
             } else {
                 found = await begin(step, event.index, actor)
             }
-            difference = found.map { "step \(event.index + 1) (\(step.action.title), at \(step.at)): \($0)" }
+            guard let found else { continue }
+            verdict.end(at: event.index, begun: recording.steps.count { $0.order <= event.order }, with: found)
+            break
         }
         // An advance that was cut short stops at its next webhook.
         await wait(actor) {
@@ -58,7 +61,7 @@ struct Replayer {
         world.sweep.endRun(in: actor.turn)
         for request in requests.values { request.task.cancel() }
         client.finish()
-        return difference
+        return verdict
     }
 
     private mutating func begin(_ step: Recording.Step, _ index: Int, _ actor: isolated WorldActor) async -> String? {
@@ -70,7 +73,7 @@ struct Replayer {
             if !actor.turn.world.isClockFrozen { tick(actor) }
             await wait(actor) { client.body(ofWaiting: id) != nil }
             guard let sent = client.body(ofWaiting: id) else { return "the webhook was not sent" }
-            return BodyComparison.difference(recorded: body, replayed: sent)
+            return verdict.compare(index, recorded: body, replayed: sent)
         case .request(let target, let call):
             // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
             await wait(actor) { actor.openDeliveryCount <= client.waitingCount }
@@ -109,10 +112,7 @@ struct Replayer {
                 return "no response; the call waits for a webhook that was not recorded"
             }
             requests[index] = nil
-            if case .answered(let status) = recorded.outcome, status != response.status {
-                return "the status is \(response.status), but \(status) was recorded"
-            }
-            return BodyComparison.difference(recorded: recorded.body, replayed: response.recordedBody)
+            return verdict.compare(index, recorded: recorded, status: response.status, body: response.recordedBody)
         }
     }
 
@@ -151,7 +151,7 @@ struct Replayer {
 }
 
 extension Recording.Action {
-    fileprivate var title: String {
+    var title: String {
         switch self {
         case .request(let target, let call): "\(call.method) \(target == .control ? "/__admin" : "")\(call.path)"
         case .webhook(_, let url, _): "webhook to \(url)"

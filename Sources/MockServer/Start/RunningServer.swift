@@ -46,10 +46,12 @@ public final class RunningServer: Sendable {
         }
     }
 
-    /// Repeats the first `steps` steps of the recording that the server was started with; returns the first difference.
-    package func replay(_ recording: Recording, steps: Int) async -> String? {
-        guard var replayer = Replayer(router) else { return "the server was not started with a recording" }
-        return await replayer.replay(recording, count: steps)
+    /// Repeats the first `steps` steps of the recording that the server was started with.
+    package func replay(_ recording: Recording, steps: Int) async throws(RecordingError) -> ReplayVerdict {
+        guard var replayer = Replayer(recording, router) else {
+            throw RecordingError(description: "the server was not started with a recording")
+        }
+        return await replayer.replay(count: steps)
     }
 
     /// Stops accepting, lets the requests in flight finish, and returns when all is closed.

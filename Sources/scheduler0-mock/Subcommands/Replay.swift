@@ -1,4 +1,5 @@
 import ArgumentParser
+import ContractReport
 import Logging
 import MockCore
 import MockServer
@@ -12,6 +13,7 @@ struct Replay: ParsableCommand {
         abstract: "Rebuild a world from a recording, without the application.",
         discussion: """
             No outside address is called: webhooks get the responses in the recording.
+            In a recording of an older release, added fields and corrected results are noted and do not fail.
             Exit codes: 0 every response matches, 1 one differs, 2 the recording is damaged or incomplete.
             """)
 
@@ -68,9 +70,8 @@ struct Replay: ParsableCommand {
         _ recording: Recording, _ count: Int, _ options: ServerOptions, serves: Bool
     ) async throws -> Bool {
         let server = try await MockServer.startForCommand(options)
-        let difference = await server.replay(recording, steps: count)
-        let success = "Replayed \(count) of \(counted(recording.stepCount, "step")): every response matches.\n"
-        Standard.output.write(difference.map { "First difference at \($0)\n" } ?? success)
+        let verdict = try await server.replay(recording, steps: count)
+        for line in lines(verdict, recording, count) { Standard.output.write(PlainText.oneLine(line) + "\n") }
         if serves {
             let signals = StopSignals { Task { try await server.stop() } }
             defer { signals.cancel() }
@@ -79,6 +80,19 @@ struct Replay: ParsableCommand {
         } else {
             try await server.stop()
         }
-        return difference == nil
+        return verdict.failure == nil
+    }
+
+    private static func lines(_ verdict: ReplayVerdict, _ recording: Recording, _ count: Int) -> [String] {
+        let notes = verdict.notes.map { "Note: \($0)" }
+        let release = recording.revision < Recording.revision ? "an older" : "a newer"
+        let origin = "The recording was made by \(release) release"
+        if let failure = verdict.failure {
+            let isOwn = recording.revision == Recording.revision
+            return notes + ["First difference at \(failure)"] + (isOwn ? [] : ["\(origin)."])
+        }
+        let replayed = "Replayed \(verdict.endedAfter ?? count) of \(counted(recording.stepCount, "step"))"
+        if notes.isEmpty { return ["\(replayed): every response matches."] }
+        return notes + ["\(replayed). \(origin), and differs only as noted."]
     }
 }

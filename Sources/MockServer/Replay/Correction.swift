@@ -1,0 +1,45 @@
+/// A result that a release corrected. A recording from before that release may differ there and still replay.
+struct Correction {
+    enum Place: Equatable {
+        /// A value of the body and everything inside it, such as `/jobs/*/label`. `""` is the whole body.
+        case body(String)
+        /// The status. The world may then differ from the recorded one, so the next difference ends the replay.
+        case status
+        /// Anything from this step on. The next difference ends the replay.
+        case laterSteps
+    }
+
+    /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
+    static let all = [
+        Correction(
+            revision: 1, "POST /api/v1/ai/prompt", .status, "some prompts that were refused get a schedule"),
+        Correction(
+            revision: 1, "POST /api/v1/ai/schedule", .status, "some prompts that were refused get a schedule"),
+    ]
+
+    /// The first `Recording.revision` with the corrected result.
+    let revision: Int
+    /// `GET /api/v1/jobs/*`, `PUT /__admin/state` or `webhook`. `*` is any one segment.
+    let step: String
+    let place: Place
+    let reason: String
+
+    init(revision: Int, _ step: String, _ place: Place, _ reason: String) {
+        (self.revision, self.step, self.place, self.reason) = (revision, step, place, reason)
+    }
+
+    func applies(to action: Recording.Action) -> Bool {
+        if case .webhook = action { return step == "webhook" }
+        let pattern = step.split(separator: "/"), segments = action.title.split(separator: "/").map(String.init)
+        return pattern.count == segments.count && Self.matches(pattern, segments)
+    }
+
+    func covers(_ difference: BodyDifference) -> Bool {
+        guard case .body(let pointer) = place else { return false }
+        return Self.matches(pointer.split(separator: "/"), difference.path)
+    }
+
+    private static func matches(_ pattern: [Substring], _ segments: [String]) -> Bool {
+        pattern.count <= segments.count && zip(pattern, segments).allSatisfy { $0 == "*" || $0 == $1 }
+    }
+}

@@ -1,0 +1,107 @@
+import WireJSON
+
+/// Decides which differences fail a replay. In a recording of an older release, intended changes are only noted.
+package struct ReplayVerdict: Sendable {
+    /// Fields of the control API with sentences for people.
+    private static let sentences: Set<String> = ["error", "hint", "reason", "message", "means", "text", "words"]
+    /// Fields of the control API with what the mock knows about a request, which grows with each release.
+    private static let advice: Set<String> = ["hint", "differences", "ignored", "violations", "warnings"]
+
+    private struct Note {
+        let kind: String
+        let text: String
+        var count = 1
+    }
+
+    /// The first difference that nothing explains.
+    package private(set) var failure: String?
+    /// The number of steps that were replayed, if a correction ended the replay early.
+    package private(set) var endedAfter: Int?
+
+    private let steps: [Recording.Step]
+    private let isOlder: Bool
+    private let corrections: [Correction]
+    private var noted: [Note] = []
+    /// The first step whose status was corrected.
+    private var divergence: Int?
+
+    init(of recording: Recording) {
+        steps = recording.steps
+        isOlder = recording.revision < Recording.revision
+        corrections = Correction.all.filter { recording.revision < $0.revision }
+    }
+
+    /// One line for each kind of intended change.
+    package var notes: [String] { noted.map { $0.text + ($0.count > 1 ? " (and \($0.count - 1) more like it)" : "") } }
+
+    /// Compares a response of the step at `index`; returns a difference that is not intended.
+    mutating func compare(_ index: Int, recorded: Recording.Response, status: Int, body: [UInt8]) -> String? {
+        guard case .answered(let old) = recorded.outcome, old != status else {
+            return compare(index, recorded: recorded.body, replayed: body)
+        }
+        let difference = "the status is \(status), but \(old) was recorded"
+        let isAcceptedNow = isOlder && isControl(index) && old == 400 && status < 400
+        let reason = isAcceptedNow ? "this input is accepted now" : self.reason(index) { $0.place == .status }
+        guard let reason else { return difference }
+        note(index, difference, reason)
+        divergence = divergence ?? index
+        return nil
+    }
+
+    /// Compares a body of the step at `index`; returns the first difference that is not intended.
+    mutating func compare(_ index: Int, recorded: [UInt8], replayed: [UInt8]) -> String? {
+        for difference in BodyComparison.differences(recorded: recorded, replayed: replayed) {
+            guard isOlder, let reason = reason(for: difference, index) else { return difference.description }
+            note(index, difference.description, reason, field: difference.path.last { Int($0) == nil })
+        }
+        return nil
+    }
+
+    /// Takes the difference that ends the replay at the step at `index`, after `begun` steps have begun.
+    mutating func end(at index: Int, begun: Int, with difference: String) {
+        let causes = (0..<begun).lazy.compactMap { [self] step in
+            step == divergence
+                ? "this may follow from step \(step + 1)"
+                : reason(step) { $0.place == .laterSteps }.map { "this may follow from step \(step + 1): \($0)" }
+        }
+        guard let cause = causes.first else {
+            failure = "\(place(index)): \(difference)"
+            return
+        }
+        note(index, difference, cause)
+        endedAfter = index
+    }
+
+    private func reason(for difference: BodyDifference, _ index: Int) -> String? {
+        if difference.isAddedField { return "the field is new" }
+        if isControl(index) {
+            if difference.path.contains(where: Self.advice.contains) { return "the advice has changed" }
+            let areSentences = [difference.recorded, difference.replayed].allSatisfy {
+                $0?.stringValue?.utf8.contains(0x20) == true
+            }
+            if areSentences, Self.sentences.contains(difference.path.last ?? "") { return "the wording has changed" }
+        }
+        return reason(index) { $0.covers(difference) }
+    }
+
+    private func reason(_ index: Int, where isRelevant: (Correction) -> Bool) -> String? {
+        corrections.first { isRelevant($0) && $0.applies(to: steps[index].action) }?.reason
+    }
+
+    private func isControl(_ index: Int) -> Bool {
+        if case .request(.control, _) = steps[index].action { true } else { false }
+    }
+
+    private mutating func note(_ index: Int, _ difference: String, _ reason: String, field: String? = nil) {
+        let kind = "\(field ?? ""): \(reason)"
+        if let same = noted.firstIndex(where: { $0.kind == kind }) {
+            noted[same].count += 1
+        } else {
+            noted.append(Note(kind: kind, text: "\(place(index)): \(difference); \(reason)"))
+        }
+    }
+
+    private func place(_ index: Int) -> String {
+        "step \(index + 1) (\(steps[index].action.title), at \(steps[index].at))"
+    }
+}
