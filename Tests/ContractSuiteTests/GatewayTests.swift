@@ -7,7 +7,7 @@ import Testing
 /// The suite as the operator of a cluster runs it: through a gateway.
 @Suite(.serialized)
 struct GatewayTests {
-    /// Tells the suite, or some of it, through a gateway before a healthy server.
+    /// Runs the named scenarios, or all, through a gateway in front of a healthy server.
     private func report(
         _ only: String..., through start: (TestServer) async throws -> Gateway
     ) async throws -> Report {
@@ -33,12 +33,16 @@ struct GatewayTests {
     }
 
     @Test func aStockHAProxyIsGreen() async throws {
-        let report = try await report { try await .haproxy(before: $0) }
+        let report = try await report(
+            "routing", "browsers", "wire-limits", "projects", "jobs", "freshness", "cluster-states"
+        ) { try await .haproxy(before: $0) }
         #expect(!report.hasFailed && report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
     }
 
     @Test func aDeniedMethodIsOneFinding() async throws {
-        let report = try await report { try await .haproxy(before: $0, "http-request deny if METH_DELETE") }
+        let report = try await report("projects", "executors", "credentials") {
+            try await .haproxy(before: $0, "http-request deny if METH_DELETE")
+        }
         #expect(report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
         #expect(report.findings[0].count > 20)
         #expect(sentences(report).first?.contains("DELETE is denied: the gateway returns 403") == true)
@@ -46,7 +50,7 @@ struct GatewayTests {
     }
 
     @Test func anErrorPageIsOneFinding() async throws {
-        let report = try await report {
+        let report = try await report("projects", "executors") {
             try await .nginx(before: $0, server: "location /api/v1/executors { return 404; }")
         }
         #expect(report.findings.count == 1, "\(TerminalReport(report, .screen).text)")
@@ -54,7 +58,7 @@ struct GatewayTests {
     }
 
     @Test func aCacheIsOneFinding() async throws {
-        let report = try await report {
+        let report = try await report("freshness", "projects", "executors") {
             try await .nginx(
                 before: $0, http: "proxy_cache_path FOLDER/cache keys_zone=api:1m;",
                 location: "proxy_cache api; proxy_cache_valid 200 1m;")

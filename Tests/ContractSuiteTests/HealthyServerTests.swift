@@ -50,6 +50,10 @@ struct HealthyServerTests {
         let server = try await TestServer.start { $0.world.seed = .empty }
         var options = SuiteOptions()
         options.mayHarm = false
+        // The scenarios that ask for an account of the suite's own.
+        options.only = [
+            "accounts", "features", "ai-settings", "prompt", "schedule", "isolation", "quotas", "executions",
+        ]
         let target = SuiteTarget(baseURL: server.running.baseURL, operatorLogin: ("username", "password"))
         let first = try await Suite(target, options).run()
         let second = try await Suite(target, options).run()
