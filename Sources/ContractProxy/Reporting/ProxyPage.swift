@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import NIOHTTP1
 import WireJSON
 
@@ -9,12 +10,12 @@ struct ProxyPage {
     let report: ProxyReport
 
     static func isMeant(by target: String) -> Bool {
-        let path = RequestURL(target).path
+        let path = URLParts(requestTarget: target).path
         return path == prefix || path.hasPrefix(prefix + "/")
     }
 
     func answer(_ method: HTTPMethod, _ target: String) -> LocalResponse {
-        let url = RequestURL(target)
+        let url = URLParts(requestTarget: target)
         guard url.path == Self.prefix + "/report" else {
             return Self.refusal(404, "unknown path \(url.path)", hint: "the report is at GET \(Self.prefix)/report")
         }
@@ -23,7 +24,7 @@ struct ProxyPage {
             answer.headers.add(name: "Allow", value: "GET, HEAD")
             return answer
         }
-        let name = url.query.last { $0.name == "format" }?.value ?? ReportFormat.json.rawValue
+        let name = url.queryItems.last { $0.name == "format" }?.value ?? ReportFormat.json.rawValue
         guard let format = ReportFormat(rawValue: name) else {
             let names = ReportFormat.allCases.map(\.rawValue).joined(separator: ", ")
             return Self.refusal(400, "unknown format '\(name)'", hint: "use one of \(names)")

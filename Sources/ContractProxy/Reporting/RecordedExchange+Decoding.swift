@@ -1,12 +1,13 @@
 import BodyCoding
 import ContractReport
+import HTTPSyntax
 import NIOHTTP1
 import OpenAPIContract
 
 extension RecordedExchange {
     /// Whether either message declares a content coding.
     var isCompressed: Bool {
-        requestHeaders.contains(where: \.isCoding) || responseHeaders.contains(where: \.isCoding)
+        requestHeaders["Content-Encoding"] != nil || responseHeaders["Content-Encoding"] != nil
     }
 
     /// Decompresses both bodies for validation.
@@ -41,11 +42,7 @@ extension RecordedExchange {
         }
         body = .whole(bytes)
         // Reports and their curl commands show the decoded body, which these headers no longer describe.
-        headers.removeAll { $0.isCoding || $0.name.lowercased() == "content-length" }
+        headers.remove("Content-Encoding", "Content-Length")
         return []
     }
-}
-
-extension RecordedExchange.Field {
-    fileprivate var isCoding: Bool { name.utf8.count == 16 && name.lowercased() == "content-encoding" }
 }

@@ -1,4 +1,5 @@
 import BodyCoding
+import HTTPSyntax
 import NIOHTTP1
 
 /// What a proxy may and must change of a message's headers.
@@ -21,9 +22,9 @@ enum HeaderRules {
         var headers = HTTPHeaders()
         headers.add(name: "Host", value: target.authority)
         let own = head.headers.first(name: "Host")
-        for header in passedOn(head.headers) where header.name.lowercased() != "host" {
+        for header in passedOn(head.headers) where !header.name.isSame(ignoringCaseOf: "Host") {
             // A page that came through this proxy is one of the target's.
-            let isOwnOrigin = header.name.lowercased() == "origin" && header.value == own.map { "http://\($0)" }
+            let isOwnOrigin = header.name.isSame(ignoringCaseOf: "Origin") && header.value == own.map { "http://\($0)" }
             headers.add(
                 name: header.name,
                 value: isOwnOrigin ? "\(target.usesTLS ? "https" : "http")://\(target.authority)" : header.value)

@@ -1,3 +1,4 @@
+import HTTPSyntax
 import WireJSON
 
 /// What something between client and server did to an exchange, as it looks from outside.
@@ -31,7 +32,7 @@ extension GatewayFault {
         }
         guard Self.isForeign(exchange, status) else { return nil }
         switch status {
-        case 300..<400: self = .redirect(to: exchange.responseHeader("location") ?? "nowhere")
+        case 300..<400: self = .redirect(to: exchange.responseHeaders["Location"] ?? "nowhere")
         case 413, 414, 431: self = .sizeLimit(status: status)
         // What nginx and HAProxy answer to a long head.
         case 400 where exchange.requestHeadBytes > 8_000: self = .sizeLimit(status: status)
@@ -46,7 +47,7 @@ extension GatewayFault {
     /// Whether the response has nothing of a Scheduler0 server's. Read in source: server-behaviour 0.1 (the envelope), 2.8 (the
     /// router's own answers).
     private static func isForeign(_ exchange: RecordedExchange, _ status: Int) -> Bool {
-        let type = exchange.responseHeader("content-type")?.lowercased() ?? ""
+        let type = exchange.responseHeaders["Content-Type"]?.lowercased() ?? ""
         if type.contains("html") { return true }
         let body = exchange.responseBody.bytes
         guard exchange.method != "HEAD", let first = body.first(where: { $0 > 0x20 }) else {
@@ -86,11 +87,6 @@ extension GatewayFault {
 }
 
 extension RecordedExchange {
-    /// The first header `name`, in lower case, of the response.
-    func responseHeader(_ name: String) -> String? {
-        responseHeaders.first { $0.name.lowercased() == name }?.value
-    }
-
     fileprivate var requestHeadBytes: Int {
         requestHeaders.reduce(url.utf8.count) { $0 + $1.name.utf8.count + $1.value.utf8.count + 4 }
     }

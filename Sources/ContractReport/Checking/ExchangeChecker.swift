@@ -1,3 +1,4 @@
+import HTTPSyntax
 public import OpenAPIContract
 import Synchronization
 public import WireJSON
@@ -21,16 +22,14 @@ public struct ExchangeChecker: Sendable {
     /// Checks the request only. The mock has already validated its response before sending it.
     package func checkRequest(_ exchange: RecordedExchange) -> CheckedExchange {
         var checked = route(exchange)
-        if checked.undocumented != nil, exchange.method == "OPTIONS",
-            exchange.requestHeaders.contains(where: { $0.name.lowercased() == "access-control-request-method" })
-        {
+        if checked.undocumented != nil, exchange.isPreflight {
             (checked.undocumented, checked.unchecked) = (nil, ["CORS preflight"])
         }
         return checked
     }
 
     private func route(_ exchange: RecordedExchange) -> CheckedExchange {
-        let url = RequestURL(exchange.url)
+        let url = URLParts(requestTarget: exchange.url)
         guard let path = APIPath(of: url.path, in: document).text else {
             var checked = CheckedExchange(operation: nil)
             if APIPath.isControl(url.path) {
@@ -52,7 +51,7 @@ public struct ExchangeChecker: Sendable {
                 expected: "a documented method of \(path): \(allowed.joined(separator: ", "))", found: exchange.method)
             return checked
         case .operation(let operation, pathParameters: _):
-            return checkRequest(exchange, path, url.query, operation)
+            return checkRequest(exchange, path, url.queryItems.map { .init($0.name, $0.value) }, operation)
         }
     }
 
@@ -108,8 +107,8 @@ public struct ExchangeChecker: Sendable {
 
     private static func json(_ body: RecordedBody, _ headers: [RecordedExchange.Field]) -> JSON? {
         guard case .whole(let bytes) = body, !bytes.isEmpty,
-            let type = headers.last(where: { $0.name.lowercased() == "content-type" }),
-            MediaTypeName(type.value).isJSON
+            let type = headers.values(of: "Content-Type").last,
+            MediaTypeName(type).isJSON
         else { return nil }
         // What is no JSON is told by the check of the bytes, with the place of the fault.
         return try? JSON.parse(bytes)

@@ -1,3 +1,4 @@
+import HTTPSyntax
 import OpenAPIContract
 
 /// Headers of a response that must come once: a browser that finds two of the first keeps the response from the page, and a
@@ -11,7 +12,7 @@ enum SingleHeaders {
 
     static func violations(_ exchange: RecordedExchange) -> [Violation] {
         names.compactMap { name in
-            let values = exchange.responseHeaders.filter { $0.name.lowercased() == name.lowercased() }.map(\.value)
+            let values = exchange.responseHeaders.values(of: name)
             // Some gateways join the two: `*, *`.
             let isJoined = name.hasPrefix("Access") && values.contains { $0.contains(",") }
             guard values.count > 1 || isJoined else { return nil }

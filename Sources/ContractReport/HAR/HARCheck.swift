@@ -1,3 +1,4 @@
+import HTTPSyntax
 public import OpenAPIContract
 package import UserInput
 public import WireJSON
@@ -61,7 +62,7 @@ public struct HARCheck: Sendable {
         var leftOut: [String: Int] = [:]
         try HARReader(fileName: file.name, isChosen: isChosen).read(file) { entry in
             guard isChosen(entry.exchange.url) else {
-                leftOut[RequestURL(entry.exchange.url).authority.lowercased(), default: 0] += 1
+                leftOut[URLParts(entry.exchange.url).hostAndPort?.lowercased() ?? "", default: 0] += 1
                 return
             }
             isAnyChosen = true
@@ -105,10 +106,10 @@ public struct HARCheck: Sendable {
 
     private func isChosen(_ url: String) -> Bool {
         guard !options.hosts.isEmpty else { return true }
-        let url = RequestURL(url)
-        var authority = url.authority.lowercased()
-        if authority == url.host { authority += url.scheme == "https" ? ":443" : ":80" }
-        return options.hosts.contains { $0.lowercased() == url.host || $0.lowercased() == authority }
+        let url = URLParts(url)
+        guard let host = url.host else { return false }
+        let names = [host, "\(host):\(url.port ?? (url.usesTLS ? "443" : "80"))"]
+        return options.hosts.contains { chosen in names.contains { $0.isSame(ignoringCaseOf: chosen) } }
             && (url.path + "/").hasPrefix(options.basePath + "/")
     }
 

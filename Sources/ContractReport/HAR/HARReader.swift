@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import UserInput
 import WireJSON
 
@@ -62,11 +63,12 @@ struct HARReader {
         guard isChosen(url) else {
             return HAREntry(pointer: entry.pointer, exchange: RecordedExchange(method: method, url: url, status: nil))
         }
-        if let scheme = Self.schemeBesideHTTP(url) {
+        let parts = URLParts(url)
+        if let scheme = Self.schemeBesideHTTP(parts) {
             let exchange = RecordedExchange(method: method, url: url, status: nil)
             return HAREntry(pointer: entry.pointer, exchange: exchange, skipReason: "no HTTP: \(scheme)")
         }
-        guard RequestURL(url).scheme.hasPrefix("http"), !RequestURL(url).authority.isEmpty else {
+        guard parts.isHTTP, parts.host?.isEmpty == false else {
             throw request.member("url").fault("expected an absolute http or https URL, found \(url)")
         }
         let status = try response.member("status").integer()
@@ -83,29 +85,27 @@ struct HARReader {
     }
 
     /// What browsers record beside HTTP.
-    private static func schemeBesideHTTP(_ url: String) -> String? {
-        let scheme = url.prefix { $0 != ":" }.lowercased()
-        let isScheme = url.contains(":") && scheme.allSatisfy { $0.isLetter || $0 == "-" || $0 == "+" }
+    private static func schemeBesideHTTP(_ url: URLParts) -> String? {
+        guard let scheme = url.scheme?.lowercased(), !scheme.isEmpty, !url.isHTTP else { return nil }
         // In localhost:7070/jobs the scheme is missing.
-        let isHost = url.dropFirst(scheme.count + 1).first?.isNumber == true
-        return isScheme && !isHost && !["", "http", "https"].contains(scheme) ? scheme : nil
+        let isHost = url.path.first?.isNumber == true
+        return !isHost && scheme.allSatisfy { $0.isLetter || $0 == "-" || $0 == "+" } ? scheme : nil
     }
 
     private static func skipReason(_ exchange: RecordedExchange) -> String? {
         guard exchange.status != nil else { return "no response was recorded" }
         // scheduler0-mock marks what a test has broken on purpose.
-        if exchange.responseHeaders.contains(where: { $0.name.lowercased() == "x-mock-fault" }) {
+        if exchange.responseHeaders["X-Mock-Fault"] != nil {
             return "the response was changed by an injected fault"
         }
-        let asksForMethod = exchange.requestHeaders.contains { $0.name.lowercased() == "access-control-request-method" }
-        return exchange.method == "OPTIONS" && asksForMethod ? "a browser's CORS preflight" : nil
+        return exchange.isPreflight ? "a browser's CORS preflight" : nil
     }
 
     /// The headers, with the body's `mimeType` as Content-Type where the tool recorded no such header.
     private func headers(_ message: HARValue, typedBy body: String) throws(HARError) -> [RecordedExchange.Field] {
         let fields = try headers(message)
         guard let type = message.json?[body]?["mimeType"]?.stringValue, !type.isEmpty, !type.hasPrefix("x-unknown"),
-            !fields.contains(where: { $0.name.lowercased() == "content-type" })
+            fields["Content-Type"] == nil
         else { return fields }
         return fields + [.init("Content-Type", type)]
     }
@@ -150,10 +150,10 @@ struct HARReader {
     /// Whether a message without recorded text had a body on the wire; nil when the entry does not say.
     private func hadBody(_ message: HARValue, _ content: HARValue) throws(HARError) -> Bool? {
         let fields = try headers(message)
-        if let length = fields.first(where: { $0.name.lowercased() == "content-length" }).flatMap({ Int($0.value) }) {
+        if let length = fields["Content-Length"].flatMap({ Int($0) }) {
             return length > 0
         }
-        if content.json?["_file"] != nil || fields.contains(where: { $0.name.lowercased() == "transfer-encoding" }) {
+        if content.json?["_file"] != nil || fields["Transfer-Encoding"] != nil {
             return true
         }
         let size = max(content.json?["size"]?.intValue ?? -1, message.json?["bodySize"]?.intValue ?? -1)

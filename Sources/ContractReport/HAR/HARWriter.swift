@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 public import WireJSON
 
 /// Writes exchanges as a HAR 1.2, as browsers and ``HARCheck`` read it; secrets are masked.
@@ -38,10 +39,11 @@ public struct HARWriter: Sendable {
     private func response(_ exchange: RecordedExchange) -> JSON {
         // The mock logs the body that GET would have returned.
         let body = exchange.method == "HEAD" ? [] : exchange.responseBody.bytes
-        let location = exchange.responseHeaders.first { $0.name.lowercased() == "location" }?.value ?? ""
+        let location = exchange.responseHeaders["Location"] ?? ""
         return [
             "status": .int(Int64(exchange.status ?? 0)), "statusText": "", "httpVersion": "HTTP/1.1", "cookies": [],
-            "headers": headers(exchange.responseHeaders), "redirectURL": .string(location), "headersSize": -1,
+            "headers": headers(exchange.responseHeaders), "redirectURL": .string(SecretMask.shown(url: location)),
+            "headersSize": -1,
             "bodySize": .int(Int64(body.count)),
             "content": [
                 "size": .int(Int64(body.count)), "mimeType": type(exchange.responseHeaders), "text": text(body),
@@ -54,7 +56,7 @@ public struct HARWriter: Sendable {
     }
 
     private func type(_ headers: [RecordedExchange.Field]) -> JSON {
-        .string(headers.first { $0.name.lowercased() == "content-type" }?.value ?? "")
+        .string(headers["Content-Type"] ?? "")
     }
 
     private func text(_ body: [UInt8]) -> JSON {

@@ -1,3 +1,5 @@
+import HTTPSyntax
+
 extension Finding {
     /// What a finding is about. A report's options choose the severity of each kind.
     package enum Kind: String, Sendable, CaseIterable {
@@ -57,8 +59,8 @@ extension Finding {
 
     var occurrence: Occurrence {
         let call = exchange.map { exchange -> String in
-            let url = RequestURL(SecretMask.shown(url: exchange.url))
-            let target = PlainText.short(url.path + (url.queryText.map { "?\($0)" } ?? ""), FindingText.lineLimit)
+            let url = URLParts(requestTarget: SecretMask.shown(url: exchange.url))
+            let target = PlainText.short(url.path + url.querySuffix, FindingText.lineLimit)
             return "\(exchange.method) \(target) → \(exchange.status.map(String.init) ?? "no response")"
         }
         return Occurrence(

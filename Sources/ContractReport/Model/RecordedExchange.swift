@@ -1,4 +1,5 @@
 public import CivilTime
+import HTTPSyntax
 
 /// A request and what came of it, as evidence in a report. Bodies may be shortened; secrets are masked when it is
 /// rendered, not here.
@@ -47,8 +48,13 @@ public struct RecordedExchange: Sendable, Hashable {
     }
 
     /// Percent-encoded, without query.
-    public var path: String { RequestURL(url).path }
+    public var path: String { URLParts(requestTarget: url).path }
 
     /// Percent-decoded, in order.
-    public var query: [Field] { RequestURL(url).query }
+    public var query: [Field] { URLParts(requestTarget: url).queryItems.map { Field($0.name, $0.value) } }
+
+    /// Whether it is a browser's CORS preflight.
+    var isPreflight: Bool { method == "OPTIONS" && requestHeaders["Access-Control-Request-Method"] != nil }
 }
+
+extension RecordedExchange.Field: NamedField {}

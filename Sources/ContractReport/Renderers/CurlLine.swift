@@ -1,3 +1,5 @@
+import HTTPSyntax
+
 /// A request as a command that, pasted into a shell, is answered in the same way.
 ///
 /// Credentials are taken from the variables that `exec` sets and `contract` reads. What is long is broken at `\`, and
@@ -25,7 +27,7 @@ public struct CurlLine: Sendable {
         words += Self.headers(exchange)
         let body = Self.body(exchange.requestBody)
         if let argument = body.argument {
-            let hasType = exchange.requestHeaders.contains { $0.name.lowercased() == "content-type" }
+            let hasType = exchange.requestHeaders["Content-Type"] != nil
             words += (hasType ? [] : ["-H Content-Type:"]) + [argument]
         }
         text = body.source + ShellWord.lines(words)

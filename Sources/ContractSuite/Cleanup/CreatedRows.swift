@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import Scheduler0Client
 import WireJSON
 
@@ -19,7 +20,7 @@ struct CreatedRows: Sendable {
         /// The headers of the request that created it.
         let headers: [HeaderField]
 
-        var account: String? { CreatedRows.account(in: headers) }
+        var account: String? { headers["X-Account-ID"] }
         /// The field in which the suite puts the run's mark.
         var markedField: String { collection == "credentials" ? "createdBy" : "name" }
     }
@@ -38,8 +39,8 @@ struct CreatedRows: Sendable {
     {
         let succeeded = response.map { (200..<300).contains($0.status) } ?? false
         if request.method == "DELETE", succeeded {
-            let path = RequestURL(request.url).path
-            let account = Self.account(in: request.headers)
+            let path = URLParts(request.url).path
+            let account = request.headers["X-Account-ID"]
             rows.removeAll { row in row.account == account && path.hasSuffix("/\(row.collection)/\(row.id ?? -1)") }
         }
         guard let collection = Self.collections[operationID] else { return }
@@ -58,10 +59,6 @@ struct CreatedRows: Sendable {
         let value = row.objectValue?.members.first { $0.key.lowercased() == "id" }?.value
         guard let id = value?.intValue ?? value?.stringValue.flatMap({ Int64($0) }), id > 0 else { return nil }
         return id
-    }
-
-    private static func account(in headers: [HeaderField]) -> String? {
-        headers.first { $0.name.lowercased() == "x-account-id" }?.value
     }
 
     /// One line for each collection and account: `credentials 4, 5 in account 2`.

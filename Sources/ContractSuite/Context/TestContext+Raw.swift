@@ -1,3 +1,4 @@
+import HTTPSyntax
 import Scheduler0Client
 import WireJSON
 
@@ -20,9 +21,7 @@ struct RawResponse: Sendable {
 
     var data: JSON { json?["data"] ?? .null }
 
-    func header(_ name: String) -> String? {
-        headers.first { $0.name.lowercased() == name.lowercased() }?.value
-    }
+    func header(_ name: String) -> String? { headers[name] }
 }
 
 /// Who makes a raw request.

@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
@@ -116,8 +117,8 @@ struct TestContext: Sendable {
         do throws(Scheduler0Error) {
             return try await client.createJobs(jobs)
         } catch {
-            let location = recorder.last?.exchange.responseHeaders.first { $0.name.lowercased() == "location" }
-            guard case .undecodable(status: 202, _, _) = error, let id = location?.value.split(separator: "/").last
+            let location = recorder.last?.exchange.responseHeaders["Location"]
+            guard case .undecodable(status: 202, _, _) = error, let id = location?.split(separator: "/").last
             else { throw error }
             return String(id)
         }

@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import OpenAPIContract
 import WireJSON
 
@@ -26,7 +27,7 @@ enum Ownership {
     }
 
     private static func accountHeader(_ exchange: RecordedExchange) -> Int64? {
-        exchange.requestHeaders.first { $0.name.lowercased() == "x-account-id" }.flatMap { Int64($0.value) }
+        exchange.requestHeaders["X-Account-ID"].flatMap { Int64($0) }
     }
 
     private static func accounts(in value: JSON, depth: Int) -> [Int64] {

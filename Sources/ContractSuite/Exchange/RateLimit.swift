@@ -1,5 +1,6 @@
 package import CivilTime
 package import ContractReport
+import HTTPSyntax
 
 /// Recognizes rate limiting, including a 429 in the API's own envelope.
 package enum RateLimit {
@@ -14,21 +15,17 @@ package enum RateLimit {
     private static func isTheAPIsOwn(_ exchange: RecordedExchange) -> Bool {
         let message = String(decoding: exchange.responseBody.bytes.prefix(500), as: UTF8.self)
         if message.contains("limit should be") || message.contains("monthly AI") { return true }
-        guard header("retry-after", of: exchange) == nil else { return false }
+        guard exchange.responseHeaders["Retry-After"] == nil else { return false }
         return exchange.query.contains { $0.name == "limit" && !(1...100).contains(Int($0.value) ?? 1) }
     }
 
     /// The `Retry-After` header, given in seconds or as a date (RFC 9110, 10.2.3).
     package static func retryAfter(of exchange: RecordedExchange, now: Instant) -> Duration? {
-        guard let value = header("retry-after", of: exchange) else { return nil }
+        guard let value = exchange.responseHeaders["Retry-After"] else { return nil }
         if let seconds = Double(value), seconds >= 0 { return .seconds(min(seconds, 1e9)) }
         guard let date = instant(httpDate: value) else { return nil }
-        let sent = header("date", of: exchange).flatMap(instant(httpDate:)) ?? now
+        let sent = exchange.responseHeaders["Date"].flatMap(instant(httpDate:)) ?? now
         return .milliseconds(max((date - sent).milliseconds, 0))
-    }
-
-    private static func header(_ name: String, of exchange: RecordedExchange) -> String? {
-        exchange.responseHeaders.first { $0.name.lowercased() == name }?.value
     }
 
     /// `Fri, 25 Dec 2026 10:00:00 GMT`

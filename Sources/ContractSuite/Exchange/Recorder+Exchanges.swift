@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
@@ -121,7 +122,7 @@ extension Recorder {
             status: response?.status, responseHeaders: (response?.headers ?? []).map { .init($0.name, $0.value) },
             responseBody: .whole(response?.body ?? []), durationMilliseconds: took / .milliseconds(1))
         // The suite's own keys are deleted when it ends.
-        let key = request.headers.first { $0.name.lowercased() == "x-api-key" }?.value
+        let key = request.headers["X-API-Key"]
         exchange.isRepeatedByOperator = target.operatorLogin != nil && key != nil && key != target.key?.key
         return AddedHeaders(target.addedHeaders).masked(in: exchange)
     }
@@ -228,7 +229,7 @@ extension Recorder {
 
     private func noteRefusal(_ exchange: RecordedExchange, _ operation: OpenAPIContract.Operation, _ state: inout State)
     {
-        let key = exchange.requestHeaders.first { $0.name.lowercased() == "x-api-key" }?.value
+        let key = exchange.requestHeaders["X-API-Key"]
         guard let excused = state.excused, let scope = operation.scope, excused.scopes.contains(scope),
             key == excused.key
         else { return }

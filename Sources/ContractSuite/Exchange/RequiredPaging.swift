@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import Scheduler0Client
 
 /// The 2024 server rejects a list request without `limit` and `offset` (measured). That is reported as one finding, and
@@ -12,13 +13,13 @@ enum RequiredPaging {
         _ request: TransportRequest, after response: TransportResponse, _ operationID: String?
     ) -> TransportRequest? {
         guard response.status == 400, request.method == "GET", lists.contains(operationID ?? "") else { return nil }
-        let url = RequestURL(request.url)
-        let absent = defaults.filter { pair in !url.query.contains { $0.name == pair.name && !$0.value.isEmpty } }
+        let url = URLParts(request.url)
+        let absent = defaults.filter { pair in !url.queryItems.contains { $0.name == pair.name && !$0.value.isEmpty } }
         guard !absent.isEmpty else { return nil }
-        let given = (url.queryText ?? "").split(separator: "&").filter { !$0.hasSuffix("=") }.map { String($0) }
+        let given = (url.query ?? "").split(separator: "&").filter { !$0.hasSuffix("=") }.map { String($0) }
         let query = (given + absent.map { "\($0.name)=\($0.value)" }).joined(separator: "&")
         var request = request
-        request.url = "\(request.url.prefix { $0 != "?" })?\(query)"
+        request.url = "\(url.origin)\(url.path)?\(query)"
         return request
     }
 

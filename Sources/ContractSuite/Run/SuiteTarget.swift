@@ -1,3 +1,4 @@
+import HTTPSyntax
 public import Scheduler0Client
 
 /// The server a suite is pointed at, and what it may use there.
@@ -29,12 +30,11 @@ public struct SuiteTarget: Sendable {
         operatorLogin: (username: String, password: String)? = nil, account: Int64? = nil,
         transport: (any Transport)? = nil
     ) {
-        var url = baseURL[...]
-        // A login in the URL is never sent. Dropping it here keeps it out of every message and report.
-        let authority = url[(url.firstRange(of: "://")?.upperBound ?? url.startIndex)...].prefix { !"/?#".contains($0) }
-        let loginEnd = authority.lastIndex(of: "@")
-        hadLoginInURL = loginEnd != nil
-        if let loginEnd { url.removeSubrange(authority.startIndex...loginEnd) }
+        // A login in the URL is never sent. Dropping it here keeps it out of every message and report, also when the
+        // scheme is missing.
+        let login = URLParts(baseURL).userInfo ?? URLParts("//" + baseURL).userInfo
+        hadLoginInURL = login != nil
+        var url = (login.map { baseURL.replacing("\($0)@", with: "", maxReplacements: 1) } ?? baseURL)[...]
         while url.hasSuffix("/") { url = url.dropLast() }
         self.baseURL = String(url.hasSuffix("/api/v1") ? url.dropLast("/api/v1".count) : url)
         self.key = key

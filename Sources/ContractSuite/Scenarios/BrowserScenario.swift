@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import Scheduler0Client
 
 /// What a page of another origin needs to call the API. Read in source: server-behaviour 2.8; documented: Fetch standard, CORS.
@@ -38,7 +39,7 @@ enum BrowserScenario {
     }
 
     private static func allows(_ origin: HeaderField, _ answer: RawResponse, _ test: TestContext) throws {
-        let values = answer.headers.filter { $0.name.lowercased() == "access-control-allow-origin" }.map(\.value)
+        let values = answer.headers.values(of: "Access-Control-Allow-Origin")
         try test.expect(
             values == ["*"] || values == [origin.value], "Access-Control-Allow-Origin once, * or the page's origin",
             found: values.isEmpty ? "none" : values.joined(separator: " and "))

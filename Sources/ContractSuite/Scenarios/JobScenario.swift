@@ -1,5 +1,6 @@
 import CivilTime
 import ContractReport
+import HTTPSyntax
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -43,7 +44,7 @@ enum JobScenario {
     /// The 202, its Location, and the task to its end.
     private static func create(_ asked: JobCreate, _ test: TestContext) async throws -> Job {
         let requestID = try await test.submit([asked], by: test.client)
-        let location = test.recorder.last?.exchange.responseHeaders.first { $0.name.lowercased() == "location" }?.value
+        let location = test.recorder.last?.exchange.responseHeaders["Location"]
         try test.expectEqual(location, "/async-tasks/\(requestID)", "Location")
         let task = try await test.client.waitForTask(requestID, atMost: test.options.taskTimeout)
         try test.expectEqual(task.requestID, requestID, "requestId")

@@ -1,3 +1,4 @@
+import HTTPSyntax
 public import WireJSON
 
 /// A request and its response, as they went over the wire.
@@ -41,6 +42,6 @@ public struct Exchange: Sendable {
 extension Sequence where Element == (String, String) {
     /// The values of the header `name`, whatever its case.
     func values(ofHeader name: String) -> [String] {
-        filter { $0.0.utf8.count == name.utf8.count && $0.0.lowercased() == name.lowercased() }.map(\.1)
+        filter { $0.0.isSame(ignoringCaseOf: name) }.map(\.1)
     }
 }

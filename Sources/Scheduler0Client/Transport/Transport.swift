@@ -1,3 +1,5 @@
+import HTTPSyntax
+
 /// Carries one request and brings back its response: HTTP by default, anything else in tests.
 public protocol Transport: Sendable {
     /// Returns the response whatever its status, and follows no redirect.
@@ -38,10 +40,7 @@ public struct TransportResponse: Hashable, Sendable {
     }
 
     /// The first header `name`, compared without case.
-    public func header(_ name: String) -> String? {
-        let name = name.lowercased()
-        return headers.first { $0.name.lowercased() == name }?.value
-    }
+    public func header(_ name: String) -> String? { headers[name] }
 }
 
 public struct HeaderField: Hashable, Sendable {
@@ -53,6 +52,8 @@ public struct HeaderField: Hashable, Sendable {
         self.value = value
     }
 }
+
+extension HeaderField: NamedField {}
 
 public enum TransportError: Error, Hashable, Sendable {
     /// Why there is no response, in words.

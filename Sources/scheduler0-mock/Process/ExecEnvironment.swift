@@ -1,4 +1,4 @@
-import ContractReport
+import HTTPSyntax
 import MockCore
 import MockServer
 import WireJSON
@@ -14,11 +14,13 @@ enum ExecEnvironment {
         variables["SCHEDULER0_BASE_URL"] = server.baseURL
         variables["SCHEDULER0_USERNAME"] = world.operatorUsername
         variables["SCHEDULER0_PASSWORD"] = world.operatorPassword
+        // The official command-line client refuses to write without an actor.
+        if variables["SCHEDULER0_ACTOR"]?.isEmpty != false { variables["SCHEDULER0_ACTOR"] = "scheduler0-mock" }
         let login = try waitFor { try await server.world().call("GET", "login") }
         if let id = login["accountId"]?.intValue { variables["SCHEDULER0_ACCOUNT_ID"] = String(id) }
         if let key = login["apiKey"]?.stringValue { variables["SCHEDULER0_API_KEY"] = key }
         if let secret = login["apiSecret"]?.stringValue { variables["SCHEDULER0_API_SECRET"] = secret }
-        exempt(RequestURL(server.baseURL).host, fromProxiesOf: &variables)
+        if let host = URLParts(server.baseURL).host { exempt(host, fromProxiesOf: &variables) }
         return variables
     }
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ContractReport
 import ContractSuite
+import HTTPSyntax
 import MockCore
 import MockServer
 import UserInput
@@ -164,7 +165,7 @@ struct Contract: ParsableCommand {
         var options = HARCheck.Options()
         if let text = server.baseURL {
             let url = try BaseURL(text, option: "--base-url")
-            (options.hosts, options.basePath) = ([RequestURL(url.origin).authority], url.path)
+            (options.hosts, options.basePath) = ([URLParts(url.origin).hostAndPort ?? ""], url.path)
         }
         options.knownDeviations = KnownDeviation.ofExchanges { expected.quirks[$0] ?? (expected.profile == .server) }
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")
