@@ -1,13 +1,10 @@
-"""`sweep -- command`, with the Node example and with shell scripts."""
+"""`sweep -- command`, with shell scripts. The tests of the Go and Node packages sweep their examples."""
 
 import re
-import shutil
 import subprocess
-from pathlib import Path
 
 import pytest
 
-NOW = ("--now", "2026-01-01T00:00:00Z")
 SHELL = """
 set -e
 W=$SCHEDULER0_BASE_URL
@@ -28,30 +25,6 @@ def assert_reproductions_fail(result, folder):
     assert len(commands) == len(causes(result))
     for command in commands:
         assert subprocess.run(command, shell=True, cwd=folder, check=False).returncode == 1, command
-
-
-@pytest.fixture
-def example(tmp_path):
-    return shutil.copytree(Path(__file__).parents[2] / "Examples/node-digests", tmp_path, dirs_exist_ok=True)
-
-
-@pytest.mark.extra
-def test_the_bugs_of_the_node_example_are_found(cli, example):
-    result = cli("sweep", *NOW, "--save", "saved", "--report", "junit=out.xml", "--", "node", "--test", timeout=400)
-    assert causes(result) == ["month-end", "response-lost:createJobs", "task-repeated:createJobs", "webhook-twice"]
-    assert result.returncode == 1
-    assert "24 !== 12" in result.stdout
-    assert "2 jobs instead of 1" in (example / "out.xml").read_text()
-    assert_reproductions_fail(result, example)
-    assert [cli("replay", file).returncode for file in re.findall(r"Recording: (.*)", result.stdout)] == [0] * 4
-
-
-@pytest.mark.extra
-def test_the_fixed_node_example_has_no_findings(cli, example):
-    subprocess.run(["patch", "-p1", "-i", "fix.patch"], cwd=example, check=True)
-    result = cli("sweep", *NOW, "--", "node", "digests.test.mjs", timeout=400)
-    assert (result.returncode, causes(result)) == (0, []), result.stdout
-    assert "Not retried" in result.stdout
 
 
 @pytest.mark.parametrize(
