@@ -149,8 +149,11 @@ def test_unreadable_files(check, tmp_path, option, limit):
 
 
 @pytest.mark.parametrize(("line", "message"), [
-    ("exec --seed-file a --seed-file=b -- true", "--seed-file is given twice"),
-    ("cron next @daily --count 1 --count 2", "--count is given twice"),
+    ("job", "did you mean 'jobs'?"),
+    ("faults of", "did you mean 'faults off'?"),
+    ("frobnicate", "--help' lists them"),
+    ("exec --execution-quota lots -- true", "or unlimited"),
+    ("tail --status 50", "such as 404"),
     ("contract --har a --only nonsense", "--only has no effect with --har"),
     ("exec --quirk cron-second-first -- true", "did you mean cron-seconds-first?"),
     ("exec --quirk double-body --no-quirk double-body -- true", "both --quirk and --no-quirk"),
@@ -161,6 +164,12 @@ def test_invalid_options(cli, line, message):
     result = cli(*line.split())
     assert result.returncode == 2
     assert message in result.stderr
+
+
+def test_the_last_of_a_repeated_option_counts(cli, program):
+    result = cli("exec", "--profile", "documented", "--profile=server", "--", program, "status", "--json")
+    assert json.loads(result.stdout)["settings"]["profile"] == "server"
+    assert "warning: --profile is given twice" in result.stderr
 
 
 def test_harmless_options_without_effect_are_warnings(cli):

@@ -77,12 +77,12 @@ def test_without_a_clock_the_world_keeps_its_own(seeded, replays, seed):
 
 @pytest.mark.parametrize("clock", [CLOCK, None])
 def test_a_seed_that_the_settings_forbid_is_named(seeded, clock):
-    with seeded({"executors": [{"id": 456, "type": "webhook_url"}]}, deliveries="simulated") as server:
-        body = {"clock": clock, "settings": [{"deliveries": "live"}]}
+    with seeded({"jobs": [{"spec": "0 0 25 * *"}]}) as server:
+        body = {"clock": clock, "settings": [{"quirks": {"cron-seconds-first": True}}]}
         world = RawWorld(server.world("one").url)
         status, error = world.send("PUT", "/__admin/test", body)()
         assert status == 409
-        assert "seed.json: at /executors/0: webhookUrl is required" in error["error"]
+        assert "seed.json: at /jobs/0/spec: " in error["error"]
         world.admin("POST", "reset")
         assert world.api("GET", "executors/456")["id"] == 456
 

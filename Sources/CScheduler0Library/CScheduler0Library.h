@@ -3,6 +3,9 @@
 
 /* What Swift's own view of the C library leaves out. */
 
+#include <sys/ioctl.h>
+#include <unistd.h>
+
 #ifdef __linux__
 #include <malloc.h>
 #include <nss.h>
@@ -26,6 +29,13 @@ static inline void let_memory_grow(void) {
 #ifdef __GLIBC__
     mallopt(M_TOP_PAD, 16 << 20);
 #endif
+}
+
+/* The width in columns of the terminal behind a file descriptor: 0 if it is unknown, -1 if there is no terminal. */
+static inline int terminal_width(int descriptor) {
+    struct winsize size;
+    if (!isatty(descriptor)) return -1;
+    return ioctl(descriptor, TIOCGWINSZ, &size) == 0 ? size.ws_col : 0;
 }
 
 /* Gives back to the system what this process does not use. glibc by itself keeps what lies between pieces in use. */

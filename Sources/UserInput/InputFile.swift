@@ -39,16 +39,24 @@ package struct InputFile: Sendable {
         self.init(bytes: bytes, name: path, kind: kind)
     }
 
+    /// Whether `path` leads to a regular file, which unlike a pipe can be read again.
+    package static func isRegular(_ path: String) -> Bool {
+        var status = stat()
+        return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
+    }
+
     /// The whole document.
-    package func json() throws(InputError) -> JSON {
+    ///
+    /// - Parameter warn: Receives a sentence for each value that YAML probably reads otherwise than it was meant.
+    package func json(warn: (String) -> Void = { _ in }) throws(InputError) -> JSON {
         do {
             return try withText { text in
                 // YAML in flow style starts like JSON.
                 guard kind.allowsYAML, !text.isYAML, name.hasSuffix(".yaml") || name.hasSuffix(".yml") else {
-                    return try text.json()
+                    return try text.json { warn("\(name): \($0)") }
                 }
                 if let json = try? text.json() { return json }
-                return try YAMLReader(text.bytes).document()
+                return try YAMLReader(text.bytes).document { warn("\(name): \($0)") }
             }
         } catch {
             throw error as? InputError ?? InputError(file: name, "\(error)")

@@ -20,7 +20,9 @@ package struct InputText {
 
     package var whole: Range<Int> { 0..<bytes.count }
 
-    package func json() throws -> JSON { try isYAML ? YAMLReader(bytes).document() : value(in: whole) }
+    package func json(warn: (String) -> Void = { _ in }) throws -> JSON {
+        try isYAML ? YAMLReader(bytes).document(warn: warn) : value(in: whole)
+    }
 
     // MARK: - JSON, piece by piece
 

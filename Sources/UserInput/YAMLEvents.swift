@@ -5,7 +5,8 @@ final class YAMLEvents {
     enum Kind: Equatable {
         case scalar(String, isPlain: Bool)
         case alias(String)
-        case sequence, mapping, endOfCollection, endOfStream
+        case mapping(isFlow: Bool)
+        case sequence, endOfCollection, endOfStream
     }
 
     struct Event {
@@ -15,6 +16,8 @@ final class YAMLEvents {
         var tag: String?
 
         var place: String { mark.place }
+        /// Nothing is written where a value could be.
+        var isEmpty: Bool { kind == .scalar("", isPlain: true) }
 
         func error(_ reason: String) -> InputError { InputError(place: place, reason) }
     }
@@ -58,7 +61,9 @@ final class YAMLEvents {
             return event(.scalar(text, isPlain: scalar.style == YAML_PLAIN_SCALAR_STYLE), scalar.anchor, scalar.tag)
         case YAML_ALIAS_EVENT: return event(.alias(String(cString: data.alias.anchor)))
         case YAML_SEQUENCE_START_EVENT: return event(.sequence, data.sequence_start.anchor, data.sequence_start.tag)
-        case YAML_MAPPING_START_EVENT: return event(.mapping, data.mapping_start.anchor, data.mapping_start.tag)
+        case YAML_MAPPING_START_EVENT:
+            let start = data.mapping_start
+            return event(.mapping(isFlow: start.style == YAML_FLOW_MAPPING_STYLE), start.anchor, start.tag)
         case YAML_SEQUENCE_END_EVENT, YAML_MAPPING_END_EVENT: return event(.endOfCollection)
         case YAML_STREAM_END_EVENT, YAML_NO_EVENT: return event(.endOfStream)
         default: return nil
@@ -70,6 +75,8 @@ final class YAMLEvents {
         var reason = [state.problem, state.context].compactMap { $0.map { String(cString: $0) } }.joined(separator: " ")
         if reason.contains("an alias") || reason.contains("cannot start any token") {
             reason += "; quote values that start with * or @, such as cron specs, and indent with spaces"
+        } else if reason.contains("invalid Unicode character escape") {
+            reason += #"; YAML has no surrogate pairs such as \ud83d\ude00: write \U0001F600, or the character itself"#
         }
         let place =
             state.error == YAML_READER_ERROR

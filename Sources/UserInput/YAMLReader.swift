@@ -7,6 +7,7 @@ final class YAMLReader {
     private static let text = InputKind(name: "YAML (JSON may be larger)", limitMiB: 32)
     private static let aliasLimitMiB = 16
     private static let depthLimit = 512
+    private static let warningLimit = 10
 
     /// A value with its size and depth after alias expansion.
     private struct Node {
@@ -24,6 +25,7 @@ final class YAMLReader {
     private var anchors: [String: Node] = [:]
     private var aliasedBytes = 0
     private var path: [String] = []
+    private var warnings: [String] = []
     private var search: (path: [String], place: String)?
 
     init(_ bytes: UnsafeRawBufferPointer) throws(InputError) {
@@ -31,13 +33,17 @@ final class YAMLReader {
         events = try YAMLEvents(bytes)
     }
 
-    func document() throws(InputError) -> JSON {
-        let root = try node(events.next())
+    func document(warn: (String) -> Void = { _ in }) throws(InputError) -> JSON {
+        var root: Node?
         while case let event = try events.next(), event.kind != .endOfStream {
-            guard event.kind == .scalar("", isPlain: true) else {
-                throw event.error("a second YAML document starts here; expected only one")
-            }
+            // Helm renders a template without output as an empty document.
+            guard !event.isEmpty else { continue }
+            guard root == nil else { throw event.error("a second YAML document starts here; expected only one") }
+            root = try node(event)
         }
+        guard let root else { throw InputError("the YAML document is empty") }
+        for warning in warnings.prefix(Self.warningLimit) { warn(warning) }
+        if warnings.count > Self.warningLimit { warn("\(warnings.count - Self.warningLimit) more warnings like these") }
         return root.json
     }
 
@@ -60,9 +66,14 @@ final class YAMLReader {
             let isTyped = tag.map { ["int", "float", "bool", "null"].contains($0) } ?? isPlain
             node.json = isTyped ? Self.typed(text) : .string(text)
             node.size += text.utf8.count
+            // The value is not shown, because it may be a secret.
+            if tag == nil, Self.changesText(text, asNumber: node.json) {
+                warnings.append(
+                    "\(event.place): YAML reads this value as a number, which changes its text; quote it to keep it")
+            }
         case .alias(let name): node = try alias(name, event)
         case .sequence: node = try sequence()
-        case .mapping: node = try mapping()
+        case .mapping(let isFlow): node = try mapping(isFlow: isFlow)
         case .endOfCollection, .endOfStream: throw event.error("the YAML document is empty")
         }
         if let anchor = event.anchor { anchors[anchor] = node }
@@ -101,7 +112,7 @@ final class YAMLReader {
         return result
     }
 
-    private func mapping() throws(InputError) -> Node {
+    private func mapping(isFlow: Bool) throws(InputError) -> Node {
         var result = Node()
         var object = JSONObject()
         var keys: Set<String> = []
@@ -109,7 +120,13 @@ final class YAMLReader {
         while case let event = try events.next(), event.kind != .endOfCollection {
             let key = try key(event)
             guard keys.insert(key).inserted else { throw event.error(JSONError.duplicate(key, offset: 0).message) }
-            let value = try child(events.next(), at: key)
+            let valueEvent = try events.next()
+            let value = try child(valueEvent, at: key)
+            if isFlow, valueEvent.isEmpty, !object.isEmpty {
+                warnings.append(
+                    "\(event.place): YAML reads this as a key without a value; inside { }, quote a value that has a comma"
+                )
+            }
             result.count(value)
             result.size += key.utf8.count
             guard event.kind == .scalar("<<", isPlain: true) else {
@@ -133,6 +150,11 @@ final class YAMLReader {
         }
         if let anchor = event.anchor { anchors[anchor] = Node(json: .string(key), size: 16 + key.utf8.count) }
         return key
+    }
+
+    /// As with `01234`, `+49`, `1.10` or `12e3`. `1.0` is a common way to write a number.
+    private static func changesText(_ text: String, asNumber value: JSON) -> Bool {
+        value.doubleValue != nil && text != value.text && text != "\(value.text).0"
     }
 
     private static func typed(_ text: String) -> JSON {

@@ -16,6 +16,7 @@ enum Main {
 
     private static func outcome(of arguments: [String]) -> Int32 {
         do {
+            try Scheduler0Mock.checkSubcommand(in: arguments[...])
             var command = try Scheduler0Mock.parseAsRoot(arguments)
             try Environment.ofProcess.check {
                 Scheduler0Mock.configuration.subcommands.map {

@@ -19,8 +19,8 @@ struct Scheduler0Mock: ParsableCommand {
             CommandGroup(
                 name: "Local development",
                 subcommands: [
-                    JobsCommand.self, AdvanceCommand.self, ClockCommand.self, RunCommand.self, FaultList.self,
-                    TailCommand.self, ResetCommand.self,
+                    StatusCommand.self, JobsCommand.self, AdvanceCommand.self, ClockCommand.self, RunCommand.self,
+                    FaultList.self, QuotaCommand.self, TailCommand.self, ResetCommand.self, SaveCommand.self,
                 ]),
             CommandGroup(
                 name: "Real cluster", subcommands: [Contract.self, Proxy.self, Calibrate.self, ExportCommand.self]),

@@ -61,7 +61,8 @@ struct OtherCommandTests {
     }
 
     @Test func columnsAreAsWideAsTheirWidestCell() {
-        #expect(Routes.aligned([["a", "bbb", "c"], ["aaaa", "b", "c"]]) == ["a     bbb  c", "aaaa  b    c"])
-        #expect(Routes.aligned([]) == [])
+        #expect(
+            Table(rows: [["a", "bbb", "c"], ["aaaa", "b", "c"]]).lines(on: nil) == ["a     bbb  c", "aaaa  b    c"])
+        #expect(Table(rows: []).lines(on: nil) == [])
     }
 }

@@ -49,10 +49,10 @@ package enum PlainText {
     /// Columns as wide as their widest cell, two spaces apart; the last one ragged.
     package static func table(_ rows: [[String]]) -> [String] {
         let columns = rows.map(\.count).max() ?? 0
-        let widths = (0..<columns).map { column in rows.map { $0.count > column ? $0[column].count : 0 }.max() ?? 0 }
+        let widths = (0..<columns).map { column in rows.map { $0.count > column ? $0[column].columns : 0 }.max() ?? 0 }
         return rows.map { row in
             let cells = zip(row, widths).dropLast(columns > row.count ? 0 : 1).map { cell, width in
-                cell + String(repeating: " ", count: width - cell.count + 2)
+                cell + String(repeating: " ", count: width - cell.columns + 2)
             }
             return columns > row.count ? cells.joined() : cells.joined() + (row.last ?? "")
         }

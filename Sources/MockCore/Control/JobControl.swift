@@ -54,7 +54,7 @@ enum JobControl {
         case .unpaid:
             throw ControlError(
                 status: 409, error: "job \(id.stringValue ?? id.text) cannot run: its account has no executions left",
-                hint: "PUT /api/v1/accounts/{id}/execution-count adds more")
+                hint: #"PUT /__admin/settings {"executionQuota":"unlimited"} lifts the quota"#)
         case .ended(let outcome):
             return response(outcome == .success, try request.access { db in try api.failureReason(of: job, db) }, [])
         case .calls(let delivery):

@@ -8,6 +8,10 @@ struct SettingsControl {
         "getLogin": { request in
             ControlResponse.json(try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json() })
         },
+        "getQuota": { request in
+            ControlResponse.json(
+                try request.access { db in try QuotaStops(api: request.scheduler0, db: db).overview() })
+        },
         "setSettings": { request in
             let control = SettingsControl(world: request.world)
             try control.change(request.body)
@@ -30,6 +34,7 @@ struct SettingsControl {
                 try world.engine.transaction(db) {
                     try api.checkSpecs(db)
                     if api.quirks != before.chosenQuirks { try Planner(api: api, db: db).planAgain() }
+                    if change.has("executionQuota") { try Quota(api: api, db: db).applySetting() }
                     try WorldSettings.keep(change, of: world, db)
                 }
             }
@@ -40,5 +45,12 @@ struct SettingsControl {
         world.engine.agenda.forgetAll()
         // Its clock may still be set with its seed.
         if isUntouched { world.noteSeeded() }
+    }
+}
+
+extension World {
+    /// Which jobs the execution quota has stopped, in one sentence; nil if none.
+    package var quotaNotice: String? {
+        try? engine.store.access { db in try QuotaStops(api: scheduler0, db: db).message() }
     }
 }

@@ -104,6 +104,7 @@ final class FlaskRuns: JobSource {
 
     /// A run that is too late, or one too many at a time, is passed over; the job goes on.
     func begins(_ run: Run<Job>) throws -> Bool {
+        if run.isManual { return true }
         guard run.job.executor == FlaskJob.onlyExecutor else {
             try retire(run)
             return false

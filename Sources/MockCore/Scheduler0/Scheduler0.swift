@@ -20,6 +20,8 @@ final class Scheduler0 {
     var prompts = PromptScript.none
     /// Whether any executor has a script; asking the store at every run would cost too much.
     var hasScripts = false
+    /// What is probably a mistake in the seed that was loaded last.
+    var seedWarnings: [String] = []
     var pastRuns = PastRuns()
     /// Those that the store is known to have.
     var listIndexes: Set<ListIndex> = []

@@ -4,6 +4,19 @@ enum Scheduler0Tables {
     static let all = [counts, accounts, credentials, projects, executors, jobs, executions, tasks, prompts]
 
     /// What the platform's models cost, in millionths of a dollar; younger than the tables above.
+    static let quotaStops = """
+        CREATE TABLE quota_stops (
+            job_id INTEGER PRIMARY KEY REFERENCES jobs(id) ON DELETE CASCADE, stopped_at INTEGER NOT NULL
+        );
+        \(inferredQuotaStops)
+        """
+
+    /// For data from before `quota_stops`, which shows the cause only until the quota is renewed.
+    static let inferredQuotaStops = """
+        INSERT INTO quota_stops SELECT jobs.id, jobs.date_modified FROM jobs JOIN accounts ON accounts.id = account_id
+        WHERE execution_count = 0 AND status = 'inactive' AND modified_by = 'system' AND jobs.date_modified IS NOT NULL
+        """
+
     static let credits = """
         CREATE TABLE ai_credits (
             account_id INTEGER PRIMARY KEY REFERENCES accounts(id) ON DELETE CASCADE, balance INTEGER NOT NULL,

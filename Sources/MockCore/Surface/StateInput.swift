@@ -18,10 +18,17 @@ struct StateInput {
         let isList = try source.rows(of: table.name) { index, json in
             let pointer = "/\(table.name)/\(index)"
             guard let given = json.objectValue else { throw reader.fail(pointer, "is not an object") }
-            for (key, _) in given where !table.keys.contains(key) && !extraKeys.contains(key) {
+            for (key, value) in given where !table.keys.contains(key) && !extraKeys.contains(key) {
+                // What follows the comma in `{spec: 0 0 9,17 * * *}` is a key to YAML.
+                if value.isNull, Spelling.nearest(to: key, among: table.keys) == nil {
+                    throw reader.fail(
+                        "\(pointer)/\(key)", "unknown field without a value; in YAML, quote a value that has a comma")
+                }
                 throw reader.unknown(key, in: pointer, known: table.columns.map(\.key))
             }
             var row = JSONObject(given.filter { !$0.value.isNull })
+            // Saved state has this field, and must load as it is.
+            if row["dateCreated"] == nil { Self.trimLines(&row) }
             if let key = table.columns.first?.key, key == "id" || key == "number", row[key] == nil {
                 let id = min(try lastID ?? largest(key, in: table), .max - 1) + 1
                 row.append(key, .int(id))
@@ -30,6 +37,22 @@ struct StateInput {
             try each(&row, pointer)
         }
         guard isList else { throw reader.fail("/\(table.name)", "is not a list") }
+    }
+
+    /// Fields in which a line break cannot be meant. YAML's `>` and `|` end a value with one.
+    private static let oneLineFields: Set = [
+        "webhookUrl", "webhookMethod", "webhookSecret", "cloudResourceUrl", "cloudApiKey", "cloudApiSecret", "apiKey",
+        "apiSecret", "spec", "timezone", "startDate", "endDate", "name", "workingDir", "func",
+    ]
+
+    private static func trimLines(_ row: inout JSONObject) {
+        for (key, value) in row {
+            guard var text = value.stringValue, text.last?.isNewline == true, oneLineFields.contains(key) else {
+                continue
+            }
+            while text.last?.isWhitespace == true { text.removeLast() }
+            row[key] = .string(text)
+        }
     }
 
     private func largest(_ key: String, in table: StateTable) throws -> Int64 {

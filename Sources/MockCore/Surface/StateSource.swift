@@ -7,10 +7,10 @@ enum StateSource {
     case text(InputText, members: [(key: String, value: Range<Int>)])
 
     /// nil when the text is no object.
-    init?(text: InputText) throws {
+    init?(text: InputText, warn: (String) -> Void = { _ in }) throws {
         if !text.isYAML, let members = try text.fields(in: text.whole) {
             self = .text(text, members: members)
-        } else if let object = try text.json().objectValue {
+        } else if let object = try text.json(warn: warn).objectValue {
             self = .json(object)
         } else {
             return nil

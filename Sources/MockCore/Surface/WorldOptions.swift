@@ -41,6 +41,10 @@ public struct WorldOptions: Sendable {
     public var operatorUsername = "username"
     public var operatorPassword = "password"
     public var seed = Seed.quickstart
+    /// The file that `seed` was read from.
+    package var seedPath: String?
+    /// Nil for the real server's quota.
+    package var executionQuota: ExecutionQuota?
     /// Keys, secrets and request ids of a world follow from this number.
     public var randomSeed: UInt64 = 0
     public var leaseTTL = Span.minutes(5)
@@ -76,6 +80,7 @@ extension WorldOptions {
             "apiLevel": .string(apiLevel.rawValue), "profile": .string(profile.rawValue),
             "quirks": .object(JSONObject(quirks)), "deliveries": .string(deliveries.rawValue),
         ]
+        if let executionQuota { settings["executionQuota"] = executionQuota.json }
         if flaskTimezone != .utc { settings["flaskTimezone"] = .string(flaskTimezone.identifier) }
         if !flaskAuth.isEmpty { settings["flaskAuth"] = .string(flaskAuth) }
         return .object(settings)
@@ -89,6 +94,7 @@ extension WorldOptions {
         options.apiLevel = settings.text("apiLevel").flatMap(APILevel.init(rawValue:)) ?? apiLevel
         options.profile = settings.text("profile").flatMap(Profile.init(rawValue:)) ?? profile
         options.deliveries = settings.text("deliveries").flatMap(Deliveries.init(rawValue:)) ?? deliveries
+        options.executionQuota = settings.json["executionQuota"].flatMap(ExecutionQuota.init) ?? executionQuota
         if let name = settings.text("flaskTimezone") {
             guard let zone = Zone(identifier: name) else {
                 throw ControlError.body(

@@ -14,11 +14,14 @@ struct StateDocument {
     // MARK: Reading
 
     /// Fills empty tables from `source`. Throws `WorldError.seed`; the caller's transaction undoes the rest.
-    func read(_ source: StateSource, file: String) throws {
+    func read(_ given: StateSource, file: String) throws {
         var reader = StateReader(file: file, now: engine.clock.now)
-        let fields = ["settings", "clock", "faults", "createdAt", "cluster"] + world.apis.flatMap(\.stateFields)
+        let source = try given.extended(reader)
+        let fields =
+            ["extends", "settings", "clock", "faults", "createdAt", "cluster"] + world.apis.flatMap(\.stateFields)
         let known = tables.map(\.name) + fields
-        for key in source.keys where !known.contains(key) {
+        // As in Compose files, x- fields can hold YAML anchors.
+        for key in source.keys where !known.contains(key) && !key.hasPrefix("x-") {
             throw reader.unknown(key, in: "", known: known)
         }
         try readWorld(source.members(fields), &reader)
@@ -69,6 +72,7 @@ struct StateDocument {
             }
         }
         try WorldSettings.keep(ofSeed: settings?.json ?? [:], of: world, db)
+        if let quota = settings?.json["executionQuota"] { try Quota(api: world.scheduler0, db: db).noteApplied(quota) }
         // How specs are read depends on them.
         try world.useSettings(db)
         if let clock = try setting("clock", as: "ClockSetting") {

@@ -33,7 +33,8 @@ public struct StateLoad: Sendable {
 
     private static func load(_ text: InputText, into world: World) throws {
         do {
-            guard let source = try StateSource(text: text) else { throw WorldError.noObject(file: "state") }
+            let source = try StateSource(text: text) { world.shared.hints.append("state: \($0)") }
+            guard let source else { throw WorldError.noObject(file: "state") }
             try world.engine.store.access { db in
                 try world.engine.transaction(db) {
                     try world.engine.saveClock(db)

@@ -76,6 +76,16 @@ extension World {
         noteSeeded()
     }
 
+    /// Makes `seed` what the next reset loads, and returns its warnings. An invalid seed changes nothing.
+    package func replaceSeed(with seed: WorldOptions.Seed) throws -> [String] {
+        var changed = options
+        changed.seed = seed
+        let trial = try World(unopened: changed, databasePath: nil, document: document, wall: engine.clock.wall)
+        try trial.engine.store.access { db in try trial.loadSeed(db, clock: nil) }
+        options = changed
+        return trial.scheduler0.seedWarnings
+    }
+
     /// Fills an empty store from the seed the world was made with.
     private func loadSeed(_ db: Database, clock: WorldClock.Mode?) throws {
         try engine.transaction(db) {
@@ -140,6 +150,11 @@ extension World {
     /// Read in source: server-behaviour 6.2 (missed ticks).
     private func resume(_ db: Database) throws {
         if case .frozen(let instant) = options.clock, !engine.clock.isFrozen { engine.clock.set(.frozen(instant)) }
+        try engine.transaction(db) {
+            // The option has to lift a quota that the database has stored.
+            if options.executionQuota != nil { try WorldSettings.forget("executionQuota", of: self, db) }
+            try Quota(api: scheduler0, db: db).applySettingIfChanged()
+        }
         let faults = engine.faults.active.filter { $0.left(at: engine.clock.latest) != 0 }.map(\.name)
         if !faults.isEmpty {
             shared.hints.append(

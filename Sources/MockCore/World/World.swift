@@ -6,7 +6,7 @@ import WireJSON
 ///
 /// Not `Sendable`: a world lives inside one actor, which calls it for one request after the other.
 public final class World {
-    public let options: WorldOptions
+    public internal(set) var options: WorldOptions
     public let document: APIDocument
     let engine: Engine
     let shared: SharedState
@@ -30,6 +30,7 @@ public final class World {
                     sql: EngineTables.all + Scheduler0Tables.all + FlaskTables.all + Sinks.tables),
                 .init(mark: "4 platform credits, nodes", sql: [Scheduler0Tables.credits, Scheduler0Tables.nodes]),
                 .init(mark: "5 outcomes of calls", sql: [FlaskTables.outcomes]),
+                .init(mark: "6 quota stops", sql: [Scheduler0Tables.quotaStops]),
             ]))
     }
 

@@ -14,6 +14,14 @@ enum WorldSettings {
         try world.engine.keep(name, SettingsLayers.resolve([try stored(db, world.engine), change.json]).text, db)
     }
 
+    /// Lets the world's options decide one setting again.
+    static func forget(_ setting: String, of world: World, _ db: Database) throws {
+        var settings = try stored(db, world.engine).objectValue ?? [:]
+        settings[setting] = .none
+        try world.engine.keep(name, JSON.object(settings).text, db)
+        try world.useSettings(db)
+    }
+
     /// Stores the settings of a seed that is being loaded, in their order of precedence.
     static func keep(ofSeed seed: JSON, of world: World, _ db: Database) throws {
         let all = world.options.layers.resolve(seed: seed, changed: try stored(db, world.engine))

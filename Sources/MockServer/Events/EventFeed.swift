@@ -22,11 +22,15 @@ final class EventFeed: Sendable {
     }
 
     private static var mostEvents: Int { 4_000 }
+    let firstID: Int64
     private let contents: Mutex<Contents>
 
     /// - Parameter firstID: Ids count up from there; later than those of the server before, so that whoever goes on from
     ///   one of them hears that he has missed something.
-    init(firstID: Int64) { contents = Mutex(Contents(lastID: firstID)) }
+    init(firstID: Int64) {
+        self.firstID = firstID
+        contents = Mutex(Contents(lastID: firstID))
+    }
 
     func beginPublishing() { contents.withLock { $0.hasBeenHeard = true } }
 

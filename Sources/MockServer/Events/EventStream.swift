@@ -47,7 +47,7 @@ struct EventStream: Sendable {
     private func take(after last: inout Int64) -> [UInt8] {
         guard let events = feed.events(after: last) else {
             last = feed.lastID
-            return Array("id: \(last)\nevent: missed\ndata: {}\n\n".utf8)
+            return Array("id: \(last)\nevent: missed\ndata: {\"firstId\":\(feed.firstID)}\n\n".utf8)
         }
         last = events.last?.id ?? last
         return events.flatMap { Array("id: \($0.id)\nevent: \($0.name)\ndata: ".utf8) + $0.data + [10, 10] }

@@ -17,13 +17,19 @@ final class WorldEvents: WorldObserver {
     private let feed: EventFeed
     private let clock: WallClock
     private let published = Mutex(Published())
+    /// Whether a listener has asked for whole rows. Making them costs a validation of each request.
+    private let hasRows = Atomic(false)
+    private let differences = Mutex(DifferenceNews())
+
+    private var wantsRows: Bool { hasRows.load(ordering: .relaxed) }
 
     init(clock: WallClock) {
         self.clock = clock
         feed = EventFeed(firstID: clock.now.milliseconds * 1000)
     }
 
-    func listen(since: Int64?, in turn: WorldTurn) -> EventStream {
+    func listen(since: Int64?, wantsRows: Bool, in turn: WorldTurn) -> EventStream {
+        if wantsRows { hasRows.store(true, ordering: .relaxed) }
         feed.beginPublishing()
         let summary = turn.world.summary
         published.withLock { $0.summary = $0.summary ?? summary }
@@ -31,13 +37,41 @@ final class WorldEvents: WorldObserver {
     }
 
     func didLog(_ row: RequestRow, id: Int64) {
-        feed.publish(
-            "request",
+        publish(
+            "request", row: row.summary, id: id,
             [
-                "id": .int(id), "method": .string(row.call.sentMethod), "path": .string(row.call.path),
+                "method": .string(row.call.sentMethod), "path": .string(row.call.path),
                 "status": .int(Int64(row.intendedStatus)),
             ])
+        if wantsRows { publish(differences: differences.withLock { $0.take(afterRequest: id) }) }
     }
+
+    private func publish(
+        _ name: String, row: @autoclosure () -> JSONObject, id: Int64, _ fields: @autoclosure () -> JSONObject
+    ) {
+        guard feed.isHeard else { return }
+        var data = JSONObject([(key: "id", value: JSON.int(id))] + fields().members)
+        if wantsRows {
+            var row = row()
+            row["id"] = .int(id)
+            data["row"] = .object(row)
+        }
+        feed.publish(name, .object(data))
+    }
+
+    private func publish(differences rows: [JSON]) {
+        for row in rows { feed.publish("difference", ["row": row]) }
+    }
+
+    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+        if wantsRows, case .api = input.kind { differences.withLock { $0.awaitsRequest = true } }
+    }
+
+    func didMeet(_ entries: [Differences.Entry]) {
+        if wantsRows { publish(differences: differences.withLock { $0.add(entries) }) }
+    }
+
+    func didReset(in turn: WorldTurn) { differences.withLock { $0.forgetCounts() } }
 
     func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {
         guard feed.isHeard else { return }
@@ -56,10 +90,10 @@ final class WorldEvents: WorldObserver {
     }
 
     func didComplete(_ completed: CompletedDelivery, in turn: WorldTurn) {
-        feed.publish(
-            "delivery",
+        publish(
+            "delivery", row: completed.summary, id: completed.id,
             [
-                "id": .int(completed.id), "jobIds": .array(completed.delivery.cause.jobs),
+                "jobIds": .array(completed.delivery.cause.jobs),
                 "outcome": completed.delivered.outcome.succeeded ? "success" : "failed",
             ])
     }

@@ -123,12 +123,18 @@ final class Recorder: Clearable, WorldObserver {
     /// After a reset the world is its seed again, so an incomplete recording can start over. So must one that began
     /// with stored data: its replay would reset to that data.
     func didReset(in turn: WorldTurn) {
+        let mustStartOver = contents.withLock { contents in
+            if case .document(_, "database") = contents.recording.options.seed { return true }
+            return contents.recording.incomplete != nil
+        }
+        if mustStartOver { startOver(in: turn) }
+    }
+
+    /// Begins a new recording of a world that has just been reset.
+    func startOver(in turn: WorldTurn) {
         guard budget.mostRows > 0 else { return }
         let options = turn.world.options, wall = turn.wall
         contents.withLock { contents in
-            var startsOver = contents.recording.incomplete != nil
-            if case .document(_, "database") = contents.recording.options.seed { startsOver = true }
-            guard startsOver else { return }
             contents = Contents(recording: Recording(world: contents.recording.world, options: options, began: wall))
         }
     }

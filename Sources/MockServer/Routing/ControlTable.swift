@@ -79,6 +79,8 @@ enum ControlTable {
 
         // The whole world
         "resetWorld": .init(.world(WorldControl.reset), .resets, loadsSeed: false, event: "clock"),
+        "reloadSeed": .init(.world(SeedControl.reload), .resets, isRecorded: false, loadsSeed: false, event: "clock"),
+        "getQuota": .init(.core, isRecorded: false),
         "getSettings": .init(.core),
         "setSettings": .init(.core, loadsSeed: false, event: "clock"),
         "listResources": .init(.core, isRecorded: false),

@@ -32,7 +32,8 @@ enum ServerControl {
     static func listen(_ context: ServerCall) async throws -> HTTPResponse {
         let since = context.call.parameters.number("since") ?? context.headers["Last-Event-ID"].flatMap { Int64($0) }
         let world = try await context.worlds.open(context.name)
-        var response = await world.withTurn { world.events.listen(since: since, in: $0) }.response
+        let wantsRows = context.call.parameters.flag("rows")
+        var response = await world.withTurn { world.events.listen(since: since, wantsRows: wantsRows, in: $0) }.response
         response.notes.isBeyondTheDocument = true
         return response
     }

@@ -35,8 +35,12 @@ enum TestControl {
         let name = context.name, keepsWorld = context.call.parameters.flag("keep")
         guard keepsWorld || name != .default else { return AdminProblem.defaultWorld.response }
         guard let world = context.worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
+        let quotaNotice = await world.withTurn { $0.world.quotaNotice }
         if !keepsWorld { await context.worlds.close(name) }
-        return world.reports.own.report.map { ControlResponse.json(JSONReport($0).partial) } ?? ControlResponse.done
+        var response =
+            world.reports.own.report.map { ControlResponse.json(JSONReport($0).partial) } ?? ControlResponse.done
+        if let quotaNotice { response.headers.append(("X-Mock-Quota", quotaNotice)) }
+        return response
     }
 
     static func testReport(_ context: ServerCall) throws -> HTTPResponse {

@@ -6,6 +6,7 @@ final class ClientExchange {
     let head: HTTPRequestHead
     let body: [UInt8]
     private let reading: HTTPClient.Reading
+    private let receiver: (@Sendable ([UInt8]) -> Void)?
     private let server: HTTPAddress.Server
     private let client: HTTPClient
     private let promise: EventLoopPromise<HTTPClient.Answer>
@@ -26,6 +27,7 @@ final class ClientExchange {
         self.head = head
         body = request.body
         reading = request.reading
+        receiver = request.receiver
         self.server = server
         self.client = client
         self.promise = promise
@@ -112,6 +114,7 @@ final class ClientExchange {
     }
 
     func take(_ bytes: ByteBuffer) {
+        if let receiver, answer?.status == 200 { return receiver(Array(bytes.readableBytesView)) }
         let room = reading.limitBytes - (answer?.body.count ?? 0)
         answer?.body.append(contentsOf: bytes.readableBytesView.prefix(room))
         if bytes.readableBytes > room { end(whatIsHere) }

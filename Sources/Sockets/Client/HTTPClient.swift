@@ -14,6 +14,8 @@ public final class HTTPClient: Sendable {
         public var headers: [(name: String, value: String)]
         public var body: [UInt8]
         public var reading: Reading
+        /// Receives the body of a 200 piece by piece, instead of the response.
+        package var receiver: (@Sendable ([UInt8]) -> Void)?
 
         public init(
             _ method: String, _ url: String, headers: [(name: String, value: String)] = [], body: [UInt8] = [],

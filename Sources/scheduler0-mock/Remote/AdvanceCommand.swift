@@ -29,11 +29,13 @@ struct AdvanceCommand: ParsableCommand {
         default: throw CommandFailure.cannotStart("advance takes one of: a duration such as 1h, --next, --to DATE")
         }
         let client = try remote.connect()
+        // Also when the advance is rejected because no job has a next run.
+        defer { client.warnOfQuota() }
         if try client.call("GET", "clock")["mode"] != "frozen" {
             // The dry run rejects a wrong target while the clock is still untouched.
             try client.call("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
-            let now = try client.call("PUT", "clock", ["mode": "frozen"]).shown("now")
-            Standard.error.write("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.\n")
+            let now = try client.call("PUT", "clock", ["mode": "frozen"]).date("now")
+            client.note("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.")
         }
         let table = try RunTable(client)
         let result = try waitFor {
@@ -42,16 +44,26 @@ struct AdvanceCommand: ParsableCommand {
             return try await client.send("POST", "clock/advance", .object(target), timeout: .seconds(1_000_000))
         }
         let summary =
-            "Advanced to \(result.shown("to")): \(PlainText.count(Int(result.number("fired")), "run", "runs")), "
+            "Advanced to \(result.date("to")): \(PlainText.count(Int(result.number("fired")), "run", "runs")), "
             + "\(result.number("succeeded")) succeeded, \(result.number("failed")) failed."
-        let stopped = result.rows("stopped").map { "Job \($0.shown("jobId")) has no next run: \($0.shown("reason"))." }
+        let stopped = Self.lines(stopped: result.rows("stopped"))
         try client.print(result, or: table.lines(after: result) + stopped + [summary])
+    }
+
+    /// On a terminal, many jobs with the same reason share a line.
+    private static func lines(stopped: [JSON]) -> [String] {
+        guard Terminal.current != nil, stopped.count > 5 else {
+            return stopped.map { "Job \($0.shown("jobId")) has no next run: \($0.shown("reason"))." }
+        }
+        return Dictionary(grouping: stopped) { $0.shown("reason") }.sorted { $0.key < $1.key }.map { reason, jobs in
+            "\(PlainText.count(jobs.count, "job has", "jobs have")) no next run: \(reason)."
+        }
     }
 
     private static func showProgress(_ client: ControlClient) async throws {
         while true {
             try await Task.sleep(for: .seconds(2))
-            Standard.error.write("Advancing: reached \(try await client.send("GET", "clock").shown("now"))\n")
+            Standard.error.write("Advancing: reached \(try await client.send("GET", "clock").date("now"))\n")
         }
     }
 }

@@ -26,22 +26,25 @@ struct ClockCommand: ParsableCommand {
         let client = try remote.connect()
         let setting: JSON = ["mode": action == .real ? "real" : "frozen", "now": date.map(JSON.string) ?? .null]
         let clock = try action == nil ? client.call("GET", "clock") : client.call("PUT", "clock", setting)
-        let next = clock.shown("nextDue")
+        let next = clock.date("nextDue")
         try client.print(
             clock,
             or: [Self.line(clock), next.isEmpty ? "No run is planned." : "Next run: \(next)"]
                 + Self.note(onJobs: client.call("GET", "jobs").rows("jobs"), aheadOf: clock))
+        client.warnOfQuota()
     }
 
-    static func line(_ clock: JSON) -> String {
+    static func line(_ clock: JSON) -> String { "Clock: \(description(clock))" }
+
+    static func description(_ clock: JSON) -> String {
         let rate = clock["mode"] == "ticking" ? " at \(clock.number("rate"))x" : ""
-        return "Clock: \(clock.shown("now")) (\(clock.shown("mode"))\(rate))"
+        return "\(clock.date("now")) (\(clock.shown("mode"))\(rate))"
     }
 
     /// Explains next runs that are far away because the clock was set back.
     static func note(onJobs jobs: [JSON], aheadOf clock: JSON) -> [String] {
-        let now = Instant(rfc3339: clock.shown("now")) ?? .epoch
-        let ahead = jobs.compactMap { Instant(rfc3339: $0["last"]?.shown("at") ?? "") }.filter { $0 > now }
+        let now = clock.instant("now") ?? .epoch
+        let ahead = jobs.compactMap { $0["last"]?.instant("at") }.filter { $0 > now }
         guard let latest = ahead.max() else { return [] }
         return [
             "\(PlainText.count(ahead.count, "job", "jobs")) already ran up to \(latest) before the clock was set back. "

@@ -1,3 +1,4 @@
+import CivilTime
 import ContractReport
 import Sockets
 import WireJSON
@@ -23,20 +24,23 @@ struct ControlClient: Sendable {
     }
 
     func send(
-        _ method: String, _ path: String, _ body: JSON? = .none, timeout: Duration = .seconds(120)
+        _ method: String, _ path: String, _ body: JSON? = .none, timeout: Duration = .seconds(120),
+        streamingTo receiver: (@Sendable ([UInt8]) -> Void)? = nil
     ) async throws -> JSON {
         var request = HTTPClient.Request(method, "\(url)/__admin/\(path)", body: body?.serialized() ?? [])
         if let token { request.headers.append(("Authorization", "Bearer \(token)")) }
+        request.receiver = receiver
         let response: HTTPClient.Answer
         do { response = try await http.send(request, within: timeout) } catch {
-            throw CommandFailure.cannotStart(
+            throw CommandFailure.noServer(
                 "no server at \(SecretMask.shown(url: url)) (\(error)). Start one with 'scheduler0-mock serve', "
                     + "or give its address with --url.")
         }
-        if response.status == 204 { return [:] }
+        if response.status == 204 || response.status == 200 && receiver != nil { return [:] }
         guard let json = try? JSON.parse(response.body) else { throw notAMock }
         if response.status < 300 { return json }
         guard json["error"] != .none else { throw notAMock }
+        if json["error"] == "the server is stopping" { throw CommandFailure.noServer(json.shown("error")) }
         let hint = response.status == 401 ? "give the server's token with --admin-token" : Self.hint(of: json)
         throw CommandFailure.cannotStart(json.shown("error") + (hint.isEmpty ? "" : "; \(hint)"))
     }
@@ -57,6 +61,13 @@ struct ControlClient: Sendable {
     func print(_ json: JSON, or lines: @autoclosure () throws -> [String]) rethrows {
         Standard.output.write((printsJSON ? [json.prettyPrinted()] : try lines()).map { $0 + "\n" }.joined())
     }
+
+    /// Prints a remark on standard error, where it does not disturb a script.
+    func note(_ text: String) {
+        let line = PlainText.oneLine(text)
+        let lines = Terminal.current.map { Terminal.wrapped(line, to: $0.width) } ?? [line]
+        Standard.error.write(lines.map { $0 + "\n" }.joined())
+    }
 }
 
 extension JSON {
@@ -67,6 +78,14 @@ extension JSON {
     }
 
     func number(_ field: String) -> Int64 { self[field]?.intValue ?? 0 }
+
+    func instant(_ field: String) -> Instant? { self[field]?.stringValue.flatMap { Instant(rfc3339: $0) } }
+
+    /// A date as people read it on a terminal, and otherwise as it is.
+    func date(_ field: String) -> String {
+        guard Terminal.current != nil, let instant = instant(field) else { return shown(field) }
+        return Terminal.date(instant)
+    }
 
     func rows(_ field: String) -> [JSON] { self[field]?.arrayValue ?? [] }
 }

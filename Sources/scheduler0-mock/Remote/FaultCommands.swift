@@ -1,4 +1,5 @@
 import ArgumentParser
+import CivilTime
 import OpenAPIContract
 import WireJSON
 
@@ -37,6 +38,14 @@ struct FaultsOn: ParsableCommand {
         let client = try remote.connect()
         let fault = try client.call("PUT", "faults/\(PercentEncoding.segment(name))", .object(body))
         try client.print(fault, or: FaultsOff.lines(client.call("GET", "faults")))
+        if let span = fault["for"]?.stringValue.flatMap(Span.init(iso8601:)),
+            try client.call("GET", "clock")["mode"] == "frozen"
+        {
+            let seconds = "\(span.milliseconds / 1000 + (span.milliseconds % 1000).signum())s"
+            client.note(
+                "The fault lasts \(seconds) of world time, and the clock is frozen. "
+                    + "'scheduler0-mock advance \(seconds)' ends it.")
+        }
     }
 
     private static func set(_ key: String, to value: JSON, in object: inout JSONObject) throws {
@@ -63,11 +72,16 @@ struct FaultsOff: ParsableCommand {
     }
 
     fileprivate static func lines(_ list: JSON) -> [String] {
-        let bookkeeping = ["name", "fault", "since", "matched", "applied", "left"]
-        let lines = list.rows("faults").filter { $0["left"] != 0 }.map { fault in
-            let keys = (fault.objectValue?.keys ?? []).filter { !bookkeeping.contains($0) && !fault.shown($0).isEmpty }
-            return "Fault on: \(fault.shown("name"))" + keys.map { " \($0)=\(fault.shown($0))" }.joined()
-        }
+        let lines = descriptions(list).map { "Fault on: \($0)" }
         return lines.isEmpty ? ["No fault is on."] : lines
+    }
+
+    /// The name and parameters of each fault that can still apply.
+    static func descriptions(_ list: JSON) -> [String] {
+        let bookkeeping = ["name", "fault", "since", "matched", "applied", "left"]
+        return list.rows("faults").filter { $0["left"] != 0 }.map { fault in
+            let keys = (fault.objectValue?.keys ?? []).filter { !bookkeeping.contains($0) && !fault.shown($0).isEmpty }
+            return fault.shown("name") + keys.map { " \($0)=\(fault.shown($0))" }.joined()
+        }
     }
 }

@@ -1,17 +1,24 @@
 import ArgumentParser
+import ContractReport
 import WireJSON
 
 /// `reset`: returns a world of a running server to its seed.
 struct ResetCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "reset", abstract: "Discard the world's data and load its seed again.")
+        commandName: "reset", abstract: "Discard the world's data and load its seed again.",
+        discussion: "The seed file is read again. If it is invalid, nothing changes.")
 
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
         let client = try remote.connect()
-        try client.call("POST", "reset")
+        let result = try client.call("POST", "seed/reload")
+        for warning in result.rows("warnings") { client.note("Warning: \(warning.stringValue ?? "")") }
         let clock = try client.call("GET", "clock")
-        client.print(["clock": clock], or: ["Reset to the seed.", ClockCommand.line(clock)])
+        // Scripts may compare the piped line, so it says more only if the file could not be read.
+        let isSkipped = result["reloaded"] == false && !result.shown("seedFile").isEmpty
+        if isSkipped { client.note(result.shown("message")) }
+        let line = Terminal.current == nil || isSkipped ? "Reset to the seed." : result.shown("message")
+        client.print(["clock": clock], or: [line, ClockCommand.line(clock)])
     }
 }

@@ -7,7 +7,7 @@ import WireJSON
 struct RunCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "run", abstract: "Run a job now and print the receiver's response.",
-        discussion: "The job's schedule does not change. Exits 1 when the run fails.")
+        discussion: "The job may be paused or completed; its schedule does not change. Exits 1 when the run fails.")
 
     @Argument(help: "The job's ID, as 'scheduler0-mock jobs' lists it.")
     var job: String
@@ -16,6 +16,7 @@ struct RunCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
+        defer { client.warnOfQuota() }
         let result = try client.call("POST", "jobs/\(PercentEncoding.segment(job))/run")
         let webhooks = try result.rows("deliveries").map { try client.call("GET", "deliveries/\($0.text)") }
         let failed = result["state"] != "success"

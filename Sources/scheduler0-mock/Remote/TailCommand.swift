@@ -7,71 +7,48 @@ import WireJSON
 struct TailCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "tail", abstract: "Print a line for each request, webhook and difference as it happens.",
-        discussion: "Runs until Ctrl-C or until the server stops. With --json, each line is a JSON object.")
+        discussion: """
+            Runs until Ctrl-C or until the server stops. With --json, each line is a JSON object.
+            With --method, --path or --status, it prints only the requests that match.
+            """)
+
+    @Flag(help: "Wait for the server to start, and again whenever it stops.")
+    var reconnect = false
+
+    @OptionGroup var filter: RequestFilter
 
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
-        let client = try remote.connect()
-        var tail = try Tail(client)
-        Standard.error.write("Following \(SecretMask.shown(url: client.url)); Ctrl-C stops.\n")
+        let reconnects = try Environment.ofProcess.isSet(reconnect, "reconnect")
+        var reader = EventReader(), isWaiting = false
         while true {
-            for (kind, row) in try tail.news() {
-                let fields = [(key: "type", value: JSON.string(kind.rawValue))] + (row.objectValue?.members ?? [])
-                let line = client.printsJSON ? JSON.object(JSONObject(fields)).text : kind.line(row)
-                guard Standard.output.write(line + "\n") else { return }
+            do {
+                let client = try remote.connect()
+                try reader.follow(client) {
+                    isWaiting = false
+                    Standard.error.write("Following \(SecretMask.shown(url: client.url)); Ctrl-C stops.\n")
+                } each: { kind, row in
+                    guard filter.isEmpty || kind == .request && filter.matches(row) else { return }
+                    let fields = [(key: "type", value: JSON.string(kind.rawValue))] + (row.objectValue?.members ?? [])
+                    let line = client.printsJSON ? JSON.object(JSONObject(fields)).text : kind.line(row)
+                    guard Standard.output.write(line + "\n") else { throw CommandFailure.exit(0) }
+                }
+            } catch CommandFailure.noServer where reconnects {
+                if !isWaiting { Standard.error.write("Waiting for the server; Ctrl-C stops.\n") }
+                isWaiting = true
             }
-            try waitFor { try await Task.sleep(for: .milliseconds(150)) }
+            reader.skipsPast = false
+            try waitFor { try await Task.sleep(for: .milliseconds(100)) }
         }
     }
 }
 
-/// Remembers how far the logs have been read.
-private struct Tail {
-    enum Kind: String { case request, webhook, difference }
-
-    private let client: ControlClient
-    private var lastIDs: [String: Int64] = [:]
-    private var counts: [String: Int64] = [:]
-
-    init(_ client: ControlClient) throws {
-        self.client = client
-        for log in ["requests", "deliveries"] { lastIDs[log] = try client.newestID(in: log) }
-        _ = try newDifferences()
-    }
-
-    mutating func news() throws -> [(Kind, JSON)] {
-        // Read first and printed last, so that a difference never precedes its request.
-        let differences = try newDifferences().map { (Kind.difference, $0) }
-        let rows = try newRows("requests").map { (Kind.request, $0) } + newRows("deliveries").map { (Kind.webhook, $0) }
-        func time(_ row: JSON) -> Instant { Instant(rfc3339: row.shown("at")) ?? .epoch }
-        return rows.sorted { time($0.1) < time($1.1) } + differences
-    }
-
-    private mutating func newRows(_ log: String) throws -> [JSON] {
-        var last = lastIDs[log] ?? 0
-        let newest = try client.newestID(in: log)
-        // IDs start again when the world is deleted or the server restarts.
-        if newest < last { last = 0 }
-        let rows = try newest == last ? [] : client.call("GET", "\(log)?since=\(last)&limit=10000").rows(log)
-        if let first = rows.first?.number("id"), last > 0, first > last + 1 {
-            Standard.error.write("\(first - last - 1) \(log) were evicted before they could be printed.\n")
-        }
-        lastIDs[log] = rows.last?.number("id") ?? last
-        return rows
-    }
-
-    private mutating func newDifferences() throws -> [JSON] {
-        let rows = try client.call("GET", "differences").rows("differences")
-        defer { counts = Dictionary(rows.map { ($0.shown("name"), $0.number("count")) }) { $1 } }
-        return rows.filter { counts[$0.shown("name")] != $0.number("count") }
-    }
-}
-
-extension Tail.Kind {
+extension EventReader.Kind {
     fileprivate func line(_ row: JSON) -> String {
         let fault = row.shown("fault").isEmpty ? "" : Colour.yellow("fault \(row.shown("fault"))")
-        var cells = [row.shown("at"), rawValue]
+        let time = Terminal.current == nil ? nil : row.instant("at").map(Terminal.time)
+        var cells = [time ?? row.shown("at"), rawValue]
         switch self {
         case .request:
             let status = row.number("status"), query = row.shown("query")

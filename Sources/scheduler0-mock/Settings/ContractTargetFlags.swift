@@ -5,7 +5,7 @@ import Sockets
 
 /// The options that name the server to check and say who asks.
 struct ContractTargetFlags: ParsableArguments {
-    @Option(help: ArgumentHelp("The server's base URL.", valueName: "url"))
+    @Option(name: [.long, .customLong("url")], help: ArgumentHelp("The server's base URL.", valueName: "url"))
     var baseURL: String?
 
     @Option(help: ArgumentHelp("An API key.", valueName: "key"))

@@ -4,7 +4,7 @@ import WireJSON
 /// Finds options on a parsed command line that would have no effect.
 struct GivenOptions {
     private static let ofHAR: Set = [
-        "har", "base-url", "strict-requests", "fail-on-ignored", "min-coverage", "baseline", "write-baseline",
+        "har", "base-url", "url", "strict-requests", "fail-on-ignored", "min-coverage", "baseline", "write-baseline",
         "openapi",
         "report", "profile", "profile-file",
     ]
@@ -21,7 +21,7 @@ struct GivenOptions {
     }
 
     func check(for command: any ParsableCommand, _ environment: Environment) throws {
-        try rejectRepeats(type(of: command))
+        try warnOfRepeats(type(of: command))
         if let name = values["quirk"]?.intersection(values["no-quirk"] ?? []).min() {
             throw CommandFailure.cannotStart("\(name) is given to both --quirk and --no-quirk")
         }
@@ -42,17 +42,15 @@ struct GivenOptions {
         }
     }
 
-    /// ArgumentParser keeps only the last value of an option that takes one.
-    private func rejectRepeats(_ command: any ParsableCommand.Type) throws {
-        guard values.values.contains(where: { $0.count > 1 }) else { return }
+    /// ArgumentParser keeps only the last value of an option that takes one. Wrapper scripts override defaults this way.
+    private func warnOfRepeats(_ command: any ParsableCommand.Type) throws {
+        let hasTwoURLs = ["url", "base-url", "target"].count { values[$0] != nil } > 1
+        guard hasTwoURLs || values.values.contains(where: { $0.count > 1 }) else { return }
         for option in try JSON.parse(command._dumpHelp())["command"]?["arguments"]?.arrayValue ?? [] {
-            guard option["kind"] == "option", option["isRepeating"] == false,
-                let name = option["preferredName"]?["name"]?.stringValue, values[name, default: []].count > 1
+            let names = option.rows("names").map { $0.shown("name") }
+            guard option["kind"] == "option", option["isRepeating"] == false, let name = names.first,
+                Set(names.flatMap { values[$0] ?? [] }).count > 1
             else { continue }
-            // Wrapper scripts override these, and no result depends on them.
-            guard ["host", "port", "listen", "log-level", "log-format"].contains(name) else {
-                throw CommandFailure.cannotStart("--\(name) is given twice, but takes only one value")
-            }
             Standard.error.write("scheduler0-mock: warning: --\(name) is given twice; using the last value\n")
         }
     }

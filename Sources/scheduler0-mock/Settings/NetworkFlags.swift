@@ -24,7 +24,9 @@ struct NetworkFlags: ParsableArguments {
                 throw .cannotStart("--forward-to has no effect with --deliveries simulated")
             }
             let base: BaseURL
-            do { base = try BaseURL(url) } catch { throw .cannotStart("--forward-to: \(error)") }
+            do { base = try BaseURL(url.contains(":/") ? url : "http://\(url)") } catch {
+                throw .cannotStart("--forward-to: \(error)")
+            }
             options.world.forwardTo = base.origin + base.path
         }
         if let prefix: String = try environment.value(flaskPrefix, "flask-prefix") {

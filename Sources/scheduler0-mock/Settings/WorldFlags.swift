@@ -2,10 +2,11 @@ import ArgumentParser
 import CivilTime
 import MockCore
 import MockServer
+import UserInput
 
 /// The options that say what a world is like; `serve` and `exec` share them.
 struct WorldFlags: ParsableArguments {
-    @Option(help: ArgumentHelp("Load new worlds from this JSON or YAML seed.", valueName: "file"))
+    @Option(help: ArgumentHelp("Load new worlds from this JSON or YAML seed.", valueName: "file"), completion: .file())
     var seedFile: String?
 
     @Flag(help: "Create empty worlds: account 1 and the operator login only.")
@@ -38,13 +39,20 @@ struct WorldFlags: ParsableArguments {
     @Option(help: "Call webhooks (live), or count each as successful without sending it (simulated). (default: live)")
     var deliveries: WorldOptions.Deliveries?
 
+    @Option(
+        help: ArgumentHelp(
+            "The runs that each account has a month, or unlimited. At 0 its jobs stop. (default: 1000)",
+            valueName: "runs"))
+    var executionQuota: QuotaArgument?
+
     @Option(help: "The operator's user name. (default: username)")
     var username: String?
 
     @Option(help: "The operator's password. (default: password)")
     var password: String?
 
-    @Option(help: ArgumentHelp("The directory for backups. (default: backups)", valueName: "path"))
+    @Option(
+        help: ArgumentHelp("The directory for backups. (default: backups)", valueName: "path"), completion: .directory)
     var backupDir: String?
 
     @Option(
@@ -70,7 +78,7 @@ struct WorldFlags: ParsableArguments {
     /// The options for the core, from the flags, the environment and the defaults.
     func options(_ environment: Environment) throws(CommandFailure) -> WorldOptions {
         var options = try profileFile.read(environment)?.options ?? WorldOptions()
-        options.seed = try seed(environment)
+        try chooseSeed(&options, environment)
         options.clock = try clockSetting(environment)
         try chooseSettings(&options, environment)
         if let value = try environment.value(username, "username") { options.operatorUsername = value }
@@ -98,6 +106,10 @@ struct WorldFlags: ParsableArguments {
             options.deliveries = value
             options.markAsChosen(["deliveries"])
         }
+        if let value = try environment.value(executionQuota, "execution-quota") {
+            options.executionQuota = value.quota
+            options.markAsChosen(["executionQuota"])
+        }
         options.quirks.merge(try quirks(environment)) { $1 }
         if !options.quirks.isEmpty { options.markAsChosen(["quirks"]) }
     }
@@ -123,21 +135,21 @@ struct WorldFlags: ParsableArguments {
     }
 
     /// A flag beats the environment also where two settings exclude each other.
-    private func seed(_ environment: Environment) throws(CommandFailure) -> WorldOptions.Seed {
+    private func chooseSeed(_ options: inout WorldOptions, _ environment: Environment) throws(CommandFailure) {
         if let seedFile {
             if empty { throw .cannotStart("--seed-file and --empty cannot be combined") }
-            return try SeedFile(path: seedFile).seed()
+            return try options.readSeed(at: seedFile)
         }
-        if empty { return .empty }
+        if empty { return options.seed = .empty }
         let file: String? = try environment.value(nil, "seed-file")
         let isEmpty = try environment.isSet(false, "empty")
         switch (file, isEmpty) {
         case (_?, true):
             throw .cannotStart(
                 "SCHEDULER0_MOCK_SEED_FILE and SCHEDULER0_MOCK_EMPTY cannot be combined")
-        case (let file?, false): return try SeedFile(path: file).seed()
-        case (nil, true): return .empty
-        case (nil, false): return .quickstart
+        case (let file?, false): try options.readSeed(at: file)
+        case (nil, true): options.seed = .empty
+        case (nil, false): options.seed = .quickstart
         }
     }
 
@@ -149,5 +161,16 @@ struct WorldFlags: ParsableArguments {
         case (nil, nil), (.real?, nil): return .real
         case (.real?, _?): throw .cannotStart("--now needs a frozen clock: use --clock frozen")
         }
+    }
+}
+
+extension WorldOptions {
+    fileprivate mutating func readSeed(at path: String) throws(CommandFailure) {
+        do {
+            seed = try SeedFile(path: path).read { Standard.error.write("scheduler0-mock: warning: \($0)\n") }
+        } catch {
+            throw .cannotStart("the seed file \(error)")
+        }
+        seedPath = path
     }
 }

@@ -21,7 +21,7 @@ struct FaultList: ParsableCommand {
             \(fault.name)
               a client sees  \(fault.sees)
               real server    \(fault.there ?? "no known case")
-              switch on      PUT /__admin/faults/\(fault.name) \(example(fault))
+              switch on      PUT /__admin/faults/\(fault.name) \(example(fault))\(optional(fault, quote: ""))
 
             """
         }.joined()
@@ -31,6 +31,12 @@ struct FaultList: ParsableCommand {
     private static func example(_ fault: FaultEntry) -> String {
         let members = fault.parameters.filter { !$0.value.isNull }
         return members.isEmpty ? "" : JSON.object(JSONObject(members)).text
+    }
+
+    /// Names the parameters that have no default.
+    private static func optional(_ fault: FaultEntry, quote: String) -> String {
+        let names = fault.parameters.filter { $0.value.isNull }.map { quote + $0.key + quote }
+        return names.isEmpty ? "" : " (optional: \(names.joined(separator: ", ")))"
     }
 
     // MARK: The page of the documentation
@@ -56,7 +62,7 @@ struct FaultList: ParsableCommand {
         | `after` | skip this many matches first |
         | `every` | then apply to every n-th match |
         | `chance` | a probability from 0 to 1, drawn from the world's random seed, so runs are repeatable |
-        | `for` | a duration on the world's clock, such as `PT10M` |
+        | `for` | a duration on the world's clock, such as `PT10M`. While the clock is frozen, advance it to end the fault; this also applies to the 15 s of `leader-change` |
         | `where` | a filter such as `{"method":"POST","path":"/jobs"}`; `{id}` matches any ID, a trailing `*` any suffix |
         | `fault` | the catalogue name, if the URL has a name of your own; use it to set the same fault twice with different parameters |
 
@@ -82,7 +88,7 @@ struct FaultList: ParsableCommand {
         let rows = faults.map { fault in
             let body = example(fault)
             let line = "PUT faults/\(fault.name)\(body.isEmpty ? "" : " \(body)")"
-            return "| `\(line)` | \(fault.sees) | \(fault.there ?? "no known case") |"
+            return "| `\(line)`\(optional(fault, quote: "`")) | \(fault.sees) | \(fault.there ?? "no known case") |"
         }
         let places = faults.first.map { $0.conditions.map { "`\($0.rawValue)`" }.joined(separator: ", ") } ?? ""
         return """

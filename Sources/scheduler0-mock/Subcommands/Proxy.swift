@@ -19,7 +19,7 @@ struct Proxy: ParsableCommand {
             Exit codes: 0 no contract violation, 1 at least one, 2 usage or start-up error.
             """)
 
-    @Option(help: ArgumentHelp("The server's base URL.", valueName: "url"))
+    @Option(name: [.long, .customLong("url")], help: ArgumentHelp("The server's base URL.", valueName: "url"))
     var target: String?
 
     @Option(

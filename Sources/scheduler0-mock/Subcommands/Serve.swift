@@ -1,4 +1,5 @@
 import ArgumentParser
+import CScheduler0Library
 import MockCore
 import MockServer
 import Sockets
@@ -13,13 +14,17 @@ struct Serve: ParsableCommand {
     @Option(help: "The port to listen on; 0 picks a free port. (default: 7070)")
     var port: Port?
 
-    @Option(help: ArgumentHelp("Also listen on this Unix socket.", valueName: "path"))
+    @Option(help: ArgumentHelp("Also listen on this Unix socket.", valueName: "path"), completion: .file())
     var unixSocket: String?
 
-    @Option(help: ArgumentHelp("Store the default world in this SQLite file. (default: in memory)", valueName: "path"))
+    @Option(
+        help: ArgumentHelp("Store the default world in this SQLite file. (default: in memory)", valueName: "path"),
+        completion: .file())
     var database: String?
 
-    @Option(help: ArgumentHelp("Write the base URL to this file once connections are accepted.", valueName: "path"))
+    @Option(
+        help: ArgumentHelp("Write the base URL to this file once connections are accepted.", valueName: "path"),
+        completion: .file())
     var readyFile: String?
 
     @Option(
@@ -72,8 +77,19 @@ struct Serve: ParsableCommand {
                 throw error
             }
             Standard.output.write("scheduler0-mock listening on \(server.baseURL)\n")
+            if terminal_width(Standard.error.number) >= 0 { await Self.printConnection(server, options.admin) }
             try await server.waitUntilStopped()
         }
+    }
+
+    /// Only for a terminal: a log must not get the secret.
+    private static func printConnection(_ server: RunningServer, _ admin: AdminAccess) async {
+        guard let world = try? server.world(), let login = try? await world.call("GET", "login"),
+            let settings = try? await world.call("GET", "settings")
+        else { return }
+        var rows = StatusCommand.connection(url: server.baseURL, login: login, settings: settings)
+        if case .nobody = admin {} else { rows.insert(["Web UI", server.baseURL], at: 0) }
+        Standard.error.write("\n" + Table(rows: rows).lines(on: nil).map { "  \($0)\n" }.joined() + "\n")
     }
 
     private func options(_ environment: Environment) throws(CommandFailure) -> ServerOptions {

@@ -17,6 +17,7 @@ struct JobOutlook {
             return planner.timetable(of: job).isImpossible ? "impossible" : "ended"
         }
         if try Quota(api: api, db: db).remaining(account: job.accountID) == 0 { return "quota" }
+        if try QuotaStops(api: api, db: db).contains(job: job.id) { return "quota" }
         if job.status == .inactive { return "inactive" }
         if let executor = job.executorID, try isWithoutLease(executor) { return "no_lease" }
         return schedule?.dueAt == nil ? "ended" : nil

@@ -79,7 +79,7 @@ final class JobRuns: JobSource {
     /// One off the account's count for each run; runs of local executors are paid for when they are reported.
     func begins(_ run: Run<Job>) throws -> Bool {
         // It was switched off in the queue, as only the real server leaves it there.
-        guard run.job.isActive else {
+        guard run.job.isActive || run.isManual else {
             try Planner(api: api, db: db).unplan(job: run.jobID)
             return false
         }

@@ -29,6 +29,7 @@ struct Planner {
     /// queue. Read in source: server-behaviour 4.4, PUT.
     func planChanged(job id: Int64) throws {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
+        if job.status == .active { try QuotaStops(api: api, db: db).forget(job: id) }
         let next = firstRun(of: job)
         reportDifferences(of: job, next: next)
         guard let old = try schedules.find(job: id), !old.hasBegun else { return try plan(job: id) }
@@ -159,7 +160,10 @@ struct Planner {
         ) { $0[0] as Int64 }
         try db.run(
             "UPDATE jobs SET status = 'active' WHERE account_id = ? AND date_deleted IS NULL", [account])
-        for id in ids { try plan(job: id) }
+        for id in ids {
+            try QuotaStops(api: api, db: db).forget(job: id)
+            try plan(job: id)
+        }
     }
 
     /// The account has no executions left. Read in source: server-behaviour 6.6 (changed by `system`).

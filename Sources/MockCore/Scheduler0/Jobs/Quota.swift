@@ -1,5 +1,6 @@
 import CivilTime
 import Scheduler0API
+import WireJSON
 
 /// The executions an account has left. Read in source: server-behaviour 6.6, 8 (Quota); account 1 is exempt.
 struct Quota {
@@ -24,8 +25,44 @@ struct Quota {
     /// Read in source: server-behaviour 6.6 (limits of 7.4).
     func monthly(account: Int64) throws -> Int64 {
         let isFeatured = try Features.held(by: account, db).contains(.executions100KPerMonth)
-        return isFeatured ? Accounts.featuredExecutions : Accounts.ordinaryExecutions
+        return isFeatured ? max(Accounts.featuredExecutions, ordinary) : ordinary
     }
+
+    /// The executions a month of an account without feature 3. Unlimited is as many as the system account has.
+    var ordinary: Int64 {
+        switch api.options.executionQuota {
+        case nil: Accounts.ordinaryExecutions
+        case .runs(let runs): runs
+        case .unlimited: Accounts.systemExecutionCount
+        }
+    }
+
+    // MARK: The setting
+
+    /// The value of `executionQuota` that the accounts' counts come from, as JSON.
+    private static let appliedName = "execution_quota"
+
+    /// Gives every account a full quota, and restarts the jobs that the last one stopped.
+    func applySetting() throws {
+        for account in try db.all("SELECT id FROM accounts WHERE id <> ?", [Accounts.systemID], { $0[0] as Int64 }) {
+            let count = try monthly(account: account)
+            try db.run(
+                "UPDATE accounts SET execution_count = ?, count_modified = ? WHERE id = ?",
+                [count, api.engine.clock.now, account])
+            if count > 0 { try QuotaStops(api: api, db: db).restart(account: account) }
+        }
+        try noteApplied(api.options.executionQuota?.json ?? .null)
+    }
+
+    /// For data that was written under another setting: a seed, a saved state or a database.
+    func applySettingIfChanged() throws {
+        let setting = api.options.executionQuota?.json ?? .null
+        if try api.engine.value(Self.appliedName, db) ?? "null" != setting.text { try applySetting() }
+    }
+
+    func noteApplied(_ setting: JSON) throws { try api.engine.keep(Self.appliedName, setting.text, db) }
+
+    // MARK: Spending
 
     /// Takes `runs` off, not below 0.
     func take(_ runs: Int64, account: Int64) throws {
@@ -39,7 +76,7 @@ struct Quota {
         guard runs > 0, account != Accounts.systemID else { return }
         try take(runs, account: account)
         if try remaining(account: account) == 0 {
-            try Planner(api: api, db: db).deactivateAll(ofAccount: account)
+            try QuotaStops(api: api, db: db).stop(account: account)
         }
     }
 }
@@ -71,7 +108,7 @@ struct QuotaLedger {
     func settle() throws {
         for (account, runs) in spent.sorted(by: { $0.key < $1.key }) { try quota.spend(runs, account: account) }
         for account in exhausted.sorted() where spent[account] == nil {
-            try Planner(api: quota.api, db: quota.db).deactivateAll(ofAccount: account)
+            try QuotaStops(api: quota.api, db: quota.db).stop(account: account)
         }
     }
 }

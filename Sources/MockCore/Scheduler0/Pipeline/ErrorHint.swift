@@ -1,4 +1,5 @@
 import Cron
+import WireJSON
 
 /// What an error response is about, where its words say little to who has a wrong base URL or a wrong secret.
 enum ErrorHint: Equatable {
@@ -27,6 +28,17 @@ extension Scheduler0 {
         } catch { return "\(error)" }
     }
 
+    /// Hints end up in logs and reports, so only the default key is named.
+    private func workingKey() -> String {
+        let login = try? engine.store.access { db in try SeedLogin(api: self, db: db).json() }
+        guard let login, login["apiKey"]?.stringValue != nil else {
+            return "this world has no credential; add extends: quickstart to its seed"
+        }
+        let isDefault = login["apiKey"] == "api-key" && login["apiSecret"] == "api-secret"
+        let key = isDefault ? "api-key with the secret api-secret works here" : "'scheduler0-mock status' shows one"
+        return "\(key); a key from another world, or from before a reset, does not work"
+    }
+
     private func credentialHint(_ call: HTTPRequest) -> String {
         guard let key = call.header("X-API-Key") else {
             guard call.header("Authorization") != nil else {
@@ -39,7 +51,7 @@ extension Scheduler0 {
         guard let secret = call.header("X-Secret-Key") else { return "the header X-Secret-Key is missing" }
         let found = try? engine.store.access { db in try credentials.find(key: key, db) }
         guard let entry = found.flatMap(\.self) else {
-            return "unknown API key: is it from another world, or from before a reset?"
+            return "unknown API key: \(workingKey())"
         }
         guard entry.matches(secret) else { return "the secret does not match this API key" }
         return "this API key belongs to account \(entry.credential.accountID), not to the account in X-Account-ID"

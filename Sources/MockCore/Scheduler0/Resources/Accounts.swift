@@ -46,7 +46,7 @@ enum Accounts {
             """
             INSERT INTO accounts (name, date_created, execution_count, tokens, count_modified, next_reset_date,
                 ai_period_start) VALUES (?, ?, ?, 0, ?, ?, ?)
-            """, [name, now, ordinaryExecutions, now, reset, now])
+            """, [name, now, Quota(api: request.api, db: request.db).ordinary, now, reset, now])
         try Housekeeping.setReset(ofAccount: id, at: reset, api: request.api, db: request.db)
         return .success(try json(id, request), status: 201)
     }

@@ -107,8 +107,7 @@ enum Executions {
 
     /// Read in source: server-behaviour 7.4, side effect.
     private static func retireJobs(_ account: Int64, _ request: Request) throws {
-        let isFeatured = try Features.held(by: account, request.db).contains(.executions100KPerMonth)
-        let month = isFeatured ? Accounts.featuredExecutions : Accounts.ordinaryExecutions
+        let month = try Quota(api: request.api, db: request.db).monthly(account: account)
         let active = try request.db.count(
             "SELECT COUNT(*) FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'", [account])
         let left = try Quota(api: request.api, db: request.db).remaining(account: account)

@@ -4,7 +4,7 @@ import CivilTime
 extension StateTable {
     static let scheduler0 = [
         nodes, accounts, accountFeatures, aiSettings, aiCredits, creditLedger, credentials, projects, executors, leases,
-        pulls, scripts, jobs, executions, tasks, promptRequests,
+        pulls, scripts, jobs, quotaStops, executions, tasks, promptRequests,
     ]
 
     private static let modified = column("dateModified", .instant, .null)
@@ -91,6 +91,10 @@ extension StateTable {
             id("executorId"), column("expiresAt", .instant), column("lastPullAt", .instant, .now),
             count("pulls", .one),
         ], order: "executor_id")
+
+    private static let quotaStops = StateTable(
+        name: "quotaStops", table: "quota_stops", columns: [id("jobId"), column("stoppedAt", .instant, .now)],
+        order: "job_id")
 
     private static let pulls = StateTable(
         name: "pulls", table: "pulls",

@@ -47,7 +47,24 @@ final class SeedRows {
                 isFirst = false
             }
         }
-        if api.options.deliveries == .live { try rules.checkWebhookURLs(in: input.source) }
+        if lists.contains("jobs"), !lists.contains("quotaStops") { try db.run(Scheduler0Tables.inferredQuotaStops) }
+        api.seedWarnings = try warnings()
+        api.shared.hints += api.seedWarnings
+    }
+
+    private func warnings() throws -> [String] {
+        let executors = api.options.deliveries == .live ? try rules.executorsWithoutURL(in: input.source) : []
+        var warnings = executors.map {
+            "\(reader.file): at /executors/\($0): webhookUrl is missing, so its jobs fail unless it is given outcomes"
+        }
+        // Flask-APScheduler needs no key. Saved state always has that list.
+        let needsKey = !lists.contains("flaskJobs") && reader.file != "empty"
+        if needsKey, try number("SELECT id FROM credentials LIMIT 1") == nil {
+            warnings.append(
+                "\(reader.file) has no credential, so every API key gets 401; add extends: quickstart to build on the "
+                    + "default world, or list credentials")
+        }
+        return warnings
     }
 
     /// Plans what the document leaves open: next runs, monthly resets and the nightly clean-up.
@@ -56,6 +73,7 @@ final class SeedRows {
         try planner.planMissing()
         try Housekeeping.setMissing(api: api, db: db)
         for job in resumedJobs { try planner.plan(job: job) }
+        try Quota(api: api, db: db).applySettingIfChanged()
         guard !borrowed.isEmpty else { return }
         api.shared.hints.append(
             "a seed replaces the quickstart world; \(reader.file) has no accounts, so it gets the quickstart "
@@ -200,6 +218,8 @@ final class SeedRows {
 
     private func insert(_ row: JSONObject, into table: StateTable) throws {
         try rules.check(row, of: table, pointer: pointer)
+        var row = row
+        if table.name == "accounts" { row.fill("executionCount", .int(Quota(api: api, db: db).ordinary)) }
         try input.insert(row, into: table, pointer: pointer) { try rules.checkReferences(row, pointer: pointer) }
     }
 

@@ -36,21 +36,24 @@ struct StateRules {
             else { continue }
             throw reader.fail(
                 "\(pointer)/\(kind)Id",
-                "there is no \(kind) \(id); a seed replaces the quickstart world, so add it to \"\(kind)s\"")
+                "there is no \(kind) \(id); a seed replaces the quickstart world, so add it to \"\(kind)s\""
+                    + ", or write extends: quickstart for that world's rows")
         }
     }
 
-    /// Rejects a hand-written webhook executor whose every run would fail. Exported state always has the field and a
-    /// creation date, and must load as it is.
-    func checkWebhookURLs(in source: StateSource) throws {
+    /// The places in the list of hand-written webhook executors whose every run would fail. Exported state always has
+    /// the field and a creation date.
+    func executorsWithoutURL(in source: StateSource) throws -> [Int] {
+        var places: [Int] = []
         _ = try source.rows(of: "executors") { index, row in
             let url = row["webhookUrl"]?.stringValue
             guard row["type"] == "webhook_url", url == nil || url == "" && row["dateCreated"] == nil,
                 try db.count("SELECT COUNT(*) FROM outcome_scripts WHERE executor_id = ?", [row["id"]?.intValue ?? 0])
                     == 0
             else { return }
-            throw reader.fail("/executors/\(index)", "webhookUrl is required for a webhook_url executor")
+            places.append(index)
         }
+        return places
     }
 
     private func checkModels(_ models: JSON, _ pointer: String) throws {

@@ -1,0 +1,92 @@
+import CivilTime
+import WireJSON
+
+/// The jobs that the execution quota has stopped. They are remembered until they are active again, so that the cause
+/// outlasts the monthly renewal, and so that lifting the quota does not restart jobs that a user paused.
+struct QuotaStops {
+    private typealias Stop = (account: Int64, jobs: Int64, at: Instant)
+
+    /// CROSS JOIN keeps SQLite from going through all jobs when none is stopped.
+    private static let stopped =
+        "quota_stops CROSS JOIN jobs ON id = job_id AND status = 'inactive' AND date_deleted IS NULL"
+
+    let api: Scheduler0
+    let db: Database
+
+    /// Makes the jobs of an account without executions inactive.
+    func stop(account: Int64) throws {
+        let now = api.engine.clock.now, planner = Planner(api: api, db: db)
+        let waiting = Set(try Schedules(engine: api.engine, db: db, source: JobRuns.number).waiting())
+        let active = try db.all(
+            "SELECT id, spec <> '' FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'",
+            [account]
+        ) { (id: $0[0] as Int64, recurs: $0[1] as Bool) }
+        // A one-time job whose run has begun loses nothing.
+        let jobs = active.filter { $0.recurs || waiting.contains($0.id) }
+        for job in jobs { try db.run("INSERT OR REPLACE INTO quota_stops VALUES (?, ?)", [job.id, now]) }
+        try planner.deactivateAll(ofAccount: account)
+        guard !jobs.isEmpty else { return }
+        api.shared.hints.append(
+            "the execution quota stopped \(Self.words((account, Int64(jobs.count), now))); start the server with "
+                + "--execution-quota unlimited, or run 'scheduler0-mock quota unlimited' to restart them now")
+    }
+
+    /// Makes the stopped jobs of an account active again.
+    func restart(account: Int64) throws {
+        let jobs = try db.all("SELECT id FROM \(Self.stopped) WHERE account_id = ? ORDER BY id", [account]) {
+            $0[0] as Int64
+        }
+        for job in jobs {
+            try db.run("UPDATE jobs SET status = 'active' WHERE id = ?", [job])
+            try forget(job: job)
+            try Planner(api: api, db: db).plan(job: job)
+        }
+    }
+
+    func forget(job: Int64) throws { try db.run("DELETE FROM quota_stops WHERE job_id = ?", [job]) }
+
+    func contains(job: Int64) throws -> Bool {
+        try db.count("SELECT COUNT(*) FROM \(Self.stopped) WHERE job_id = ?", [job]) > 0
+    }
+
+    /// What has happened, in one sentence; nil if no job is stopped.
+    func message() throws -> String? {
+        let stops = try stops()
+        guard !stops.isEmpty else { return nil }
+        let more = stops.count > 3 ? ", and jobs of \(stops.count - 3) more accounts" : ""
+        return "The execution quota stopped \(stops.prefix(3).map(Self.words).joined(separator: ", "))\(more)."
+    }
+
+    /// What `GET /__admin/quota` returns.
+    func overview() throws -> JSON {
+        let stops = Dictionary(try stops().map { ($0.account, $0) }) { first, _ in first }
+        let quota = api.options.executionQuota ?? .runs(Accounts.ordinaryExecutions)
+        let renews = !api.quirks.contains(.executionsNeverRenewed)
+        let accounts = try db.all(
+            "SELECT id, execution_count, next_reset_date FROM accounts WHERE id <> ? ORDER BY id", [Accounts.systemID]
+        ) { row -> JSON in
+            let id = row[0] as Int64, stop = stops[id]
+            return [
+                "accountId": .int(id), "remaining": quota == .unlimited ? .null : .int(row[1]),
+                "renewsAt": renews ? .string((row[2] as Instant).rfc3339()) : .null,
+                "stoppedJobs": .int(stop?.jobs ?? 0), "stoppedAt": stop.map { .string($0.at.rfc3339()) } ?? .null,
+            ]
+        }
+        return [
+            "executionQuota": quota.json, "stoppedJobs": .int(stops.values.reduce(0) { $0 + $1.jobs }),
+            "message": try message().map(JSON.string) ?? .null, "accounts": .array(accounts),
+        ]
+    }
+
+    private func stops() throws -> [Stop] {
+        try db.all(
+            """
+            SELECT account_id, COUNT(*), MIN(stopped_at) FROM \(Self.stopped) GROUP BY account_id ORDER BY account_id
+            """
+        ) { (account: $0[0] as Int64, jobs: $0[1] as Int64, at: $0[2] as Instant) }
+    }
+
+    private static func words(_ stop: Stop) -> String {
+        "\(stop.jobs) \(stop.jobs == 1 ? "job" : "jobs") of account \(stop.account) at \(stop.at.rfc3339())"
+    }
+}

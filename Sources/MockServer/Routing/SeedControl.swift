@@ -1,0 +1,44 @@
+import MockCore
+import UserInput
+import WireJSON
+
+/// `POST /__admin/seed/reload`: a reset that first reads the seed file again.
+enum SeedControl {
+    static func reload(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        let path = actor.turn.world.options.seedPath, isReadable = path.map(InputFile.isRegular) ?? false
+        do {
+            var warnings: [String] = []
+            if let path, isReadable { warnings = try replaceSeed(of: actor.turn.world, from: SeedFile(path: path)) }
+            let call = try ControlDocument.builtIn.call("POST", "/reset", validBody: nil)
+            let reset = WorldCall(call: call, properties: context.properties, world: context.world)
+            let response = await WorldControl.reset(reset, actor)
+            guard response.status < 400 else { return response }
+            // A recording has one seed, and its replay reads no file.
+            context.world.recorder.startOver(in: actor.turn)
+            return ControlResponse.json([
+                "seedFile": path.map(JSON.string) ?? .null, "reloaded": .bool(isReadable),
+                "message": .string(message(path, isReadable: isReadable)),
+                "warnings": .array(warnings.map(JSON.string)),
+            ])
+        } catch {
+            return .control(error: error)
+        }
+    }
+
+    private static func replaceSeed(of world: World, from file: SeedFile) throws(ControlError) -> [String] {
+        do {
+            var warnings: [String] = []
+            let seed = try file.read { warnings.append($0) }
+            return try warnings + world.replaceSeed(with: seed)
+        } catch {
+            throw ControlError(status: 422, error: file.addingLine(to: "\(error)"), hint: "nothing was changed")
+        }
+    }
+
+    private static func message(_ path: String?, isReadable: Bool) -> String {
+        guard let path else { return "Reset to the seed." }
+        return isReadable
+            ? "Reset to the seed, read again from \(path)."
+            : "Reset to the seed as it was last read: \(path) no longer exists, or is not a regular file."
+    }
+}

@@ -1,0 +1,89 @@
+import CivilTime
+import WireJSON
+
+/// Follows the requests, deliveries and differences of a world.
+///
+/// It reads the event stream, because a reset clears the logs. The logs only fill a gap in the stream.
+struct EventReader {
+    enum Kind: String { case request, webhook, difference }
+
+    private static let logs: [(name: String, kind: Kind)] = [("requests", .request), ("deliveries", .webhook)]
+    private static let kinds: [String: Kind] = ["request": .request, "delivery": .webhook, "difference": .difference]
+
+    /// Whether to leave out what happened before the first connection.
+    var skipsPast = true
+    /// No event has the ID 0, so a new reader first gets `missed`.
+    private var lastEvent: Int64 = 0
+    /// Identifies the stream. A world that was created again has another, and its rows are numbered from 1.
+    private var stream: JSON?
+    private var newestRows: [Kind: Int64] = [:]
+    /// The newest rows that were taken from the logs. Their events may still arrive.
+    private var readFromLogs: [Kind: Int64] = [:]
+
+    /// Returns when the server ends the stream. A later call continues where this one stopped.
+    mutating func follow(
+        _ client: ControlClient, whenConnected: () -> Void, each: (Kind, JSON) throws -> Void
+    ) throws {
+        let path = "events?rows=true&since=\(lastEvent)"
+        let (chunks, sender) = AsyncThrowingStream<[UInt8], any Error>.makeStream()
+        let request = Task {
+            do {
+                _ = try await client.send("GET", path, timeout: .seconds(1_000_000)) { sender.yield($0) }
+                sender.finish()
+            } catch {
+                sender.finish(throwing: error)
+            }
+        }
+        defer { request.cancel() }
+        var pending: [UInt8] = [], fields: [String: String] = [:], isConnected = false
+        while let chunk = try waitFor({ try await chunks.first { _ in true } }) {
+            if !isConnected { whenConnected() }
+            isConnected = true
+            var lines = (pending + chunk).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+            pending = Array(lines.removeLast())
+            for line in lines.map({ String(decoding: $0, as: UTF8.self) }) {
+                guard line.isEmpty else {
+                    let name = String(line.prefix { $0 != ":" })
+                    fields[name] = String(line.dropFirst(name.count + 2))
+                    continue
+                }
+                for (kind, row) in try entries(ofEvent: fields, client) { try each(kind, row) }
+                fields = [:]
+            }
+        }
+    }
+
+    private mutating func entries(ofEvent fields: [String: String], _ client: ControlClient) throws -> [(Kind, JSON)] {
+        guard let id = Int64(fields["id"] ?? ""), let data = try? JSON.parse(fields["data"] ?? "") else { return [] }
+        if fields["event"] == "missed" {
+            if data["firstId"] != stream { (stream, newestRows, readFromLogs) = (data["firstId"], [:], [:]) }
+            let entries = try catchUp(client)
+            lastEvent = id
+            return entries
+        }
+        lastEvent = id
+        guard let kind = Self.kinds[fields["event"] ?? ""], let row = data["row"] else { return [] }
+        newestRows[kind] = max(row.number("id"), newestRows[kind, default: 0])
+        return row.number("id") > readFromLogs[kind, default: -1] ? [(kind, row)] : []
+    }
+
+    private mutating func catchUp(_ client: ControlClient) throws -> [(Kind, JSON)] {
+        guard !skipsPast else {
+            for log in Self.logs { newestRows[log.kind] = try client.newestID(in: log.name) }
+            skipsPast = false
+            return []
+        }
+        var entries: [(Kind, JSON)] = []
+        for (name, kind) in Self.logs {
+            let last = newestRows[kind, default: 0]
+            let rows = try client.call("GET", "\(name)?since=\(last)&limit=\(ControlClient.mostRows)").rows(name)
+            if let first = rows.first?.number("id"), first > last + 1 {
+                client.note("\(first - last - 1) \(name) left the log before they could be printed.")
+            }
+            newestRows[kind] = rows.last?.number("id") ?? last
+            readFromLogs[kind] = newestRows[kind]
+            entries += rows.map { (kind, $0) }
+        }
+        return entries.sorted { $0.1.instant("at") ?? .epoch < $1.1.instant("at") ?? .epoch }
+    }
+}

@@ -1,0 +1,41 @@
+import ArgumentParser
+import ContractReport
+import WireJSON
+
+/// `status`: how to connect to a running server, and what state it is in.
+struct StatusCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "status", abstract: "Show how to connect, the clock, the profile, active faults and the quota.")
+
+    @OptionGroup var remote: RemoteFlags
+
+    func run() throws {
+        let client = try remote.connect(), url = SecretMask.shown(url: client.url)
+        var status: JSONObject = ["url": .string(url)]
+        for part in ["login", "settings", "clock", "quota"] { status[part] = try client.call("GET", part) }
+        status["faults"] = try client.call("GET", "faults")["faults"]
+        client.print(.object(status), or: Table(rows: Self.rows(.object(status), url: url)).lines())
+        client.warnOfQuota()
+    }
+
+    private static func rows(_ status: JSON, url: String) -> [[String]] {
+        func rows(_ title: String, _ lines: [String]) -> [[String]] {
+            lines.enumerated().map { [$0.offset == 0 ? title : "", $0.element] }
+        }
+        let settings = status["settings"] ?? .null, faults = FaultsOff.descriptions(status)
+        return [["Web UI", url]] + connection(url: url, login: status["login"] ?? .null, settings: settings)
+            + [["Clock", ClockCommand.description(status["clock"] ?? .null)], ["Profile", settings.shown("profile")]]
+            + rows("Faults", faults.isEmpty ? ["none"] : faults)
+            + rows("Quota", QuotaCommand.lines(status["quota"] ?? .null))
+    }
+
+    /// What an application needs, from the responses of `GET login` and `GET settings`.
+    static func connection(url: String, login: JSON, settings: JSON) -> [[String]] {
+        let credential =
+            login.shown("apiKey").isEmpty
+            ? [["API key", "none: the seed has no credential"]]
+            : [["API key", login.shown("apiKey")], ["API secret", login.shown("apiSecret")]]
+        return [["Base URL", url]] + credential
+            + [["Account ID", login.shown("accountId")], ["API level", settings.shown("apiLevel")]]
+    }
+}

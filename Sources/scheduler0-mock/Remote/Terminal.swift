@@ -1,0 +1,65 @@
+import CScheduler0Library
+import CivilTime
+import ContractReport
+
+/// The terminal behind standard output.
+struct Terminal {
+    let width: Int
+
+    /// Nil when the output goes to a pipe or a file.
+    static var current: Terminal? {
+        let width = Int(terminal_width(Standard.output.number))
+        return width < 0 ? nil : Terminal(width: width == 0 ? 80 : width)
+    }
+
+    /// Breaks a line between words, or inside a word that is too long by itself.
+    static func wrapped(_ text: String, to width: Int) -> [String] {
+        guard text.columns > width else { return [text] }
+        var lines: [String] = [], line = ""
+        for word in text.split(separator: " ") {
+            let fits = line.columns + 1 + word.columns <= width
+            if !line.isEmpty, fits { line += " " }
+            if !line.isEmpty, !fits { (lines, line) = (lines + [line], "") }
+            var used = line.columns
+            for character in word {
+                if used > 0, used + character.columns > width { (lines, line, used) = (lines + [line], "", 0) }
+                line.append(character)
+                used += character.columns
+            }
+        }
+        return lines + [line]
+    }
+
+    /// Ends a line that is too long with an ellipsis.
+    static func cut(_ text: String, to width: Int) -> String {
+        guard text.columns > width else { return text }
+        var used = 1
+        let start = text.prefix { character in
+            used += character.columns
+            return used <= width
+        }
+        return start + "…"
+    }
+
+    /// `in 2h 30m`, `now` or `3d 4h ago`: the two largest units of the distance, rounded down.
+    static func distance(to instant: Instant, from now: Instant) -> String {
+        let seconds = abs((instant - now).milliseconds) / 1000
+        let units = [
+            (seconds / 86_400, "d"), (seconds / 3600 % 24, "h"), (seconds / 60 % 60, "m"), (seconds % 60, "s"),
+        ]
+        let parts = units.drop { $0.0 == 0 }.prefix(2).filter { $0.0 > 0 }.map { "\($0.0)\($0.1)" }
+        guard !parts.isEmpty else { return "now" }
+        return instant > now ? "in \(parts.joined(separator: " "))" : "\(parts.joined(separator: " ")) ago"
+    }
+
+    /// `Thu 1 Jan 2026 09:00:00 UTC`.
+    static func date(_ instant: Instant) -> String {
+        let date = Zone.utc.civil(at: instant).date
+        let weekday = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"][(date.daysSinceEpoch % 7 + 7) % 7]
+        let month = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"][date.month - 1]
+        return "\(weekday) \(date.day) \(month) \(date.year) \(time(instant)) UTC"
+    }
+
+    /// `09:00:00`, in UTC.
+    static func time(_ instant: Instant) -> String { String(instant.rfc3339().dropFirst(11).prefix(8)) }
+}
