@@ -58,7 +58,7 @@ extension Fragment.Kind {
         switch self {
         case .step(let amount): "interval of \(amount.words)"
         case .days(let names):
-            "days of the week \(Self.list(names.days))\(names.habit == .single ? ", once" : ", every week")"
+            "days of the week \(Self.list(names.days))\(names.repetition == .single ? ", once" : ", every week")"
         case .monthDays: "days of the month"
         case .months(let names): "months \(names.months.sorted().map(String.init).joined(separator: ", "))"
         case .dates: "dates of the year"

@@ -4,7 +4,7 @@ extension Wording {
         if let quoted = reader.tokens.firstIndex(where: { $0.kind == .opaque && $0.text.hasPrefix("\"") }) {
             return text(quoted..<quoted + 1).map(Self.trimmed)
         }
-        // "Concert on Saturday, remind me on Friday": the thing may stand before the request.
+        // "Concert on Saturday, remind me on Friday": the task may stand before the request.
         return subject(in: objectStart..<reader.count) ?? subject(in: 0..<(utterance.verbIndex ?? 0))
     }
 

@@ -54,14 +54,14 @@ struct Attributes {
         for fragment in strong {
             switch fragment.kind {
             case .days(let names) where amount.unit == .week:
-                guard names.habit == .single else { return amount.count > 1 ? keeping(step) : nil }
+                guard names.repetition == .single else { return amount.count > 1 ? keeping(step) : nil }
                 return try repeating(step)
             // "an annual reminder on 1 October"
             case .dates(_, false)
             where amount == Amount(count: 1, unit: .year) && reader.isWord(step.range.upperBound, "reminder alarm"):
                 return keeping(step)
             case .monthDays(let days) where amount.unit == .month || amount.unit == .quarter:
-                return days.scope == .unsaid ? try repeating(step) : nil
+                return days.scope == .unspecified ? try repeating(step) : nil
             default: continue
             }
         }
@@ -75,7 +75,7 @@ struct Attributes {
         }
     }
 
-    /// The same, unless only the thing comes that often.
+    /// The same, unless only the task comes that often.
     private func repeating(_ step: Fragment) throws(Refusal) -> [Fragment] {
         guard !isInComplement(step) else {
             throw .clarify("once_or_repeating", "Is that once, or as often as the thing that is named? Say 'every'.")

@@ -22,9 +22,9 @@ struct Background {
         let hasDay = own.contains { $0.kind.isNamedDay || $0.kind == .step(.day) }
         let hasTime = hasDay || own.contains { $0.kind.isTime || $0.kind.isDayPart }
         let clock = fragments.lazy.compactMap { $0.range.lowerBound < request ? $0.kind.clock : nil }.first
-        let hasThing = reader.namesThing(0..<request, besides: fragments)
+        let hasTask = reader.hasTaskWords(0..<request, besides: fragments)
         // "*Every hour*, remind me of the match tomorrow"
-        if !hasThing, fragments.contains(where: { $0.range.lowerBound < request && $0.kind.repeats }) {
+        if !hasTask, fragments.contains(where: { $0.range.lowerBound < request && $0.kind.repeats }) {
             return fragments
         }
         let isOnce = own.contains { $0.kind.singleDay != nil }
@@ -40,9 +40,9 @@ struct Background {
                 fragment.kind.isDay && !fragment.isWeak
                 ? hasDay
                 // "*My neighbour drills at night.* Remind me on Thursday at 9"
-                : hasTime && (fragment.isWeak || fragment.kind.isTime || hasThing && fragment.kind.isPartOfDay)
+                : hasTime && (fragment.isWeak || fragment.kind.isTime || hasTask && fragment.kind.isPartOfDay)
                     // "*The shop is closed until Monday*, order bread on Saturday"; not "…, order bread every day"
-                    || isOnce && hasThing && !fragment.kind.saysWhen
+                    || isOnce && hasTask && !fragment.kind.saysWhen
             return isOther ? Fragment(kind: .filler, range: fragment.range) : fragment
         }
         // The request alone says what is to be done, unless it asks to be told or speaks of the fact: "renew *it*".
@@ -110,7 +110,7 @@ struct Background {
             return isFact(0..<start - 1, refersBack) && clause(verb..<reader.count).mood == .request ? start : nil
         }
         // "vet appointment for Max Thursday 4.20pm remind me at 3.45"
-        return reader.namesThing(0..<verb, besides: fragments.filter { !$0.isWeak }) && reader.word(verb) == "remind"
+        return reader.hasTaskWords(0..<verb, besides: fragments.filter { !$0.isWeak }) && reader.word(verb) == "remind"
             && reader.isWord(verb + 1, "me us") && isRead(verb - 1)
             ? verb : nil
     }
@@ -119,7 +119,7 @@ struct Background {
     /// its verb, or a thing that the request speaks of.
     private func isFact(_ range: Range<Int>, _ refersBack: Bool) -> Bool {
         let mood = clause(range).mood
-        return mood == .statement || refersBack && mood == .fragment && reader.namesThing(range, besides: fragments)
+        return mood == .statement || refersBack && mood == .fragment && reader.hasTaskWords(range, besides: fragments)
     }
 
     /// Bounded: a text of nothing but orders is read again from each of them.

@@ -113,7 +113,7 @@ extension Reader {
 
     private func saysRecurring(_ index: Int) -> Bool {
         isWord(index, "every each nightly twice times for") || frequency(index) != nil
-            || dayNames(index)?.names.habit ?? .single != .single
+            || dayNames(index)?.names.repetition ?? .single != .single
     }
 
     /// "*the trial* ends on the 23rd"
@@ -227,14 +227,14 @@ extension Reader {
         let index = skipping(article, "next coming following")
         // "three Tuesdays in a row"
         if let count = number(index), let days = dayNames(index + 1), let next = after(days.next, "in a row") {
-            return ([.runs(count), .days(DayNames(days: days.names.days, habit: .always))], next)
+            return ([.runs(count), .days(DayNames(days: days.names.days, repetition: .always))], next)
         }
         if index > article, let count = number(index), let found = dayNames(index + 1),
-            introduced > start || found.names.habit == .always || found.names.isGroup
+            introduced > start || found.names.repetition == .always || found.names.isGroup
         {
             // "the next two weekends", "the next three Mondays and Fridays"
             var days = found.names
-            days.habit = .always
+            days.repetition = .always
             let each = days.days == Self.weekdayNumbers ? 1 : days.days.count
             return ([.runs(count * each), .days(days)], found.next)
         }

@@ -38,10 +38,10 @@ extension Reader {
         case .times where isWord(before, "the my our his her their your") && !isWord(range.lowerBound, "at"):
             return true
         // "send the invoice for March"
-        case .months: return word(range.lowerBound) == "for" && before > 0 && WordRole.of(before, in: self) == .thing
-        case .days(let names) where names.habit == .single && isName(range): return true
+        case .months: return word(range.lowerBound) == "for" && before > 0 && WordRole.of(before, in: self) == .task
+        case .days(let names) where names.repetition == .single && isName(range): return true
         case .days(let names):
-            return isDetermined && names.habit == .single && precedesNoun
+            return isDetermined && names.repetition == .single && precedesNoun
                 && !isWord(range.lowerBound, "on every each")
         // "roses for Valentine's Day, every year on 7 February"
         case .dates where word(range.lowerBound) == "for" && holiday(range.lowerBound + 1) != nil && lastMonth >= 0:
@@ -154,12 +154,12 @@ extension Reader {
         if let next = after(index, "and every"), isEvery { index = next }
         if index > start { index = skipping(index, "single the") }
         if word(index) == "from" || word(index) == "between" {
-            guard let found = dayNames(index + 1), found.names.habit == .range else { return nil }
-            return withDayPart(DayNames(days: found.names.days, habit: .range, isGroup: true), found.next)
+            guard let found = dayNames(index + 1), found.names.repetition == .range else { return nil }
+            return withDayPart(DayNames(days: found.names.days, repetition: .range, isGroup: true), found.next)
         }
         guard let found = dayNames(index) else { return nil }
         var names = found.names
-        if isEvery || isOnly { names.habit = .always }
+        if isEvery || isOnly { names.repetition = .always }
         names.isEvery = isEvery
         return withDayPart(names, found.next)
     }
@@ -167,9 +167,9 @@ extension Reader {
     private func withDayPart(_ names: DayNames, _ next: Int) -> KindsFound {
         if isWord(next - 1, "weeknight weeknights") { return ([.days(names), .dayPart(.night)], next) }
         guard let part = partOfDay(next) else { return ([.days(names)], next) }
-        var habitual = names
-        if word(next).hasSuffix("s") { habitual.habit = .always }
-        return ([.days(habitual), .dayPart(part)], next + 1)
+        var repeated = names
+        if word(next).hasSuffix("s") { repeated.repetition = .always }
+        return ([.days(repeated), .dayPart(part)], next + 1)
     }
 
     // MARK: Parts of the day

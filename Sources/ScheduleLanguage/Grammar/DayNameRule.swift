@@ -21,7 +21,7 @@ extension Reader {
             let isTimed = isClockToken(start - 1) || meridiem(start - 1) != nil
             if isTimed, word(separated) == "on", isWord(item.next, "at") || isClockToken(item.next) { break }
             // "list guests arriving Friday, every Monday at 9"
-            if names.habit == .single, isMark(next, ","), isWord(next + 1, "every each"),
+            if names.repetition == .single, isMark(next, ","), isWord(next + 1, "every each"),
                 !isWord(start - 1, "every each")
             {
                 break
@@ -31,13 +31,13 @@ extension Reader {
             names.days.formUnion(item.names.days)
             names.isGroup = names.isGroup && item.names.isGroup
             // "Mon + Thu" is from a timetable.
-            if item.names.habit != .single || isMark(separated - 1, "+") { names.habit = .always }
+            if item.names.repetition != .single || isMark(separated - 1, "+") { names.repetition = .always }
             next = item.next
         }
         // "Sat & Sun 6:30 turn on the oven" is from a timetable.
         let isShort = (start..<next).allSatisfy { word($0).utf8.count < 5 }
         if names.days.count > 1, isShort, start == 0 || !isWord(start - 1, "on this next coming until from") {
-            names.habit = .always
+            names.repetition = .always
         }
         return (names, next)
     }
@@ -63,7 +63,7 @@ extension Reader {
         guard let last = singleDay(place), let from = first.names.days.first, let to = last.names.days.first else {
             return first
         }
-        return (DayNames(days: (0...6).wrapping(from: from, to: to), habit: .range, isGroup: true), last.next)
+        return (DayNames(days: (0...6).wrapping(from: from, to: to), repetition: .range, isGroup: true), last.next)
     }
 
     private func singleDay(_ index: Int) -> DaysFound? {
@@ -71,7 +71,7 @@ extension Reader {
         // "sun", "sat" and "mon" are words too; "wed" and "fri" are not.
         if isWord(index, "sun sat"), !isDayInContext(index) { return nil }
         let next = isWord(index + 2, Verbs.reminder) ? index + 1 : afterName(index)
-        return (DayNames(days: [day], habit: isPlural ? .always : .single), next)
+        return (DayNames(days: [day], repetition: isPlural ? .always : .single), next)
     }
 
     /// "the cat sat on the mat" names no day: behind a noun such a word needs a time behind it.
@@ -86,7 +86,7 @@ extension Reader {
     /// "weekdays", "business days", "weekends", "weeknights".
     func dayGroup(_ index: Int) -> DaysFound? {
         func group(_ days: Set<Int>, isPlural: Bool, _ next: Int) -> DaysFound {
-            (DayNames(days: days, habit: isPlural ? .always : .single, isGroup: true), next)
+            (DayNames(days: days, repetition: isPlural ? .always : .single, isGroup: true), next)
         }
         guard isWord(index) else { return nil }
         let text = word(index)
@@ -94,7 +94,7 @@ extension Reader {
         // "non-working days"
         case "non":
             guard let working = dayGroup(index + 1), working.names.days == Self.weekdayNumbers else { return nil }
-            return group(Self.weekendNumbers, isPlural: working.names.habit == .always, working.next)
+            return group(Self.weekendNumbers, isPlural: working.names.repetition == .always, working.next)
         case "weekday" where isWord(index - 1, "a some") && !isWord(index - 2, "every once twice times"): return nil
         case "weekday", "weekdays", "workday", "workdays", "weeknight", "weeknights":
             return group(Self.weekdayNumbers, isPlural: text.hasSuffix("s"), index + 1)
@@ -122,12 +122,12 @@ extension Reader {
     private func letterPattern(_ index: Int) -> DaysFound? {
         guard let initial = word(index).utf8.first, "mtwfs".utf8.contains(initial) else { return nil }
         if let days = Self.patterns[word(index)] {
-            return (DayNames(days: days, habit: .always, isGroup: true), index + 1)
+            return (DayNames(days: days, repetition: .always, isGroup: true), index + 1)
         }
         guard word(index).utf8.count <= 2, let first = Self.letters[word(index)] else { return nil }
         let isList = isMark(index + 3, "-") && Self.letters[word(index + 4)] != nil
         if isMark(index + 1, "-"), !isList, let last = Self.letters[word(index + 2)], last > first {
-            return (DayNames(days: Set(first...last), habit: .range, isGroup: true), index + 3)
+            return (DayNames(days: Set(first...last), repetition: .range, isGroup: true), index + 3)
         }
         var days: Set<Int> = [first]
         var next = index + 1
@@ -135,7 +135,7 @@ extension Reader {
             days.insert(day)
             next += 2
         }
-        return days.count > 1 ? (DayNames(days: days, habit: .always), next) : nil
+        return days.count > 1 ? (DayNames(days: days, repetition: .always), next) : nil
     }
 
     private static let patterns: [String: Set<Int>] = [

@@ -1,8 +1,8 @@
 /// Finds words of time that say when although no rule has read them: a schedule made without them would be a wrong one.
 ///
-/// A sentence says what and says when. What the grammar reads says when. Another word of time belongs to the thing when it
+/// A sentence says what and says when. What the grammar reads says when. Another word of time belongs to the task when it
 /// touches a word of it: "room 12", "pizza night", "the last March invoices". Where it does not, at the edge of the schedule
-/// ("every Friday *in week 12*") or with no thing at all ("*2nd to* the last Friday"), it says when as well.
+/// ("every Friday *in week 12*") or with no task at all ("*2nd to* the last Friday"), it says when as well.
 struct Edges {
     let reader: Reader
     private let roles: [WordRole?]
@@ -14,10 +14,10 @@ struct Edges {
         self.reader = reader
         var roles: [WordRole?] = (0..<reader.count).map { WordRole.of($0, in: reader) }
         for fragment in fragments {
-            // "and alert me *if* it's not 200" opens what the second deed says.
-            let role: WordRole? = !fragment.isWeak ? nil : fragment.kind.isRefusal ? .opener : .thing
+            // "and alert me *if* it's not 200" opens what the second action says.
+            let role: WordRole? = !fragment.isWeak ? nil : fragment.kind.isRefusal ? .opener : .task
             // "roses on 7 February *for* Valentine's Day"
-            let isJoined = role == .thing && reader.isWord(fragment.range.lowerBound, "for of by on")
+            let isJoined = role == .task && reader.isWord(fragment.range.lowerBound, "for of by on")
             for place in fragment.range.dropFirst(isJoined ? 1 : 0) { roles[place] = role }
         }
         self.roles = roles
@@ -32,10 +32,10 @@ struct Edges {
         return nil
     }
 
-    /// Whether the thing has a day in its name: "the *Friday* digest", "the *fifth*-business-day close".
+    /// Whether the task has a day in its name: "the *Friday* digest", "the *fifth*-business-day close".
     var namesDay: Bool {
         roles.indices.contains { index in
-            (isThing(index) || roles[index] == .name)
+            (isTaskWord(index) || roles[index] == .name)
                 && (reader.weekday(index) != nil || (reader.ordinal(index) ?? 1) > 1)
         }
     }
@@ -44,14 +44,15 @@ struct Edges {
     private func unread(_ gap: Range<Int>) -> Int? {
         // "every day at noon: no more than 3 coffees"
         guard !reader.isMark(gap.lowerBound, ":") || gap.lowerBound == 0 else { return nil }
-        if let place = gap.first(where: { changesSchedule($0) }) ?? relation(before: gap) ?? stranger(behind: gap) {
+        if let place = gap.first(where: { changesSchedule($0) }) ?? relation(before: gap) ?? unexpectedWord(after: gap)
+        {
             return place
         }
-        // Not "remind me tomorrow of the call", where the thing follows the day.
+        // Not "remind me tomorrow of the call", where the task follows the day.
         if gap.lowerBound > 0, gap.count > 1, reader.word(gap.lowerBound) == "of", !reader.mentions("remind reminder") {
             return gap.lowerBound
         }
-        // What stands between commas is judged by itself; behind "that" and "about" all belongs to the thing.
+        // What stands between commas is judged by itself; behind "that" and "about" all belongs to the task.
         var start = gap.lowerBound
         for end in gap.lowerBound...gap.upperBound where end == gap.upperBound || reader.isMark(end, ",;") {
             if let place = untouched(start..<end, isFirst: start <= gap.lowerBound + 1) { return place }
@@ -61,9 +62,9 @@ struct Edges {
         return nil
     }
 
-    /// The first word of time that touches no thing.
+    /// The first word of time that touches no task.
     private func untouched(_ part: Range<Int>, isFirst: Bool) -> Int? {
-        guard let first = part.first(where: { isThing($0) }), let last = part.last(where: { isThing($0) }) else {
+        guard let first = part.first(where: { isTaskWord($0) }), let last = part.last(where: { isTaskWord($0) }) else {
             // "guitar practice, 20 minutes, every day"
             if part.count == 2, !isFirst || reader.isMark(part.lowerBound - 1, ","), roles[part.lowerBound] == .number,
                 reader.unit(part.lowerBound + 1) != nil
@@ -96,7 +97,7 @@ struct Edges {
         }
         if roles[index] == .condition, reader.isWord(index, Self.strictConditions) { return true }
         // "order the milk *every full moon*"; "email every customer" is for all of them
-        if index > 0, roles[index - 1] == .thing || reader.isWord(index - 1, "at me us"),
+        if index > 0, roles[index - 1] == .task || reader.isWord(index - 1, "at me us"),
             reader.isWord(index, "every each"),
             !reader.isWord(index - 1, Verbs.all), reader.word(index + 1) != "other"
         {
@@ -120,9 +121,9 @@ struct Edges {
         let last = gap.upperBound - 1
         // "on patch Tuesday", "on a rainy Sunday", "remind me on cup final Saturday"; not "work on tax returns Saturday"
         let isFronted = gap.contains { reader.word($0) == "on" && ($0 == 0 || reader.isWord($0 - 1, "me us")) }
-        if roles[last] == .thing || roles[last] == .name, !reader.isWord(last, "sale call duty air site"),
+        if roles[last] == .task || roles[last] == .name, !reader.isWord(last, "sale call duty air site"),
             let opener = gap.dropLast().last(where: {
-                !reader.isWord($0, "a an") && !(roles[$0] == .thing && (isFronted || reader.tokens[$0].isCapitalised))
+                !reader.isWord($0, "a an") && !(roles[$0] == .task && (isFronted || reader.tokens[$0].isCapitalised))
             }), reader.isWord(opener, "on every each after before"),
             reader.weekday(last + 1)?.isPlural == false, reader.dayNames(last + 1)?.names.days.count == 1
         {
@@ -155,7 +156,7 @@ struct Edges {
         guard reader.weekday(day) != nil, reader.word(day).hasSuffix("day"), reader.tokens[day].isCapitalised,
             reader.dayNames(day)?.names.single != nil, !reader.mentions("every each weekly"),
             reader.ordinal(reader.skipping(day + 1, "the")) ?? reader.number(day + 1) ?? reader.month(day + 1) == nil,
-            let start = (0..<day).reversed().prefix(while: { roles[$0] == .thing && reader.tokens[$0].isCapitalised })
+            let start = (0..<day).reversed().prefix(while: { roles[$0] == .task && reader.tokens[$0].isCapitalised })
                 .last,
             !reader.isWord(day - 1, Sentence.wanted),
             start < day - 1 || start > 0 && !reader.isClockToken(day + 1)
@@ -164,13 +165,13 @@ struct Edges {
         return !reader.isWord(start - 1, Verbs.all) && !reader.isWord(start - 1, "with to at from in of and the my our")
     }
 
-    /// A word behind a time that opens neither a thing nor a deed, where the thing has been said: "at 9 *in term time*".
-    private func stranger(behind gap: Range<Int>) -> Int? {
+    /// A word behind a time that opens neither a task nor an action, where the task has been said: "at 9 *in term time*".
+    private func unexpectedWord(after gap: Range<Int>) -> Int? {
         guard gap.lowerBound > 0, let first = gap.first(where: { roles[$0] != .joint }),
-            reader.isWord(first) || roles[first] != .thing, roles[first] != .opener,
+            reader.isWord(first) || roles[first] != .task, roles[first] != .opener,
             !reader.isWord(first, Verbs.all), !reader.isWord(first, WordRole.openers),
             !reader.word(first).hasSuffix("ing"),
-            !reader.isWord(first, "let don't"), !reader.beginsDeed(first - 1..<first),
+            !reader.isWord(first, "let don't"), !reader.beginsAction(first - 1..<first),
             roles[first] != .article || isTime(first + 1),
             // "Full backup on Sunday at 1, incremental on Monday at 2", "at 6pm: gym", "at 9 with Bob"
             !isComment(gap), !reader.isJoint(gap.lowerBound) || gap.upperBound > lastTime,
@@ -181,12 +182,12 @@ struct Edges {
                 reader.isWord($0, "to of for with from by") || reader.isWord($0, "in on at") && roles[first] != .name
             }),
             (0..<gap.lowerBound).contains(where: {
-                isThing($0) && !reader.isWord($0, "reminder alarm timer")
+                isTaskWord($0) && !reader.isWord($0, "reminder alarm timer")
                     && ($0 > 0 && roles[$0 - 1] == .article || !reader.isWord($0, Verbs.all))
             })
                 // "on weekdays in term time wake me"
                 || roles[first] == .name && reader.isWord(first - 1, "in on at")
-                // "remind me on the Friday closest to the 10th to pay": the thing begins behind "to".
+                // "remind me on the Friday closest to the 10th to pay": the task begins behind "to".
                 || reader.mentions("remind reminder", in: 0..<gap.lowerBound)
                     && reader.mentions("to that about", in: gap)
         else { return nil }
@@ -199,18 +200,18 @@ struct Edges {
             && gap.allSatisfy { roles[$0] != .name && roles[$0] != .condition && roles[$0] != .number }
     }
 
-    private func isThing(_ index: Int) -> Bool { roles[index] == .thing || roles[index] == .opener }
+    private func isTaskWord(_ index: Int) -> Bool { roles[index] == .task || roles[index] == .opener }
 
     private func isTime(_ index: Int) -> Bool {
         index < roles.count && [.number, .name, .condition].contains(roles[index])
     }
 
-    /// Whether a word in front of a thing belongs to it: "the", "12", "last".
+    /// Whether a word in front of a task belongs to it: "the", "12", "last".
     private func owns(_ index: Int) -> Bool {
         roles[index] == .article || roles[index] == .number || roles[index] == .name
     }
 
-    /// Whether a word behind a thing belongs to it: "room 12", "a table for 4", "plan the week"; not "call at 12".
+    /// Whether a word behind a task belongs to it: "room 12", "a table for 4", "plan the week"; not "call at 12".
     private func follows(_ index: Int) -> Bool {
         switch roles[index] {
         case .number: true

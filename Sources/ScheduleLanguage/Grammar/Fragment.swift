@@ -57,8 +57,8 @@ extension Fragment.Kind {
     var repeats: Bool {
         switch self {
         case .step, .perUnit, .dates(_, isYearly: true): true
-        case .days(let names): names.habit != .single
-        case .monthDays(let days): days.isEvery || days.scope != .unsaid
+        case .days(let names): names.repetition != .single
+        case .monthDays(let days): days.isEvery || days.scope != .unspecified
         default: false
         }
     }
@@ -128,7 +128,7 @@ extension Fragment.Kind {
 }
 
 /// How a day was named, which tells once from every week.
-enum Habit: Hashable, Sendable {
+enum Repetition: Hashable, Sendable {
     /// "every Monday", "Mondays", "only on Monday"
     case always
     /// "Monday to Friday"
@@ -141,14 +141,14 @@ enum Habit: Hashable, Sendable {
 struct DayNames: Hashable, Sendable {
     /// 0 for Sunday to 6 for Saturday.
     var days: Set<Int>
-    var habit: Habit
+    var repetition: Repetition
     /// "weekends", "weeknights" and so on: named as a group.
     var isGroup = false
     /// "every" or "each" stands before it.
     var isEvery = false
 
     /// The day, where it is one that comes once.
-    var single: Int? { habit == .single && days.count == 1 ? days.first : nil }
+    var single: Int? { repetition == .single && days.count == 1 ? days.first : nil }
 }
 
 /// A day of any month.
@@ -166,7 +166,7 @@ enum MonthDay: Hashable, Sendable {
 struct MonthDays: Hashable, Sendable {
     enum Scope: Hashable, Sendable {
         /// Nothing was said: "on the 5th".
-        case unsaid
+        case unspecified
         /// "of the month"
         case theMonth
         /// "of every month", "monthly on"

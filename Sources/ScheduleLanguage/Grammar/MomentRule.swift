@@ -50,7 +50,7 @@ extension Reader {
             found.days.days.count == 1, !found.days.isEvery
         else { return nil }
         if let certain = certainDays(found, isOnce: true) { return (certain.days[0], certain.next) }
-        let isOnce = found.days.scope == .unsaid || isBound && found.days.scope == .theMonth
+        let isOnce = found.days.scope == .unspecified || isBound && found.days.scope == .theMonth
         return isOnce ? (.inMonth(found.days.days[0]), found.next) : nil
     }
 
@@ -124,13 +124,14 @@ extension Reader {
         let rank = several ?? ordinal(index) ?? (word(index) == "last" ? 1 : nil)
         let place = rank == nil ? index : index + 1
         let day =
-            word(place) == "day" && several == nil ? (DayNames(days: Self.allDays, habit: .single), place + 1) : nil
-        guard let (names, end) = day ?? dayNames(place), names.habit != .range, (1...1000).contains(rank ?? 1),
+            word(place) == "day" && several == nil
+            ? (DayNames(days: Self.allDays, repetition: .single), place + 1) : nil
+        guard let (names, end) = day ?? dayNames(place), names.repetition != .range, (1...1000).contains(rank ?? 1),
             day != nil || names.days.count == 1 || names.days == Self.weekdayNumbers
         else { return nil }
         // "Fridays after Easter", "4 Fridays from 3 April" and "the 4 Sundays before Christmas" are several runs.
         let isRanked =
-            several == nil && names.habit == .single && isWord(end, "before prior after")
+            several == nil && names.repetition == .single && isWord(end, "before prior after")
             && !isWord(index - 1, "any some")
         let isDistance =
             fromNow(end) != nil || !isWord(index - 1, "for on the") && (names.isGroup || word(end) != "from")

@@ -62,14 +62,15 @@ extension Reader {
         // "of every January" repeats as "every" in front does.
         let isEach = mentions("every each", in: item.next..<(scope?.next ?? item.next))
         return (
-            MonthDays(days: days, scope: scope?.scope ?? .unsaid, isEvery: isEvery || isEach), scope?.next ?? item.next
+            MonthDays(days: days, scope: scope?.scope ?? .unspecified, isEvery: isEvery || isEach),
+            scope?.next ?? item.next
         )
     }
 
     /// "the 5th" where a day is expected.
     func bareMonthDay(_ index: Int) throws(Refusal) -> MonthDaysFound? {
         guard let day = ordinal(index), endsPhrase(index + 1) else { return nil }
-        return (MonthDays(days: [try monthDay(day)], scope: .unsaid), index + 1)
+        return (MonthDays(days: [try monthDay(day)], scope: .unspecified), index + 1)
     }
 
     // MARK: Items

@@ -86,7 +86,7 @@ extension Reader {
         let next = word(index + 1) == "of" ? index + 1 : index
         // "every month at the end"
         let isAlone = isMonthly && word(index - 1) == "the" && endsPhrase(index + 1)
-        guard let (scope, end) = monthScope(next) ?? (isAlone ? (.unsaid, index + 1) : nil) else { return nil }
+        guard let (scope, end) = monthScope(next) ?? (isAlone ? (.unspecified, index + 1) : nil) else { return nil }
         if isWord(index, "end close") { return (MonthDays(days: [.fromEnd(0)], scope: scope, isMonthEnd: true), end) }
         let isMiddle = word(index) == "middle"
         switch scope {

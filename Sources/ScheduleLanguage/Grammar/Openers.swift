@@ -25,7 +25,7 @@ struct Openers {
             let joint = (1..<reminder).last(where: {
                 reader.isMark($0, ",") || reader.isMark($0, ".") || reader.word($0) == "so"
             }),
-            reader.namesThing(0..<joint, besides: fragments)
+            reader.hasTaskWords(0..<joint, besides: fragments)
         else { return 0 }
         return joint
     }
@@ -33,7 +33,7 @@ struct Openers {
 
 extension Reader {
     /// Whether a word stands there that is neither read as a time nor a courtesy.
-    func namesThing(_ range: Range<Int>, besides fragments: [Fragment]) -> Bool {
+    func hasTaskWords(_ range: Range<Int>, besides fragments: [Fragment]) -> Bool {
         range.contains { place in
             isWord(place) && !isWord(place, Self.courtesies)
                 && !fragments.contains { $0.range.contains(place) }

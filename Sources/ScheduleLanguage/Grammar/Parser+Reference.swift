@@ -14,7 +14,7 @@ extension Parser {
     private mutating func countBack(_ start: Int) throws(Refusal) -> Bool {
         guard let found = reader.amountBefore(start) else { return false }
         // "14 days and 2 days before", "file it on 31 January and remind me a month before"
-        guard !reader.isWord(start - 1, "and again also plus"), !reader.beginsDeed(0..<start),
+        guard !reader.isWord(start - 1, "and again also plus"), !reader.beginsAction(0..<start),
             found.amount.unit >= .day || fragments.count(where: \.kind.isClock) == 1,
             let place = fragments.lastIndex(where: { $0.kind.earlier(by: found.amount) != nil }),
             let kind = fragments[place].kind.earlier(by: found.amount, everyYear: reader.comesEvery(.year))
@@ -116,7 +116,7 @@ extension Parser {
             let isToldBefore =
                 fragments[..<index].contains { $0.kind.isClock } && !reader.isJoint(part.range.lowerBound - 1)
                 // "raise the flag at 8 and lower it at sunset"
-                && !reader.beginsDeed(fragments[max(index - 1, 0)].range.upperBound..<part.range.lowerBound)
+                && !reader.beginsAction(fragments[max(index - 1, 0)].range.upperBound..<part.range.lowerBound)
             guard
                 isToldBefore || next.kind.isClock || next.kind.isWindow
                     || next.kind == .filler && index + 2 < fragments.count,
@@ -178,8 +178,10 @@ extension Parser {
             var result = fragment
             if index < place, isReplaced { result.kind = .filler }
             // "every" goes on for the day that was meant.
-            if index >= place, case .days(var names) = fragment.kind, all[..<place].contains(where: \.kind.isHabit) {
-                names.habit = .always
+            if index >= place, case .days(var names) = fragment.kind,
+                all[..<place].contains(where: \.kind.repeatsWeekly)
+            {
+                names.repetition = .always
                 result.kind = .days(names)
             }
             return result
@@ -250,14 +252,14 @@ extension Fragment.Kind {
         case .dates(let days, false) where days.count == 1: .date(days[0])
         case .moments(let days) where days.count == 1: days[0]
         case .start(let point) where point.clock == nil: point.day
-        case .monthDays(let days) where days.days.count == 1 && days.scope == .unsaid && !days.isEvery:
+        case .monthDays(let days) where days.days.count == 1 && days.scope == .unspecified && !days.isEvery:
             .inMonth(days.days[0])
         case .days(let names): names.single.map { .coming(weekday: $0) }
         default: nil
         }
     }
 
-    var isHabit: Bool { if case .days(let names) = self { names.habit == .always } else { false } }
+    var repeatsWeekly: Bool { if case .days(let names) = self { names.repetition == .always } else { false } }
 
     /// The same so much earlier, where that is one day or time.
     fileprivate func earlier(by amount: Amount, everyYear: Bool = false) -> Fragment.Kind? {

@@ -73,7 +73,7 @@ struct Parser {
         // "on Fridays at 5pm, before everybody leaves"
         let isComment = reader.word(first) == "before" || reader.isWord(first, Reader.closely)
         if isComment, strong.contains(where: \.kind.isDay), strong.contains(where: \.kind.isTime) { return true }
-        return reader.isWord(first, "if when whenever once as") && isOfSecondDeed(first, strong)
+        return reader.isWord(first, "if when whenever once as") && isOfSecondAction(first, strong)
     }
 
     private func isOfEvent(_ day: Int) -> Bool {
@@ -140,11 +140,11 @@ struct Parser {
         return hasDay && (hasTime || kind.isDay) || (hasDay || hasTime) && isOwnVerb || isTimeless
     }
 
-    /// "Poll it every 3 minutes and ping me if it is down": the condition is that of the second deed alone.
-    private func isOfSecondDeed(_ opener: Int, _ before: [Fragment]) -> Bool {
+    /// "Poll it every 3 minutes and ping me if it is down": the condition is that of the second action alone.
+    private func isOfSecondAction(_ opener: Int, _ before: [Fragment]) -> Bool {
         guard let last = before.last, before.contains(where: { $0.kind.isDay || $0.kind.isTime }) else { return false }
         return last.range.upperBound < opener
-            && (reader.beginsDeed(last.range.upperBound..<opener)
+            && (reader.beginsAction(last.range.upperBound..<opener)
                 || reader.isMark(last.range.upperBound, ",")
                     && reader.isWord(last.range.upperBound + 1, Verbs.all))
     }
@@ -166,7 +166,7 @@ struct Parser {
         guard let aim, !hasNewSchedule(behind: aim), !reader.isWord(0, Sentence.pronouns) else { return false }
         // "wake the servers at 19:30 and put them to sleep at 6:30"
         if let last = fragments.last(where: { !$0.isWeak }), last.range.upperBound <= aim,
-            reader.beginsDeed(last.range.upperBound..<aim)
+            reader.beginsAction(last.range.upperBound..<aim)
         {
             return false
         }
@@ -232,7 +232,7 @@ struct Parser {
         }
         // "from the 25th to the last" is of every month.
         if let found = try reader.monthDays(i),
-            found.days.scope != .unsaid || reader.word(found.next - 1) == "last"
+            found.days.scope != .unspecified || reader.word(found.next - 1) == "last"
                 || reader.after(found.next - 2, "last day") != nil
         {
             return monthDays(found)

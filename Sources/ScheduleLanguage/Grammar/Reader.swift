@@ -195,7 +195,7 @@ struct Reader: Sendable {
     }
 
     /// Whether "and" or "then" joins another verb there: "and mail me the log".
-    func beginsDeed(_ range: Range<Int>) -> Bool {
+    func beginsAction(_ range: Range<Int>) -> Bool {
         range.contains {
             isWord($0, "and then")
                 && (isWord($0 + 1, Verbs.all) || word($0 + 1) == "let" || Verbs.isThirdPerson(word($0 + 1)))

@@ -241,9 +241,10 @@ struct TaskPhrases {
     /// "take the pills *for 14 days*".
     private func mayDescribeObject(_ kind: Fragment.Kind, at time: Int, in part: Range<Int>) -> Bool {
         let isBehindTask = schedule.range.lowerBound > 0 || kind.span == nil
-        let isOtherDeed =
-            reader.beginsDeed(part) || isBehindTask && reader.isWord(part.lowerBound, Verbs.all) && part.lowerBound > 0
-        if kind.isLength, isOtherDeed || time == part.lowerBound && (0..<time).contains(where: reader.isClause) {
+        let isOtherAction =
+            reader.beginsAction(part)
+            || isBehindTask && reader.isWord(part.lowerBound, Verbs.all) && part.lowerBound > 0
+        if kind.isLength, isOtherAction || time == part.lowerBound && (0..<time).contains(where: reader.isClause) {
             return true
         }
         guard time > part.lowerBound + 1, isNoun(time - 1) else { return false }
@@ -299,7 +300,7 @@ struct TaskPhrases {
     }
 
     private func isNoun(_ index: Int) -> Bool {
-        reader.isWord(index) && fragment(at: index) == nil && WordRole.of(index, in: reader) == .thing
+        reader.isWord(index) && fragment(at: index) == nil && WordRole.of(index, in: reader) == .task
     }
 
     private func hasArticle(before index: Int, in part: Range<Int>) -> Bool {

@@ -26,7 +26,7 @@ extension Reader {
         // "on payday", "on my birthday", where no date says which day that is
         let named = skipping(index + 1, "my our his her their")
         if word(index) == "on", ["day", "days"].contains(where: word(named).hasSuffix),
-            WordRole.of(named, in: self) == .thing,
+            WordRole.of(named, in: self) == .task,
             endsPhrase(named + 1) || isWord(named + 1, Verbs.all),
             !(0..<count).contains(where: { month($0) ?? ordinal($0) != nil })
         {

@@ -1,8 +1,8 @@
 /// What a word that no rule has read does in its sentence.
 enum WordRole {
-    /// A word of the thing.
-    case thing
-    /// Opens what the thing says itself: "that", "about".
+    /// A word of the task.
+    case task
+    /// Opens what the task says itself: "that", "about".
     case opener
     /// Joins words and belongs to neither: "of", "and", "please".
     case joint
@@ -18,21 +18,21 @@ enum WordRole {
         switch reader.tokens[index].kind {
         case .number(1) where reader.tokens[index].text == "one": return .article
         // "the minibar in 214"
-        case .number(100...999) where reader.word(index - 1) == "in": return .thing
+        case .number(100...999) where reader.word(index - 1) == "in": return .task
         // "on 18.30"
         case .decimal where reader.isWord(index - 1, "on at by"): return .condition
         // "…, room 12", "…, 120 euros"; "rooms 101 to 120"
         case .number where reader.isWord(index - 1, Reader.numbered) && reader.rangeSeparator(index + 1) == nil:
-            return .thing
-        case .number where reader.isWord(index + 1, Reader.counted): return .thing
+            return .task
+        case .number where reader.isWord(index + 1, Reader.counted): return .task
         case .number, .decimal: return .number
         case .ordinal, .clock, .date, .timestamp, .amount, .minuteMark, .slashed: return .name
         // "at 00x"
         case .opaque where reader.word(index - 1) == "at" && reader.tokens[index].text.utf8.first?.isDigit == true:
             return .name
-        case .opaque: return reader.multiplier(index) == nil ? .thing : .number
+        case .opaque: return reader.multiplier(index) == nil ? .task : .number
         case .mark: return .joint
-        case .zoneName, .channel, .email, .link: return .thing
+        case .zoneName, .channel, .email, .link: return .task
         case .word: break
         }
         let word = reader.word(index)
@@ -43,10 +43,10 @@ enum WordRole {
             return .name
         }
         // "year 11"
-        if word == "year", reader.number(index + 1) != nil { return .thing }
+        if word == "year", reader.number(index + 1) != nil { return .task }
         // "the X-ray archive", "swim x 20 mins"
         if word == "x", index == 0 || reader.isMark(index + 1, "-") || reader.lengthOfTime(index + 1) != nil {
-            return .thing
+            return .task
         }
         if index == 0, reader.isWord(0, Sentence.courtesies) { return .joint }
         // "scale the pool down *to* 3", "turn the heating up to 21", "preheat the oven to 200"
@@ -60,13 +60,13 @@ enum WordRole {
         }
         // "£1 each"
         if word == "each", index > 0, reader.number(index - 1) != nil || reader.kind(index - 1) == .opaque {
-            return .thing
+            return .task
         }
         // "start it up again", "to start the server", "to rest"
         let isVerb = reader.word(index - 1) == "to" || reader.isWord(index + 1, "it them")
-        if isVerb, reader.isWord(index, "start end rest") { return .thing }
+        if isVerb, reader.isWord(index, "start end rest") { return .task }
         // "the failed jobs from yesterday"
-        if word == "yesterday", reader.isWord(index - 1, "from of") { return .thing }
+        if word == "yesterday", reader.isWord(index - 1, "from of") { return .task }
         // "…, but remind me", "Since Tom left, …"
         if word == "but", reader.isWord(index + 1, Verbs.all) || reader.isWord(index + 1, Sentence.pronouns) {
             return .joint
@@ -83,7 +83,7 @@ enum WordRole {
             reader.isWord(index, names) || reader.unit(index) != nil || Lexicon.frequency(word) != nil
             || Lexicon.dayParts[word] != nil || Lexicon.clockWord(word) != nil
             || word.utf8.count > 3 && (Lexicon.weekday(word) != nil || Lexicon.month(word) != nil && word != "march")
-        return isNamed ? .name : .thing
+        return isNamed ? .name : .task
     }
 
     /// What has a level, and what people do to it.

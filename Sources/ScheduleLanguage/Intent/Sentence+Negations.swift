@@ -16,7 +16,7 @@ extension Sentence {
         return !isRequest(opening) && negatesAsStatement
     }
 
-    /// Negations that ask for the thing, or mean nothing.
+    /// Negations that ask for the task, or mean nothing.
     private func isHarmless(_ index: Int) -> Bool { Self.harmless.end(in: reader, at: index) != nil }
 
     /// Whether an order with that first word forbids or ends something.

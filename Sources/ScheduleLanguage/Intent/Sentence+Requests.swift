@@ -52,7 +52,7 @@ extension Sentence {
     /// "I need a reminder", "we'd like the report", "I want to be reminded", "need an alarm".
     private func wantsSomething(_ index: Int) -> Bool {
         guard let next = Self.wishes.end(in: reader, at: index) else { return false }
-        if reader.word(next) == "to" { return Self.wishedDeeds.end(in: reader, at: next) != nil }
+        if reader.word(next) == "to" { return Self.wishedActions.end(in: reader, at: next) != nil }
         // A thing with a verb and a time, or anything again and again: "I need the probe to run at 7", "I want bills paid monthly".
         let times = (next..<range.upperBound).filter(signal.covers)
         let hasVerb = times.contains {
@@ -60,7 +60,7 @@ extension Sentence {
         }
         if hasVerb, reader.isWord(next, "the my our") { return true }
         if times.contains(where: { reader.isWord($0, "every each") || reader.frequency($0) != nil }) { return true }
-        // The thing must be near: "a daily summary of sales".
+        // The task must be near: "a daily summary of sales".
         return (next..<min(next + 6, range.upperBound)).contains { reader.isWord($0, Self.wanted) }
     }
 
@@ -85,7 +85,7 @@ extension Sentence {
         i'd really like
         """)
 
-    private static let wishedDeeds = PhraseTable(
+    private static let wishedActions = PhraseTable(
         """
         to be reminded/notified/alerted/pinged/woken/emailed/told
         to get/receive/schedule/set/book/create/add/plan/send/run/post

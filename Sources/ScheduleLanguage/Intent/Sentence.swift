@@ -59,7 +59,7 @@ struct Sentence {
     var hasTaskPhrase: Bool { range.contains { reader.tokens[$0].text.isEmpty } }
 
     var opensWithoutSubject: Bool {
-        range.contains(opening) && WordRole.of(opening, in: reader) == .thing && !isStatement && !isYesNoQuestion
+        range.contains(opening) && WordRole.of(opening, in: reader) == .task && !isStatement && !isYesNoQuestion
     }
 
     /// "please" asks, unless it introduces a statement: "Please note that …".

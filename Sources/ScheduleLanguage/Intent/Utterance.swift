@@ -109,7 +109,7 @@ struct Utterance {
         return nil
     }
 
-    /// Not "first", "great" or "right", which may begin the name of the thing: "first aid course".
+    /// Not "first", "great" or "right", which may begin the name of the task: "first aid course".
     private static let openers = PhraseTable(
         """
         dont forget to|never forget to|make sure that you|i need|i want|i'd like|i would like|we need|we want|we'd like|we would like

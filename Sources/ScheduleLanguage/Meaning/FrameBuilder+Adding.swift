@@ -55,19 +55,20 @@ extension FrameBuilder {
             return
         }
         // "Band on Friday, tune the guitar on Thursday at 6pm": the time may be that of one day alone.
-        guard !reader.beginsOrder(gap(before: index)) || known.habit != .single || names.habit != .single else {
+        guard !reader.beginsOrder(gap(before: index)) || known.repetition != .single || names.repetition != .single
+        else {
             throw .twoDays
         }
         if !isJoined(index), !isGapJoined(index), names.isEvery != known.isEvery {
             // "watch Friday Night Lights every Sunday"
-            guard names.isEvery, known.habit == .single, !names.isGroup else { throw .twoDays }
+            guard names.isEvery, known.repetition == .single, !names.isGroup else { throw .twoDays }
             frame.days = names
             return
         }
         // "weekday build at noon, Sunday to Thursday"
         guard !known.isGroup || !names.isGroup || items[index - 1].kind.isDaysOfWeek else { throw .twoDays }
         known.days.formUnion(names.days)
-        if names.habit != .single { known.habit = .always }
+        if names.repetition != .single { known.repetition = .always }
         known.isGroup = known.isGroup || names.isGroup
         frame.days = known
     }
@@ -78,7 +79,7 @@ extension FrameBuilder {
             return
         }
         // "on the 28th of each month, only in December on the 20th"
-        guard frame.months == nil && frame.exceptions.allSatisfy(\.months.isEmpty) || known.scope == .unsaid else {
+        guard frame.months == nil && frame.exceptions.allSatisfy(\.months.isEmpty) || known.scope == .unspecified else {
             throw .twoDays
         }
         known.days += days.days
@@ -99,9 +100,9 @@ extension FrameBuilder {
                 frame.dayParts.allSatisfy { $0 == .morning }
                 && clocks.allSatisfy { $0.reading != .face && $0.minuteOfDay > last }
             let isClear = frame.dayParts.isEmpty && (frame.days == nil || clocks.allSatisfy { $0.reading == .face })
-            let isOtherDeed = isOtherDeed(index) && (isLater || isClear)
+            let isOtherAction = isOtherAction(index) && (isLater || isClear)
             let isBehindTime = items[index - 1].kind.isClock || items[index - 1].kind.isZone
-            guard isSame || isJoined(index) || isOtherDeed || isBehindTime && isDirect(index) else { throw .twoTimes }
+            guard isSame || isJoined(index) || isOtherAction || isBehindTime && isDirect(index) else { throw .twoTimes }
             if isSame { return }
         }
         frame.times = try ClockReading.distributed(frame.times + clocks)

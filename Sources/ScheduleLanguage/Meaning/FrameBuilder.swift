@@ -53,15 +53,15 @@ struct FrameBuilder {
     /// *closed* Mondays", "run it daily, *skip it* on weekends"; not "every hour *drink water* on Mondays".
     private func relation(before index: Int) -> Range<Int>? {
         let (kind, gap) = (items[index].kind, gap(before: index))
-        let isWeekly = frame.days.map { $0.habit != .single && ($0.isGroup || !kind.isDaysOfWeek) } ?? false
+        let isWeekly = frame.days.map { $0.repetition != .single && ($0.isGroup || !kind.isDaysOfWeek) } ?? false
         let isLimit = kind.isDay && !kind.isStep && (isWeekly || frame.dayStep == .day || frame.timeStep != nil)
         guard isLimit || kind.isWindow && frame.timeStep != nil, !items[index - 1].isWeak else { return nil }
-        let words = gap.filter { reader.tokens[$0].isSpaced && WordRole.of($0, in: reader) == .thing }
+        let words = gap.filter { reader.tokens[$0].isSpaced && WordRole.of($0, in: reader) == .task }
         guard let first = words.first, !reader.mentions("to about for via by of", in: gap.prefix(upTo: first)) else {
             return nil
         }
         let isSetOff = reader.isJoint(gap.lowerBound)
-        let isSecond = isSetOff && reader.namesThing(0..<gap.lowerBound, besides: items)
+        let isSecond = isSetOff && reader.hasTaskWords(0..<gap.lowerBound, besides: items)
         let isOrder = reader.isWord(first, Verbs.all) && (!isSetOff || reader.isWord(first + 1, "me us"))
         return isSecond || words.count == 1 && !isOrder ? first..<gap.upperBound : nil
     }
@@ -116,7 +116,7 @@ struct FrameBuilder {
         }
         // "open the vents at 9:30 every morning and close them at 7 in the evening"
         let hasOwnPart = !frame.dayParts.isEmpty && !frame.times.isEmpty && kind.clock?.reading == .exact
-        if hasOwnPart, isOtherDeed(index) { return true }
+        if hasOwnPart, isOtherAction(index) { return true }
         if kind.isTime, kind.isStep, frame.timeStep != nil { return true }
         if kind.isTime, frame.hasTime, frame.hasDay {
             // "every day at 2am and also at 2pm on Mondays"
@@ -131,7 +131,7 @@ struct FrameBuilder {
     }
 
     /// "every Monday and on the 1st" are two schedules where "Friday the 13th" is one; "every night, and mail me the log on
-    /// Mondays" has two deeds.
+    /// Mondays" has two actions.
     private func isOtherDays(_ kind: Fragment.Kind, _ index: Int) -> Bool {
         let gap = gap(before: index)
         let isOtherSort =
@@ -142,7 +142,7 @@ struct FrameBuilder {
             }
         if isOtherSort { return reader.mentions("and plus also", in: gap) }
         guard case .days = kind else { return false }
-        return frame.dayStep == .day && reader.beginsDeed(gap)
+        return frame.dayStep == .day && reader.beginsAction(gap)
     }
 
     /// "9am ET and 5pm PT": the second time has a zone of its own.
@@ -165,7 +165,7 @@ struct FrameBuilder {
     }
 
     /// "open it at 17:55 on Tuesdays, *lock it* at 22:05", "… *and close them* at 7"
-    func isOtherDeed(_ index: Int) -> Bool {
+    func isOtherAction(_ index: Int) -> Bool {
         gap(before: index).contains {
             reader.isJoint($0) && reader.isWord($0 + 1, Verbs.all) && reader.isWord($0 + 2, "it them")
         }
@@ -203,7 +203,7 @@ struct FrameBuilder {
     private func canMerge(_ kind: Fragment.Kind) -> Bool {
         switch kind {
         case .days: frame.days != nil && frame.moments.isEmpty
-        case .monthDays(let days): frame.monthDays?.scope == days.scope || days.scope == .unsaid
+        case .monthDays(let days): frame.monthDays?.scope == days.scope || days.scope == .unspecified
         case .months: frame.months != nil
         case .dates: !frame.dates.isEmpty
         case .moments: !frame.moments.isEmpty

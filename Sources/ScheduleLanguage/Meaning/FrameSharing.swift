@@ -6,7 +6,7 @@ enum FrameSharing {
         replaceDays(&result)
         followDates(&result)
         shareDaysAndTimes(&result)
-        shareHabits(&result)
+        shareRepetition(&result)
         shareMonths(&result)
         shareZones(&result)
         shareBounds(&result)
@@ -17,7 +17,7 @@ enum FrameSharing {
     private static func replaceDays(_ frames: inout [Frame]) {
         for place in frames.indices where frames[place].isReplacement {
             guard let days = frames[place].days?.days else { continue }
-            frames[place].days?.habit = .always
+            frames[place].days?.repetition = .always
             for index in frames.indices where !frames[index].isReplacement {
                 let isOther = frames[index].days?.days.isDisjoint(with: days) ?? false
                 if !isOther { frames[index].exceptions.append(Exception(days: days)) }
@@ -46,22 +46,24 @@ enum FrameSharing {
 
     /// "every Monday at 9am and Friday at 5pm": the first says that the second repeats. "Monday at 9am and Friday at
     /// 3pm every week": the last says that all do.
-    private static func shareHabits(_ frames: inout [Frame]) {
+    private static func shareRepetition(_ frames: inout [Frame]) {
         let first = frames.first
-        let isHabit =
-            first?.days.map { $0.habit != .single } ?? false || first?.dayStep?.count == 1
+        let repeatsWeekly =
+            first?.days.map { $0.repetition != .single } ?? false || first?.dayStep?.count == 1
             || first?.monthDays.map { $0.scope == .everyMonth || $0.scope == .theMonth && !$0.isMonthEnd } ?? false
             // "full on Sunday at 1, incremental Mon-Sat at 1"
-            || frames.contains { $0.isBehindComma && $0.days.map { $0.habit != .single && $0.days.count > 2 } ?? false }
-        let isTimetable = frames.allSatisfy { $0.days?.habit == .single && $0.moments.isEmpty && $0.dates.isEmpty }
-        let repeats = frames.contains { $0.days.map { $0.habit != .single } ?? false }
+            || frames.contains {
+                $0.isBehindComma && $0.days.map { $0.repetition != .single && $0.days.count > 2 } ?? false
+            }
+        let isTimetable = frames.allSatisfy { $0.days?.repetition == .single && $0.moments.isEmpty && $0.dates.isEmpty }
+        let repeats = frames.contains { $0.days.map { $0.repetition != .single } ?? false }
         let isWeekly = frames.last?.dayStep == Amount(count: 1, unit: .week)
         for index in frames.indices {
             frames[index].isOneOfSeveral = isTimetable
             if repeats { frames[index].monthDays?.isEvery = true }
-            guard frames[index].days?.habit == .single else { continue }
-            if isHabit, frames[index].moments.isEmpty, frames[index].dates.isEmpty {
-                frames[index].days?.habit = .always
+            guard frames[index].days?.repetition == .single else { continue }
+            if repeatsWeekly, frames[index].moments.isEmpty, frames[index].dates.isEmpty {
+                frames[index].days?.repetition = .always
             }
             if isWeekly, frames[index].dayStep == nil { frames[index].dayStep = frames.last?.dayStep }
         }
@@ -71,8 +73,8 @@ enum FrameSharing {
     private static func shareMonths(_ frames: inout [Frame]) {
         let ends = [frames.last, frames.first].compactMap(\.self)
         let step = ends.lazy.compactMap(\.dayStep).first { $0.unit == .month || $0.unit == .quarter }
-        let scope = ends.lazy.compactMap { $0.monthDays?.scope }.first { $0 != .unsaid } ?? .unsaid
-        for index in frames.indices where frames[index].monthDays?.scope == .unsaid {
+        let scope = ends.lazy.compactMap { $0.monthDays?.scope }.first { $0 != .unspecified } ?? .unspecified
+        for index in frames.indices where frames[index].monthDays?.scope == .unspecified {
             if frames[index].dayStep == nil { frames[index].dayStep = step }
             frames[index].monthDays?.scope = scope
         }
@@ -85,7 +87,7 @@ enum FrameSharing {
                 frames[index].monthDays == nil
             else { continue }
             let before = frames[index - 1]
-            let monthDay = before.monthDays.flatMap { $0.scope == .unsaid && !$0.isEvery ? $0.days.last : nil }
+            let monthDay = before.monthDays.flatMap { $0.scope == .unspecified && !$0.isEvery ? $0.days.last : nil }
             let named = before.isYearly ? nil : before.dates.last.map(DayReference.date)
             guard let date = named ?? monthDay.map({ .inMonth($0) }) else { continue }
             frames[index].moments = [.counted(1, [day], from: date)]

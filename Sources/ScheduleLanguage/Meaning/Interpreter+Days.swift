@@ -61,7 +61,7 @@ extension Interpreter {
         days.monthDays = monthDays.days
         let isAtEnd = monthDays.days.contains(where: \.isFromEnd)
         switch monthDays.scope {
-        case .unsaid, .theMonth, .everyMonth, .ahead: break
+        case .unspecified, .theMonth, .everyMonth, .ahead: break
         case .everyMonths(let count): days.months = try months(every: count, among: days.months)
         case .months(let months): days.months = months
         case .quarter:

@@ -47,7 +47,7 @@ extension Interpreter {
     private func references() throws(Refusal) -> [DayReference] {
         if !frame.moments.isEmpty {
             // "on Saturday and Sunday this weekend"
-            guard frame.days?.habit != .single || frame.days?.single != nil else { throw .ambiguousDays }
+            guard frame.days?.repetition != .single || frame.days?.single != nil else { throw .ambiguousDays }
             return try checkedWeekday(frame.moments)
         }
         // "next year on March 1"

@@ -2,7 +2,7 @@ internal import CivilTime
 
 /// The times of day of a schedule.
 extension Interpreter {
-    /// The minute of the day that stands for an unsaid time.
+    /// The minute of the day that stands for an unspecified time.
     ///
     /// Documented: schedule-language 3: no time said, day grain: 09:00.
     static let defaultMinute = 9 * 60

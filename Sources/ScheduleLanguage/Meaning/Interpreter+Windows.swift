@@ -23,7 +23,7 @@ extension Interpreter {
     /// "every 10 minutes until noon on weekdays" ends every day; "every 10 minutes until noon" ends today.
     mutating func makeWindowOfEnd() {
         guard frame.timeStep != nil, frame.windows.isEmpty, frame.start == nil, frame.moments.isEmpty,
-            frame.days.map({ $0.habit != .single }) ?? (frame.dayStep != nil),
+            frame.days.map({ $0.repetition != .single }) ?? (frame.dayStep != nil),
             let end = frame.end, end.day == nil, let clock = end.clock
         else { return }
         frame.windows = [Window(from: nil, to: clock)]

@@ -40,9 +40,9 @@ struct Interpreter {
     /// "in two weeks, Friday", "the 5th in 2 months", "Easter in two years": the amount names the period of that day.
     private mutating func makePeriod() {
         guard frame.moments.count == 1, case .shifted(.today, let amount) = frame.moments[0], frame.period == nil,
-            amount.unit == .week && frame.days?.habit == .single
+            amount.unit == .week && frame.days?.repetition == .single
                 || amount.unit == .year && !frame.dates.isEmpty && !frame.isYearly
-                || amount.unit == .month && frame.monthDays?.scope == .unsaid && frame.monthDays?.isEvery == false,
+                || amount.unit == .month && frame.monthDays?.scope == .unspecified && frame.monthDays?.isEvery == false,
             frame.dayStep == nil, frame.timeStep == nil
         else { return }
         (frame.period, frame.moments) = ((amount.unit, amount.count), [])
@@ -69,7 +69,7 @@ struct Interpreter {
         // "the 4th day next week"
         if frame.period?.unit == .week, frame.monthDays != nil, frame.days == nil { throw .twoDays }
         // "every day at 6 and at 18 on Sunday"
-        if frame.dayStep == .day, let days = frame.days, days.habit == .single, !days.isGroup {
+        if frame.dayStep == .day, let days = frame.days, days.repetition == .single, !days.isGroup {
             throw .clarify("two_days", "Every day, or only on the day that is named? Both were said.")
         }
         if let runs = frame.runs, runs < 1 || runs > 1000 {
@@ -82,7 +82,7 @@ struct Interpreter {
         if !frame.elapsed.isEmpty || !frame.stamps.isEmpty { return false }
         if frame.timeStep != nil || frame.perUnit != nil || !frame.minutes.isEmpty { return true }
         if let period = frame.period, frame.dayStep == nil, frame.monthDays == nil, frame.dates.isEmpty,
-            frame.moments.isEmpty, frame.days.map({ $0.habit == .single }) ?? true
+            frame.moments.isEmpty, frame.days.map({ $0.repetition == .single }) ?? true
         {
             // "Monday next week" is a day; "next week" alone is none.
             guard let days = frame.days, period.unit == .week else {
@@ -93,7 +93,7 @@ struct Interpreter {
             return false
         }
         if !frame.moments.isEmpty {
-            guard frame.dayStep == nil, frame.days?.habit != .always, frame.monthDays?.isEvery != true else {
+            guard frame.dayStep == nil, frame.days?.repetition != .always, frame.monthDays?.isEvery != true else {
                 throw .onceOrRepeating
             }
             return false
@@ -105,7 +105,7 @@ struct Interpreter {
         }
         // "at 8:00 and 12:00 except on weekends"
         if frame.dayStep != nil || frame.isYearly || frame.exceptions.contains(where: \.isOfDays) { return true }
-        if let days = frame.days, days.habit != .single { return true }
+        if let days = frame.days, days.repetition != .single { return true }
         if let days = frame.monthDays, try monthDaysRecur(days) { return true }
         if let months = frame.months, months.isRecurring {
             // "worm the sheep in March and June": not on each of their days
@@ -141,7 +141,7 @@ struct Interpreter {
             let isWeekday = days.days[0].weekday != nil && !utterance.reader.mentions("annual yearly")
             let isDate = isWeekday || utterance.reader.mentions("beginning start middle end")
             return days.isEvery || months.count > 1 || utterance.verb == .job || isOfJob && frame.hasTime && !isDate
-        case .unsaid:
+        case .unspecified:
             if days.isEvery || frame.months != nil || frame.start?.day != nil { return true }
             guard days.days.count > 1, days.days.count != frame.days?.days.count else { return false }
             if utterance.verb != .reminder { return true }
