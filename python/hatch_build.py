@@ -7,15 +7,17 @@ import os
 import shutil
 import struct
 import subprocess
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 NAME = "scheduler0-mock"
+MACOS_LIBRARIES = ("/usr/lib/", "/System/Library/")
 REQUIREMENTS = (
     f"Building {NAME} from source needs Swift 6.3 (https://www.swift.org/install/), make, and the headers of SQLite, "
-    "libyaml and zlib (Debian, Ubuntu: libsqlite3-dev libyaml-dev zlib1g-dev). "
+    "libyaml and zlib (Debian, Ubuntu: libsqlite3-dev libyaml-dev zlib1g-dev; macOS: brew install libyaml). "
     "A wheel made with `make wheel` on another machine installs without them."
 )
 
@@ -58,11 +60,28 @@ def platform_tags(program: bytes) -> str:
         return ".".join(f"{system}_{machine}" for system in systems)
     if program[:4] == b"\xcf\xfa\xed\xfe":
         machine = {0x01000007: "x86_64", 0x0100000C: "arm64"}[struct.unpack_from("<L", program, 4)[0]]
-        place = 32
-        for _ in range(struct.unpack_from("<L", program, 16)[0]):
-            command, size = struct.unpack_from("<LL", program, place)
-            if command == 0x32:  # LC_BUILD_VERSION: platform, then the oldest system as major.minor.patch.
-                oldest = struct.unpack_from("<L", program, place + 12)[0]
+        commands = list(load_commands(program))
+        if foreign := [name for name in libraries(commands) if not name.startswith(MACOS_LIBRARIES)]:
+            raise SystemExit(f"the program needs libraries that macOS does not provide: {', '.join(foreign)}")
+        for kind, command in commands:
+            if kind == 0x32:  # LC_BUILD_VERSION: platform, then the oldest system as major.minor.patch.
+                oldest = struct.unpack_from("<L", command, 12)[0]
                 return f"macosx_{oldest >> 16}_{oldest >> 8 & 0xFF}_{machine}"
-            place += size
     raise SystemExit("the program is not a Linux or macOS executable")
+
+
+def load_commands(program: bytes) -> Iterator[tuple[int, bytes]]:
+    """The type and the bytes of each load command of a 64-bit Mach-O file."""
+    place = 32
+    for _ in range(struct.unpack_from("<L", program, 16)[0]):
+        kind, size = struct.unpack_from("<LL", program, place)
+        yield kind, program[place : place + size]
+        place += size
+
+
+def libraries(commands: list[tuple[int, bytes]]) -> Iterator[str]:
+    for kind, command in commands:
+        # LC_LOAD_DYLIB, LC_LOAD_WEAK_DYLIB, LC_REEXPORT_DYLIB, LC_LOAD_UPWARD_DYLIB
+        if kind in (0xC, 0x80000018, 0x8000001F, 0x80000023):
+            start = struct.unpack_from("<L", command, 8)[0]
+            yield command[start:].partition(b"\0")[0].decode()
