@@ -2,6 +2,7 @@
 
 import json
 import re
+import socket
 from pathlib import Path
 from urllib.parse import urlencode
 
@@ -84,7 +85,9 @@ def requests_of(path, operation, shared, document):
     examples = [resolve(example, document)["value"] for example in content.get("examples", {}).values()]
     examples = examples or [content.get("example")]
     # No example may point a webhook at another host.
-    examples = json.loads(re.sub(r'https?://[^"]*', "http://127.0.0.1:1/", json.dumps(examples)))
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        closed_url = f"http://127.0.0.1:{listener.getsockname()[1]}/"
+    examples = json.loads(re.sub(r'https?://[^"]*', closed_url, json.dumps(examples)))
     if path == "/jobs" and isinstance(examples[0], list):
         examples = [[{**JOB, "spec": "0 * * * * *"}]]
     if path == "/clock/advance":

@@ -17,34 +17,34 @@ struct ContractTests {
     @Test(arguments: [
         ([], "--base-url is missing: the URL of the server, such as http://127.0.0.1:7070"),
         (
-            ["--base-url", "http://127.0.0.1:1"],
+            ["--base-url", closedURL],
             "contract: no credentials: give --api-key, --api-secret and --account-id, or --username and --password"
         ),
-        (["--base-url", "http://127.0.0.1:1", "--api-key", "a"], "--api-key needs --api-secret"),
-        (["--base-url", "http://127.0.0.1:1", "--password", "a"], "--password needs --username"),
+        (["--base-url", closedURL, "--api-key", "a"], "--api-key needs --api-secret"),
+        (["--base-url", closedURL, "--password", "a"], "--password needs --username"),
         (
-            ["--base-url", "http://127.0.0.1:1"] + login,
-            "contract: http://127.0.0.1:1 cannot be reached: nothing listens there"
+            ["--base-url", closedURL] + login,
+            "contract: \(closedURL) cannot be reached: nothing listens there"
         ),
         (
             ["--base-url", "http://127.0.0.1:65536"] + login,
             #"contract: "http://127.0.0.1:65536" is not an http or https URL"#
         ),
         (
-            ["--base-url", "http://127.0.0.1:1", "--only", "nonsense"] + login,
+            ["--base-url", closedURL, "--only", "nonsense"] + login,
             #"contract: unknown scenario "nonsense"; --list names them all"#
         ),
         (["--har", "/nonsense"], "--har: /nonsense cannot be read: there is no such file"),
         (
-            ["--base-url", "http://127.0.0.1:1", "--openapi", "/nonsense"] + login,
+            ["--base-url", closedURL, "--openapi", "/nonsense"] + login,
             "--openapi: /nonsense cannot be read: there is no such file"
         ),
         (
-            ["--base-url", "http://127.0.0.1:1", "--report", "pdf=a"] + login,
+            ["--base-url", closedURL, "--report", "pdf=a"] + login,
             "--report: 'pdf=a' is not a report format: use junit=FILE, json=FILE, html=FILE, text=FILE or github"
         ),
         (
-            ["--base-url", "http://127.0.0.1:1", "--report", "json=/nonsense/a"] + login,
+            ["--base-url", closedURL, "--report", "json=/nonsense/a"] + login,
             "--report: /nonsense/a cannot be written: there is no directory /nonsense"
         ),
     ])
@@ -57,7 +57,7 @@ struct ContractTests {
         try "# mine\nopenapi: 3.1.0\ninfo: {title: a, version: b}\n".write(
             toFile: path, atomically: true, encoding: .utf8)
         defer { try? FileManager.default.removeItem(atPath: path) }
-        let line = try await obstacle(["--base-url", "http://127.0.0.1:1", "--openapi", path] + Self.login)
+        let line = try await obstacle(["--base-url", closedURL, "--openapi", path] + Self.login)
         #expect(line == "--openapi: \(path): #: paths is missing (line 2, column 1)")
     }
 

@@ -53,7 +53,9 @@ struct OverHTTPTests {
     }
 
     @Test func nobodyAtHome() async throws {
-        let client = try Scheduler0(baseURL: "http://127.0.0.1:9", timeout: .seconds(5))
+        var closedURL = ""
+        try await withServer { closedURL = $0 }
+        let client = try Scheduler0(baseURL: closedURL, timeout: .seconds(5))
         let error = await #expect(throws: Scheduler0Error.self) { try await client.getHealth() }
         guard case .unreachable = error else { return #expect(Bool(false), "\(error as Any)") }
     }

@@ -149,9 +149,8 @@ def test_an_option_that_is_none():
 
 def test_a_program_for_another_processor(tmp_path):
     program = tmp_path / "scheduler0-mock"
-    header = bytearray(pathlib.Path(sys.prefix, "bin", "scheduler0-mock").read_bytes()[:4096])
-    header[18:20] = (0x15).to_bytes(2, "little")  # PowerPC
-    program.write_bytes(header)
+    powerpc = (0x15).to_bytes(2, "little")
+    program.write_bytes(b"\x7fELF\x02\x01\x01".ljust(18, b"\0") + powerpc + bytes(4096))
     program.chmod(0o755)
     with pytest.raises(ServerError, match="not an executable for this platform"):
         Server(binary=str(program)).start()
@@ -164,8 +163,10 @@ def test_a_program_of_another_version(monkeypatch):
 
 
 def test_no_server_there():
-    with pytest.raises(ServerError, match="no response from http://127.0.0.1:9"):
-        Server(url="http://127.0.0.1:9").start()
+    with socket.create_server(("127.0.0.1", 0)) as closed:
+        url = f"http://127.0.0.1:{closed.getsockname()[1]}"
+    with pytest.raises(ServerError, match=f"no response from {url}"):
+        Server(url=url).start()
 
 
 def test_variables_for_other_servers_do_not_count(monkeypatch, tmp_path):

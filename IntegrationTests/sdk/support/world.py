@@ -3,6 +3,7 @@
 import contextlib
 import json
 import re
+import socket
 
 import pytest
 import requests
@@ -10,6 +11,9 @@ from scheduler0 import NewClient
 from scheduler0 import types as t
 
 from support import raw
+
+with socket.create_server(("127.0.0.1", 0)) as listener:
+    CLOSED_PORT = listener.getsockname()[1]
 
 ACCOUNT = "123"
 OTHER_ACCOUNT = "456"
@@ -77,7 +81,7 @@ class World:
             name=name,
             type="webhook_url",
             created_by="tests",
-            webhook_url="http://127.0.0.1:9/hook",
+            webhook_url=f"http://127.0.0.1:{CLOSED_PORT}/hook",
             webhook_method="POST",
             webhook_secret="hush-hush",
         )
