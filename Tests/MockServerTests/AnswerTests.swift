@@ -74,10 +74,10 @@ struct ProducedAnswerTests {
     }
 
     @Test func aProducerHearsThatItsClientHasGone() async throws {
-        let (ends, end) = AsyncStream.makeStream(of: Void.self)
+        let hasEnded = Atomic(false)
         try await withResponder({ _ in
             Self.produced { write in
-                defer { end.yield() }
+                defer { hasEnded.store(true, ordering: .relaxed) }
                 try await write(Array("begun".utf8))
                 try await Task.sleep(for: .seconds(60))
             }
@@ -86,7 +86,7 @@ struct ProducedAnswerTests {
             try await connection.send(request("GET", "/"))
             try await eventually("the beginning") { connection.text.contains("begun") ? () : nil }
             await connection.close()
-            for await _ in ends { break }
+            try await eventually("the producer to be cancelled") { hasEnded.load(ordering: .relaxed) ? () : nil }
         }
     }
 
