@@ -30,6 +30,8 @@ SOURCES       := Package.swift Sources Tests IntegrationTests
 SOCKET_TESTS  := ContractSuiteTests MockServerTests CommandTests ContractProxyTests Scheduler0ClientTests SocketsTests \
 	SampleTests
 SOCKET_SUITES := $(SOCKET_TESTS:%=test-%)
+# The grammar's tests with thousands of sentences: Fixtures/prompts and generated ones.
+PROMPT_TESTS  := ^ScheduleLanguageTests\.(PromptFixture|Fuzz|IntentFuzz)Tests
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 # The longest first, so that the cores finish together.
 SUITES        := test-python $(E2E_SUITES) test-prompts test-sdk test-unit $(SOCKET_SUITES)
@@ -40,7 +42,7 @@ JOBS          := $(if $(filter output-sync,$(.FEATURES)),$(shell nproc 2>/dev/nu
 RUN_SUITES     = --no-print-directory --keep-going --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
 
 BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy bench-record bench-firing bench-sweep
-LINTERS       := lint-swift lint-ruff lint-mypy lint-js
+LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 
 .PHONY: help run build debug swift check test test-all test-extra test-wheel test-sockets test-e2e wheel debug-wheel \
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools \
@@ -62,7 +64,7 @@ help:
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
 	@echo "make bench          measure the figures in docs/performance.md"
 	@echo "make soak           measure memory, disk use and latency over three minutes"
-	@echo "make lint           run swift-format, ruff, mypy and deno lint"
+	@echo "make lint           run swift-format, ruff, mypy, deno lint, gofmt and go vet"
 	@echo "make swift ARGS=…   run SwiftPM with this Makefile's flags, as in ARGS='test --filter FiringTests'"
 	@echo "make format         format the Swift sources"
 
@@ -115,11 +117,11 @@ test-wheel: test-packages debug wheel
 
 test-unit:
 	@echo "== Swift tests without sockets"
-	@bash .ci/swift-test $(SOCKET_TESTS:%=--skip '^%\.') --skip JSONSchemaSuiteTests --skip PromptFixtureTests
+	@bash .ci/swift-test $(SOCKET_TESTS:%=--skip '^%\.') --skip JSONSchemaSuiteTests --skip '$(PROMPT_TESTS)'
 
 test-prompts:
-	@echo "== Swift tests of the 10,000 sentences in Fixtures/prompts"
-	@bash .ci/swift-test --no-parallel --filter PromptFixtureTests
+	@echo "== Swift tests of thousands of prompts"
+	@bash .ci/swift-test --no-parallel --filter '$(PROMPT_TESTS)'
 
 test-sockets: $(SOCKET_SUITES)
 
@@ -239,6 +241,11 @@ lint: $(LINTERS)
 lint-ruff lint-mypy lint-js:
 	@bash .ci/packages python
 	@bash .ci/lint $(@:lint-%=%)
+
+lint-go:
+	@bash .ci/packages go
+	@for module in $$(git ls-files '*go.mod'); do echo "go: $$module"; \
+		(cd "$$(dirname $$module)" && ! gofmt -l . | grep . && go vet ./...) || exit 1; done
 
 lint-swift:
 	swift format lint --strict --parallel --recursive $(SOURCES)
