@@ -10,7 +10,7 @@ import Testing
 struct PromptCase: Sendable, CustomTestStringConvertible {
     let id: String
     let category: String
-    let phrase: String
+    var phrase: String
     let now: Instant
     let zone: Zone
     let crons: [String]

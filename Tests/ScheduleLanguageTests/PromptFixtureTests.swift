@@ -5,40 +5,42 @@ import Testing
 
 /// The cases of `Fixtures/prompts`: each answer is compared by its next fifty runs.
 @Suite struct PromptFixtureTests {
-    /// Every case with its verdict, judged once.
-    static let judged: Result<[(row: PromptCase, verdict: Judge.Verdict)], any Error> = Result {
-        try PromptCase.all().map { ($0, Judge($0).verdict) }
-    }
+    /// Every case with its answer. Reading 10,000 sentences takes most of the time, so the tests share that.
+    static let judges = Result { try PromptCase.all().map(Judge.init) }
 
     @Test func everyCaseIsAnsweredRight() throws {
-        for (row, verdict) in try Self.judged.get() where verdict != .right {
-            Issue.record("\(row.testDescription) [\(row.category)]: \(verdict)")
+        for judge in try Self.judges.get() {
+            #expect(judge.verdict == .right, "\(judge.row.testDescription) [\(judge.row.category)]")
         }
     }
 
     @Test func thereAreCasesOfAllCategories() throws {
-        let cases = try PromptCase.all()
+        let cases = try Self.judges.get().map(\.row)
         #expect(cases.count >= 600)
         #expect(Set(cases.map(\.category)).count >= 33)
     }
 
-    /// A wrong schedule counts twice as bad as a refusal.
-    @Test func theSetScoresNinetyFivePercent() throws {
-        let cases = try Self.judged.get()
-        var score = 0
-        for (_, verdict) in cases {
-            switch verdict {
-            case .right: score += 1
-            case .refused: break
-            case .wrong: score -= 1
-            }
+    /// The other tests rely on the judge, so it must notice an answer to another sentence.
+    @Test func theJudgeRejectsWrongAnswers() throws {
+        let row = try #require(PromptCase.cases(in: "strangers.tsv").first { $0.phrase == "every day" })
+        func verdict(_ phrase: String) -> Judge.Verdict {
+            var other = row
+            other.phrase = phrase
+            return Judge(other).verdict
         }
-        #expect(Double(score) >= 0.95 * Double(cases.count), "\(score) of \(cases.count)")
+        #expect(verdict("daily at 9am") == .right)
+        #expect(verdict("every so often") == .refused("clarify (vague_time)"))
+        for phrase in ["daily at 9:01am", "weekdays at 9am", "daily at 9am UTC", "daily at 9am until April 20"] {
+            let found = verdict(phrase)
+            if case .wrong = found { continue }
+            Issue.record("\(phrase): \(found)")
+        }
     }
 
     @Test func fieldsFollowTheWords() throws {
-        for row in try PromptCase.all() where !row.fields.isEmpty {
-            guard case .jobs(let jobs) = Judge(row).answer, let job = jobs.first else {
+        for judge in try Self.judges.get() where !judge.row.fields.isEmpty {
+            let row = judge.row
+            guard case .jobs(let jobs) = judge.answer, let job = jobs.first else {
                 Issue.record("\(row.testDescription): no job")
                 continue
             }
@@ -61,10 +63,10 @@ import Testing
     }
 
     @Test func everyJobKeepsTheContract() throws {
-        for row in try PromptCase.all() {
-            guard case .jobs(let jobs) = Judge(row).answer else { continue }
+        for judge in try Self.judges.get() {
+            guard case .jobs(let jobs) = judge.answer else { continue }
             #expect(!jobs.isEmpty)
-            for job in jobs { expectContract(job, row) }
+            for job in jobs { expectContract(job, judge.row) }
         }
     }
 
@@ -77,8 +79,9 @@ import Testing
             #expect(instant != nil)
             if let zone, let instant {
                 let offset = zone.offsetSeconds(at: instant)
-                #expect(text.hasSuffix("Z") == (zone == .utc), "\(row.testDescription): \(text)")
-                if offset != 0 { #expect(text.contains(offset < 0 ? "-" : "+")) }
+                let sign = offset < 0 ? "-" : "+"
+                let written = sign + String(format: "%02d:%02d", abs(offset) / 3600, abs(offset) / 60 % 60)
+                #expect(text.hasSuffix(zone == .utc ? "Z" : written), "\(row.testDescription): \(text)")
             }
         }
         guard let next = job.nextRunAt.flatMap({ Instant(rfc3339: $0) }) else {
