@@ -80,9 +80,7 @@ struct Generator {
             var interpreter = Interpreter(frame: frame, utterance: utterance, calendar: calendar, asker: asker)
             schedules.append(try interpreter.schedule())
         }
-        if schedules.contains(where: { $0.notes.contains { $0.hasPrefix("no day was said") } }),
-            Edges(reader: reader, fragments: prompt.fragments).namesDay
-        {
+        if schedules.contains(where: \.isDayAssumed), Edges(reader: reader, fragments: prompt.fragments).namesDay {
             throw .clarify("day_not_said", "On which day? The prompt only names a day of something else.")
         }
         guard !schedules.isEmpty else { throw .noTime }

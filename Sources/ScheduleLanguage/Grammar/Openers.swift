@@ -40,6 +40,15 @@ extension Reader {
         }
     }
 
+    /// Whether the task has begun. Words do not count that only ask for a schedule: "remind me", "set an alarm".
+    func hasTask(before end: Int, besides fragments: [Fragment] = []) -> Bool {
+        (0..<end).contains { place in
+            guard WordRole.of(place, in: self) == .task, !isWord(place, Self.courtesies) else { return false }
+            return !isWord(place, "add alarm create remind reminder run schedule set")
+                && !fragments.contains { $0.range.contains(place) }
+        }
+    }
+
     private static let courtesies = Sentence.courtesies.union(
         WordSet("can could would will you me to a i want need don't forget"))
 

@@ -6,7 +6,7 @@ extension Reader {
         switch tokens[index].kind {
         case .mark: return true
         case .word: return isScheduleWord(tokens[index].text)
-        case .clock, .date, .timestamp, .slashed, .zoneName, .channel, .link, .minuteMark: return true
+        case .clock, .date, .timestamp, .slashed, .zoneName, .offset, .channel, .link, .minuteMark: return true
         case .number, .decimal, .ordinal, .amount, .email, .opaque: return false
         }
     }

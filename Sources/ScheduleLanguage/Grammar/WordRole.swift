@@ -32,7 +32,7 @@ enum WordRole {
             return .name
         case .opaque: return reader.multiplier(index) == nil ? .task : .number
         case .mark: return .joint
-        case .zoneName, .channel, .email, .link: return .task
+        case .zoneName, .offset, .channel, .email, .link: return .task
         case .word: break
         }
         let word = reader.word(index)

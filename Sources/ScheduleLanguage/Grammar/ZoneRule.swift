@@ -20,49 +20,14 @@ extension Reader {
     private func zoneCore(_ index: Int, followsTime: Bool, hasPreposition: Bool) throws(Refusal) -> ZoneFound? {
         guard index < count else { return nil }
         if tokens[index].kind == .zoneName { return (tokens[index].text, afterZoneNoun(index + 1)) }
-        if let found = offsetZone(index) ?? place(index, followsTime: followsTime) { return found }
-        if let found = abbreviation(index, followsTime: followsTime || hasPreposition) { return found }
+        if case .offset(let minutes) = tokens[index].kind { return (try fixedZone(minutes), afterZoneNoun(index + 1)) }
+        if let found = try offsetZone(index) { return found }
+        let isExpected = followsTime || hasPreposition
+        if let found = place(index, followsTime: followsTime) ?? abbreviation(index, isExpected: isExpected) {
+            return (found.identifier, afterRegion(of: found))
+        }
         if isUnknownZone(index, followsTime: followsTime) { throw .unknownZone }
         return nil
-    }
-
-    /// "Brazil time", "9am their time", "9am in Edmonton", "9am Europe/Londn", "6am central heating"; not "7pm story time".
-    private func isUnknownZone(_ index: Int, followsTime: Bool) -> Bool {
-        guard isWord(index), followsTime || word(index + 1) == "time", !isWord(index, Verbs.all) else { return false }
-        let (isPlace, isName) = (isWord(index, ZoneNames.parts), tokens[index].isCapitalised)
-        guard followsTime else { return isPlace && isName && endsPhrase(index + 2) }
-        let noun = index + (isWord(index + 1, ZoneNames.parts) || isWord(index, "eastern central") ? 2 : 1)
-        let isNamed = isPlace || isName && !endsPhrase(index) && !isMark(index - 1) || isWord(index, "their his her")
-        return isNamed && [index + 1, noun].contains { afterZoneNoun($0) > $0 } || isWord(index, "central mountain")
-            || isPlace && (isMark(index + 1, "/") || isName && word(index - 1) == "in" && endsPhrase(index + 1))
-    }
-
-    /// "UTC+2", "GMT-5", "UTC+05:30", "UTC"
-    private func offsetZone(_ index: Int) -> ZoneFound? {
-        guard isWord(index, "utc gmt z zulu") else { return nil }
-        if word(index) == "z" { return tokens[index].isSpaced ? nil : ("UTC", index + 1) }
-        let plain = number(index + 2).flatMap {
-            tokens[index + 2].text.utf8.count == 4 ? $0 / 100 * 60 + $0 % 100 : $0 <= 14 ? $0 * 60 : nil
-        }
-        let offset = if case .clock(let clock)? = kind(index + 2), clock.hour <= 14 { clock.minuteOfDay } else { plain }
-        guard isMark(index + 1, "+-"), let offset else { return ("UTC", afterZoneNoun(index + 1)) }
-        return (ZoneNames.fixed(offsetMinutes: isMark(index + 1, "-") ? -offset : offset) ?? "?", index + 3)
-    }
-
-    private func abbreviation(_ index: Int, followsTime: Bool) -> ZoneFound? {
-        guard let identifier = ZoneNames.abbreviations[word(index)] else { return nil }
-        let next = afterZoneNoun(index + 1)
-        // "at 12:30 Eat lunch", "at 6am central heating", "at 9am Central Africa Time"
-        let (isName, isBare) = (tokens[index].isCapitalised, next == index + 1)
-        if isBare, isWord(index, "eat art wet west"), !isName || !endsPhrase(next) { return nil }
-        if isBare, isWord(index, "central mountain"), !isName, !endsPhrase(next), !isWord(next, Verbs.all) {
-            return nil
-        }
-        if isBare, isWord(index, "central eastern"), afterZoneNoun(next + 1) > next + 1 { return nil }
-        // "est" and "ct" are words too, and "HST remittance" is a tax: they need a time before or "time" behind them.
-        let isAlone = index == 0 || isClockToken(index - 1) || endsPhrase(next)
-        let isCapitals = isName && word(index).utf8.count <= 4 && word(index) != "zulu"
-        return followsTime || !isBare || isCapitals && isAlone && index > 0 ? (identifier, next) : nil
     }
 
     /// "time", "standard time", "daylight time", "timezone" behind a zone.
@@ -71,17 +36,123 @@ extension Reader {
         return isWord(index, "time timezone tz zone") ? skipping(index + 1, "zone") : start
     }
 
+    private func isZoneNoun(_ index: Int) -> Bool { afterZoneNoun(index) > index }
+
+    // MARK: Offsets
+
+    /// "UTC+2", "GMT-5", "UTC+05:30", "UTC"
+    private func offsetZone(_ index: Int) throws(Refusal) -> ZoneFound? {
+        guard isWord(index, "utc gmt z zulu") else { return nil }
+        if word(index) == "z" { return tokens[index].isSpaced ? nil : ("UTC", index + 1) }
+        guard isMark(index + 1, "+-"), let minutes = offsetMinutes(index + 2) else {
+            return ("UTC", afterZoneNoun(index + 1))
+        }
+        return (try fixedZone(isMark(index + 1, "-") ? -minutes : minutes), index + 3)
+    }
+
+    /// "2", "05:30", "0530"
+    private func offsetMinutes(_ index: Int) -> Int? {
+        if case .clock(let clock)? = kind(index), clock.hour <= 14 { return clock.minuteOfDay }
+        guard let value = number(index) else { return nil }
+        if tokens[index].text.utf8.count == 4 { return value / 100 * 60 + value % 100 }
+        return value <= 14 ? value * 60 : nil
+    }
+
+    private func fixedZone(_ offsetMinutes: Int) throws(Refusal) -> String {
+        guard let identifier = ZoneNames.fixed(offsetMinutes: offsetMinutes) else { throw .unknownZone }
+        return identifier
+    }
+
+    // MARK: Abbreviations
+
+    /// `isExpected`: a time or a preposition stands before it.
+    private func abbreviation(_ index: Int, isExpected: Bool) -> ZoneFound? {
+        guard let identifier = ZoneNames.abbreviations[word(index)] else { return nil }
+        if isZoneNoun(index + 1) { return (identifier, afterZoneNoun(index + 1)) }
+        guard !beginsOtherPhrase(index), isExpected || standsAlone(index) else { return nil }
+        return (identifier, index + 1)
+    }
+
+    /// "at 12:30 *Eat* lunch", "at 6am *central* heating", "at 9am *Central* Africa Time"
+    private func beginsOtherPhrase(_ index: Int) -> Bool {
+        let isName = tokens[index].isCapitalised
+        if isWord(index, "eat art wet west") { return !isName || !endsPhrase(index + 1) }
+        if isWord(index, "central eastern"), isZoneNoun(index + 2) { return true }
+        guard isWord(index, "central mountain"), !isName else { return false }
+        return !endsPhrase(index + 1) && !isWord(index + 1, Verbs.all)
+    }
+
+    /// "est" and "ct" are words too, and "HST remittance" is a tax.
+    private func standsAlone(_ index: Int) -> Bool {
+        guard index > 0, tokens[index].isCapitalised, word(index).utf8.count <= 4 else { return false }
+        return isClockToken(index - 1) || endsPhrase(index + 1)
+    }
+
+    // MARK: Places
+
     /// "London time", "New York time"; a place alone only right behind a time: "9am Tokyo", "9am in Tokyo".
     private func place(_ index: Int, followsTime: Bool) -> ZoneFound? {
-        for length in (1...3).reversed() where index + length <= count {
-            let next = afterZoneNoun(index + length)
-            // Not "at 9am india call", "at 6pm in German".
-            let (isCapital, isIn) = (tokens[index].isCapitalised, word(index - 1) == "in")
-            let isName = isWord(index, "irish german indian") ? isCapital && !isIn : isCapital || isIn || next == count
-            guard next > index + length || followsTime && isName && endsPhrase(next) else { continue }
-            let name = (index..<index + length).map(word).joined(separator: " ").replacing("'s", with: "")
-            if let identifier = ZoneNames.place(name) { return (identifier, next) }
+        for end in (index + 1...index + 3).reversed() where end <= count {
+            let isAlone = followsTime && endsPhrase(end) && isWrittenAsPlace(index..<end)
+            guard isAlone || isZoneNoun(end) else { continue }
+            let name = (index..<end).map(word).joined(separator: " ").replacing("'s", with: "")
+            if let identifier = ZoneNames.place(name) { return (identifier, afterZoneNoun(end)) }
         }
         return nil
+    }
+
+    /// Not "at 9am india call", "at 6pm in German".
+    private func isWrittenAsPlace(_ words: Range<Int>) -> Bool {
+        let (isCapitalised, followsIn) = (tokens[words.lowerBound].isCapitalised, word(words.lowerBound - 1) == "in")
+        if isWord(words.lowerBound, "irish german indian") { return isCapitalised && !followsIn }
+        return isCapitalised || followsIn || words.upperBound == count
+    }
+
+    /// The place behind "Sydney*, Australia time*" or "Perth*, Western Australia time*". Not "London, Canada time".
+    private func afterRegion(of found: ZoneFound) -> Int {
+        guard isMark(found.next, ","), isWord(found.next + 1) else { return found.next }
+        let region = isWord(found.next + 1, "western south") ? found.next + 2 : found.next + 1
+        guard isZoneNoun(region + 1), ZoneNames.region(word(region), has: found.identifier) else { return found.next }
+        return afterZoneNoun(region + 1)
+    }
+
+    // MARK: Unknown zones
+
+    /// Words that look like a zone but name none that is known.
+    private func isUnknownZone(_ index: Int, followsTime: Bool) -> Bool {
+        guard isWord(index), followsTime || word(index + 1) == "time", !isWord(index, Verbs.all) else { return false }
+        let isPlace = isWord(index, ZoneNames.parts)
+        let isPlaceName = isPlace && tokens[index].isCapitalised
+        // "every day Brazil time at 9am"
+        guard followsTime else { return isPlaceName && endsPhrase(index + 2) }
+        // "6am central heating"
+        if isWord(index, "central mountain") { return true }
+        // "9am Europe/Londn"
+        if isPlace, isMark(index + 1, "/") { return true }
+        // "9am in Edmonton"
+        if isPlaceName, word(index - 1) == "in", endsPhrase(index + 1) { return true }
+        guard precedesZoneNoun(index) else { return false }
+        // "9am brazil time", "9am their time"
+        if isPlace || isWord(index, "their his her") { return true }
+        return isProperName(index) && !isActivity(index)
+    }
+
+    /// "*Brazil* time", "*Australian Eastern* time"
+    private func precedesZoneNoun(_ index: Int) -> Bool {
+        let mayHaveTwoWords = isWord(index + 1, ZoneNames.parts) || word(index) == "eastern"
+        return isZoneNoun(index + 1) || mayHaveTwoWords && isZoneNoun(index + 2)
+    }
+
+    private func isProperName(_ index: Int) -> Bool {
+        tokens[index].isCapitalised && !endsPhrase(index) && !isMark(index - 1)
+    }
+
+    /// "7pm *Story time*" is the task, because the prompt has no other. In "run the backup at 9am *Leeds time*" and
+    /// "9am *Kenya time*" the same form is a zone.
+    private func isActivity(_ index: Int) -> Bool {
+        guard word(index + 1) == "time", !ZoneNames.isCountryOrState(word(index)) else { return false }
+        let next = isMark(index + 2) ? index + 3 : index + 2
+        let isOrderNext = isWord(next, Verbs.all) && next + 1 < count
+        return !isOrderNext && word(next) != "to" && !hasTask(before: index)
     }
 }

@@ -38,7 +38,7 @@ struct FrameBuilder {
             frame.isListed = !gap.isEmpty && gap.allSatisfy { reader.isMark($0, ",(") }
             frame.isBehindComma = gap.first.map { reader.isMark($0, ",") } ?? false
             isTimeFirst = false
-        } else if let words = relation(before: index) {
+        } else if let words = possibleExclusion(before: index) {
             throw .unread(reader, words)
         }
         // "every 6 hours and at 1am": the time is a further run, not the start of the steps.
@@ -47,23 +47,6 @@ struct FrameBuilder {
         if item.kind.isTime, frame.hasTime, isFurther, isAdded { throw .intervalAndTimes }
         if item.kind.isTime, !frame.hasDay { isTimeFirst = true }
         try add(item, at: index)
-    }
-
-    /// Words between a complete schedule and days or hours may exclude those, unless they can be the task: "every hour
-    /// *closed* Mondays", "run it daily, *skip it* on weekends"; not "every hour *drink water* on Mondays".
-    private func relation(before index: Int) -> Range<Int>? {
-        let (kind, gap) = (items[index].kind, gap(before: index))
-        let isWeekly = frame.days.map { $0.repetition != .single && ($0.isGroup || !kind.isDaysOfWeek) } ?? false
-        let isLimit = kind.isDay && !kind.isStep && (isWeekly || frame.dayStep == .day || frame.timeStep != nil)
-        guard isLimit || kind.isWindow && frame.timeStep != nil, !items[index - 1].isWeak else { return nil }
-        let words = gap.filter { reader.tokens[$0].isSpaced && WordRole.of($0, in: reader) == .task }
-        guard let first = words.first, !reader.mentions("to about for via by of", in: gap.prefix(upTo: first)) else {
-            return nil
-        }
-        let isSetOff = reader.isJoint(gap.lowerBound)
-        let isSecond = isSetOff && reader.hasTaskWords(0..<gap.lowerBound, besides: items)
-        let isOrder = reader.isWord(first, Verbs.all) && (!isSetOff || reader.isWord(first + 1, "me us"))
-        return isSecond || words.count == 1 && !isOrder ? first..<gap.upperBound : nil
     }
 
     /// "but at 10 on Sundays", "on Sundays at 10 instead"
@@ -82,33 +65,58 @@ struct FrameBuilder {
         let kind = items[index].kind
         guard kind.isDay || kind.isTime || kind.isDayPart else { return false }
         if replaces(index), !frame.isEmpty, !frame.isReplacement || follows("but", index) { return true }
-        // "every day at 3, retry after 5 minutes"
-        if case .elapsed = kind, frame.dayStep != nil || frame.days != nil { throw .eventRelative }
-        if case .elapsed = kind { return !frame.elapsed.isEmpty || frame.hasDay && frame.hasTime }
+        if case .elapsed = kind {
+            // "every day at 3, retry after 5 minutes"
+            guard frame.dayStep == nil, frame.days == nil else { throw .eventRelative }
+            return !frame.elapsed.isEmpty || isComplete
+        }
         if !frame.elapsed.isEmpty || !frame.stamps.isEmpty { return !kind.isDayPart && isBehindJoint(index) }
-        // "every year on March 1 and every month on the 1st"
-        if case .step(let amount) = kind, amount.unit >= .day, frame.dayStep != nil, isJoined(index) {
-            if frame.days != nil || frame.monthDays != nil || !frame.dates.isEmpty { return true }
+        if isSecondInterval(index) { return true }
+        if kind.isDayPart { return dayPartStartsFrame(index) }
+        if kind.isDay, let starts = dayStartsFrame(index) { return starts }
+        return kind.isTime && timeStartsFrame(index)
+    }
+
+    private var isComplete: Bool { frame.hasDay && frame.hasTime }
+
+    /// "every year on March 1 and *every month* on the 1st"
+    private func isSecondInterval(_ index: Int) -> Bool {
+        guard case .step(let amount) = items[index].kind, amount.unit >= .day, frame.dayStep != nil else {
+            return false
         }
-        if kind.isDayPart {
-            return !frame.dayParts.isEmpty && frame.hasTime && next(after: index, { $0.isTime }, before: { $0.isDay })
-                && (frame.hasDay || frame.dayParts.count == 1)
-        }
-        if kind.isDay, isOtherDays(kind, index) { return true }
-        if kind.isDay, frame.hasDay, frame.hasTime {
-            let timeFollows = next(
-                after: index, { $0.isTime || $0.isWindow }, before: { $0.isDay && !kind.isStep })
-            if !accepts(kind) {
-                return timeFollows || isBehindJoint(index) && !canMerge(kind) || isTimeFirst && isJoined(index)
-            }
-            if isTimeFirst { return timeFollows && isGapJoined(index) }
-            return timeFollows && isBehindJoint(index)
-        }
-        if kind.isDay, frame.hasDay, !frame.hasTime, !accepts(kind), !canMerge(kind) { return isBehindJoint(index) }
-        if case .step = kind, kind.isTime, !frame.times.isEmpty, frame.hasDay, isGapJoined(index) { return true }
-        if kind.isDay, frame.timeStep != nil, !frame.hasDay, frame.windows.isEmpty, isGapJoined(index) {
-            return next(after: index, { $0.isClock || $0.isStep && $0.isTime }, before: { $0.isDay })
-        }
+        let hasNamedDays = frame.days != nil || frame.monthDays != nil || !frame.dates.isEmpty
+        return hasNamedDays && isJoined(index)
+    }
+
+    /// "mornings at 7 and *evenings* at 6"
+    private func dayPartStartsFrame(_ index: Int) -> Bool {
+        guard !frame.dayParts.isEmpty, frame.hasTime, frame.hasDay || frame.dayParts.count == 1 else { return false }
+        return next(after: index, { $0.isTime }, before: { $0.isDay })
+    }
+
+    /// Nil if the days do not decide it.
+    private func dayStartsFrame(_ index: Int) -> Bool? {
+        let kind = items[index].kind
+        if isOtherDays(kind, index) { return true }
+        if isComplete { return dayFollowsCompleteFrame(index) }
+        if frame.hasDay { return accepts(kind) || canMerge(kind) ? nil : isBehindJoint(index) }
+        // "every hour, and *on Sundays* at 9"
+        guard frame.timeStep != nil, frame.windows.isEmpty, isGapJoined(index) else { return nil }
+        return next(after: index, { $0.isClock || $0.isStep && $0.isTime }, before: { $0.isDay })
+    }
+
+    private func dayFollowsCompleteFrame(_ index: Int) -> Bool {
+        let kind = items[index].kind
+        let hasOwnTime = next(after: index, { $0.isTime || $0.isWindow }, before: { $0.isDay && !kind.isStep })
+        if accepts(kind) { return hasOwnTime && (isTimeFirst ? isGapJoined(index) : isBehindJoint(index)) }
+        if hasOwnTime { return true }
+        if isTimeFirst, isJoined(index) { return true }
+        return isBehindJoint(index) && !canMerge(kind)
+    }
+
+    private func timeStartsFrame(_ index: Int) -> Bool {
+        let kind = items[index].kind
+        if case .step = kind, !frame.times.isEmpty, frame.hasDay, isGapJoined(index) { return true }
         if case .times = kind, !frame.times.isEmpty, !isRestated(index), isInOtherZone(index, than: frame.zone) {
             // "to Berlin at 8 and to Chicago at 8 Chicago time"
             let isApart = gap(before: index).contains { !reader.isJoint($0) && !reader.isWord($0, "at") }
@@ -117,17 +125,13 @@ struct FrameBuilder {
         // "open the vents at 9:30 every morning and close them at 7 in the evening"
         let hasOwnPart = !frame.dayParts.isEmpty && !frame.times.isEmpty && kind.clock?.reading == .exact
         if hasOwnPart, isOtherAction(index) { return true }
-        if kind.isTime, kind.isStep, frame.timeStep != nil { return true }
-        if kind.isTime, frame.hasTime, frame.hasDay {
-            // "every day at 2am and also at 2pm on Mondays"
-            if frame.dayStep == .day, isGapJoined(index),
-                next(after: index, { $0.isDaysOfWeek }, before: { $0.isTime })
-            {
-                return true
-            }
-            return isTimeFirst && next(after: index, { $0.isDay }, before: { $0.isTime })
+        if kind.isStep, frame.timeStep != nil { return true }
+        guard isComplete else { return false }
+        // "every day at 2am and also at 2pm on Mondays"
+        if frame.dayStep == .day, isGapJoined(index), next(after: index, { $0.isDaysOfWeek }, before: { $0.isTime }) {
+            return true
         }
-        return false
+        return isTimeFirst && next(after: index, { $0.isDay }, before: { $0.isTime })
     }
 
     /// "every Monday and on the 1st" are two schedules where "Friday the 13th" is one; "every night, and mail me the log on

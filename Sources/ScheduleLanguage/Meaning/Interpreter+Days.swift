@@ -95,7 +95,7 @@ extension Interpreter {
             guard days.monthDays.isEmpty else { throw .intervalAndDays }
             guard days.weekdays == nil else { break }
             let start = try startDate()
-            if start == nil { notes.append("no day was said: Monday is assumed") }
+            if start == nil { assumeDay("Monday") }
             days.weekdays = [start?.weekday ?? 1]
         case .month where step.count > 1: days.months = try months(every: step.count, among: days.months)
         case .quarter:
@@ -117,10 +117,15 @@ extension Interpreter {
             "which_week", "Which of those days of the month? Say for example 'the first Monday of every month'.")
     }
 
+    private mutating func assumeDay(_ name: String) {
+        isDayAssumed = true
+        notes.append("no day was said: \(name) is assumed")
+    }
+
     private mutating func addDefaultDay(to days: inout DayPattern) throws(Refusal) {
         guard days.monthDays.isEmpty, days.weekdays == nil else { return }
         let start = try startDate()
-        if start == nil { notes.append("no day was said: the first is assumed") }
+        if start == nil { assumeDay("the first") }
         days.monthDays =
             if case .endOf(.month, _)? = frame.start?.day { [.fromEnd(0)] } else { [.day(start?.day ?? 1)] }
     }

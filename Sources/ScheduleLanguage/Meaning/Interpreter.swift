@@ -8,6 +8,7 @@ struct Interpreter {
     /// The calendar of the person who asks: "tomorrow" is theirs, whatever zone the time is told in.
     let asker: MomentCalendar
     var notes: [String] = []
+    var isDayAssumed = false
 
     mutating func schedule() throws(Refusal) -> Schedule {
         try makeStep()
@@ -19,7 +20,7 @@ struct Interpreter {
         startEvent()
         let isRecurring = try self.isRecurring()
         let meaning: Meaning = isRecurring ? .recurring(try recurrence()) : .once(try instants())
-        return Schedule(meaning: meaning, zone: calendar.zone, notes: notes)
+        return Schedule(meaning: meaning, zone: calendar.zone, notes: notes, isDayAssumed: isDayAssumed)
     }
 
     /// "4 times an hour" and "at 20 past" are intervals, and have the bounds and checks of one.

@@ -26,4 +26,6 @@ struct Schedule: Hashable, Sendable {
     var meaning: Meaning
     var zone: Zone
     var notes: [String] = []
+    /// The prompt named no day of the week or month, so one was chosen.
+    var isDayAssumed = false
 }

@@ -23,6 +23,8 @@ struct Token: Hashable, Sendable {
         case minuteMark(Int)
         /// A name of the IANA database, in `text` as it is spelled there.
         case zoneName
+        /// `+02:00`, `-0500` behind a time: the offset from UTC.
+        case offset(minutes: Int)
         /// `#general`
         case channel
         /// `anna@acme.com`

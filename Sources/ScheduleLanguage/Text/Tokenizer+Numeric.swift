@@ -63,7 +63,7 @@ extension Tokenizer {
     mutating func readOffset() {
         let sign = has(" ", at: at) ? at + 1 : at
         guard let found = offset(at: sign), has("+", at: sign) || found.end - sign == "-0500".count else { return }
-        add(.zoneName, sign..<found.end, text: ZoneNames.fixed(offsetMinutes: found.seconds / 60) ?? "?")
+        add(.offset(minutes: found.seconds / 60), sign..<found.end)
     }
 
     /// `9am`, `9p`, `9a.m.`, `930pm`; `0900Z`: a time in UTC, as pilots write it.

@@ -15,6 +15,19 @@ enum ZoneNames {
     /// The areas, countries and cities that the names of zones are made of: "europe", "brazil", "edmonton".
     static let parts = Set(identifiers.keys.flatMap { $0.split(separator: "/").map(String.init) })
 
+    /// Whether a zone whose name has that part, such as "canada", keeps the same time in January and July.
+    static func region(_ part: String, has identifier: String) -> Bool {
+        func offsets(_ identifier: String) -> [Int]? {
+            Zone(identifier: identifier).map { zone in januaryAndJuly.map { zone.offsetSeconds(at: $0) } }
+        }
+        guard parts.contains(part), let wanted = offsets(identifier) else { return false }
+        return identifiers.contains { $0.key.split(separator: "/").contains(part[...]) && offsets($0.value) == wanted }
+    }
+
+    private static let januaryAndJuly = ["2026-01-15T00:00:00Z", "2026-07-15T00:00:00Z"].compactMap {
+        Instant(rfc3339: $0)
+    }
+
     /// The zone that is always so far ahead of UTC, where the IANA database has one.
     static func fixed(offsetMinutes: Int) -> String? {
         if offsetMinutes == 0 { return "UTC" }
