@@ -19,8 +19,13 @@ struct DeliveryLog: WorldObserver {
         func passes(_ row: CompletedDelivery) -> Bool { row.passes(filters) && search.matches(row) }
         guard let near = filters.instant("near") else {
             let hidden = context.world.sweep.addedDeliveries
+            // Whoever follows the log with `since` must not pass a delivery that is still under way.
+            let isFollowing =
+                filters.has("since") && ListQuery(filters).atLeast == 0
+                && !["job", "executor", "outcome", "search"].contains(where: filters.has)
+            let end = isFollowing ? turn.deliveryNumbers.firstOpen ?? .max : .max
             return rows.list(
-                as: "deliveries", filters, where: { passes($0) && !hidden.contains($0.id) }, \.summary)
+                as: "deliveries", filters, where: { $0.id < end && passes($0) && !hidden.contains($0.id) }, \.summary)
         }
         guard filters.has("job") else {
             throw ControlError(status: 400, error: "near needs a job", hint: "as in ?job=7&near=2026-01-01T09:00:00Z")

@@ -21,7 +21,7 @@ actor WorldActor {
     private var deliveries = DeliveryQueue()
     private var alarm = Alarm()
     private var lastInputID = 0
-    private var lastDeliveryID: Int64 = 0
+    private var numbers = DeliveryNumbers()
     private let chosenLane = Mutex<LongWork?>(nil)
 
     init(
@@ -39,7 +39,7 @@ actor WorldActor {
     }
 
     /// After changing the world through this, call ``worldChanged()``.
-    var turn: WorldTurn { WorldTurn(world: world, wall: wall) }
+    var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: numbers) }
     var hasWaitingRequests: Bool { polls.hasWaiters }
     var openDeliveryCount: Int { deliveries.openCount }
     /// The thread for its requests once the world is so large that one may take long; nil: where they came in.
@@ -191,9 +191,10 @@ actor WorldActor {
 
     /// Sends a webhook that a response waits for, and reports it unless the world was replaced meanwhile (ID 0).
     func deliverNow(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> CompletedDelivery {
-        let generation = world.generation, start = clock.uptime
+        let generation = world.generation, start = clock.uptime, number = numbers.next()
         let delivered = await deliver(delivery, sinkResponse: sinkResponse)
-        guard world.generation != generation else { return report(delivery, delivered, since: start) }
+        guard world.generation != generation else { return report(delivery, delivered, since: start, number: number) }
+        numbers.close(number)
         return CompletedDelivery(id: 0, delivery: delivery, delivered: delivered, took: clock.uptime - start)
     }
 
@@ -208,12 +209,14 @@ actor WorldActor {
         return delivered
     }
 
-    /// Numbers a delivery that has ended, and passes it to the observers.
+    /// Passes a delivery that has ended to the observers. Without a number it gets the next.
     @discardableResult
-    func report(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) -> CompletedDelivery {
-        lastDeliveryID += 1
-        let completed = CompletedDelivery(
-            id: lastDeliveryID, delivery: delivery, delivered: delivered, took: clock.uptime - start)
+    func report(_ delivery: Delivery, _ delivered: Delivered, since start: Duration, number: Int64? = nil)
+        -> CompletedDelivery
+    {
+        let id = number ?? numbers.next()
+        numbers.close(id)
+        let completed = CompletedDelivery(id: id, delivery: delivery, delivered: delivered, took: clock.uptime - start)
         for each in observers { each.didComplete(completed, in: turn) }
         return completed
     }
@@ -235,8 +238,11 @@ actor WorldActor {
         if deliveries.generation != world.generation {
             deliveries.generation = world.generation
             deliveries.drop { !world.awaits($0) }
+            numbers.drop { !world.awaits($0) }
         }
-        deliveries.append(world.takeDeliveries())
+        let launched = world.takeDeliveries()
+        numbers.launch(launched)
+        deliveries.append(launched)
         while !isStopped, let delivery = deliveries.popStartable() {
             let start = clock.uptime, sinkResponse = world.handToSink(delivery, wall: wall)
             let task = Task { settle(delivery, await deliver(delivery, sinkResponse: sinkResponse), since: start) }
@@ -246,11 +252,12 @@ actor WorldActor {
 
     private func settle(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) {
         deliveries.deliveryCompleted(delivery)
+        let number = numbers.finish(delivery.id)
         // What was cancelled has no outcome: a database remembers it, and the next start delivers it again.
         guard !isStopped else { return }
         // A reset has forgotten the job, and the log is that of the new world.
         guard world.awaits(delivery.id) else { return startDeliveries() }
-        report(delivery, delivered, since: start)
+        report(delivery, delivered, since: start, number: number)
         world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: wall)
         worldChanged()
     }

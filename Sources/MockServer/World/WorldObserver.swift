@@ -33,6 +33,7 @@ struct WorldTurn {
     let world: World
     /// The one reading of the wall clock that the core sees for this event.
     let wall: Instant
+    let deliveryNumbers: DeliveryNumbers
 
     /// What the world's clock shows.
     var now: Instant { world.now(wall: wall) }

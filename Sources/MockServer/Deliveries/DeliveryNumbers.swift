@@ -1,0 +1,32 @@
+import MockCore
+
+/// The IDs of the delivery log. They follow the order in which the world launches its webhooks: the order in which
+/// receivers respond is chance.
+struct DeliveryNumbers {
+    private var last: Int64 = 0
+    private var launched: [Delivery.ID: Int64] = [:]
+    private var open: Set<Int64> = []
+
+    /// The lowest number whose delivery is still under way.
+    var firstOpen: Int64? { open.min() }
+
+    /// For a webhook that is sent at once.
+    mutating func next() -> Int64 {
+        last += 1
+        open.insert(last)
+        return last
+    }
+
+    mutating func close(_ number: Int64) { open.remove(number) }
+
+    mutating func launch(_ deliveries: [Delivery]) {
+        for delivery in deliveries { launched[delivery.id] = next() }
+    }
+
+    /// Closes the number of a launched delivery, and returns it.
+    mutating func finish(_ id: Delivery.ID) -> Int64? { launched.removeValue(forKey: id).flatMap { open.remove($0) } }
+
+    mutating func drop(where isUnwanted: (Delivery.ID) -> Bool) {
+        for id in launched.keys where isUnwanted(id) { _ = finish(id) }
+    }
+}
