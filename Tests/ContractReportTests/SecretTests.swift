@@ -6,7 +6,7 @@ struct SecretTests {
         (#"{"apiSecret": "abc", "id": 1}"#, #"{"apiSecret": "***", "id": 1}"#),
         (#"{"plaintextSecret":"a\"b","x":"y"}"#, #"{"plaintextSecret":"***","x":"y"}"#),
         (#"{"webhookSecret":"cut off he"#, #"{"webhookSecret":"***"#),
-        (#"{"password" : 12345, "n": 2}"#, #"{"password" : ***, "n": 2}"#),
+        (#"{"password" : 12345, "n": 2}"#, #"{"password" : "***", "n": 2}"#),
         (#"{"apiSecret": null, "bedrock_secret_key": "s"}"#, #"{"apiSecret": null, "bedrock_secret_key": "***"}"#),
         (#"{"apiKey":"0123456789abcdef"}"#, #"{"apiKey":"0123***"}"#),
         (#"{"apiKey":"abc"}"#, #"{"apiKey":"a***"}"#),
@@ -16,6 +16,20 @@ struct SecretTests {
         (#"{"value":"apiSecret"}"#, #"{"value":"apiSecret"}"#),
         (#"["\\", "apiSecret", "kept"]"#, #"["\\", "apiSecret", "kept"]"#),
         ("", ""),
+        (#"{"data":"{\"password\":1}"}"#, #"{"data":"{\"password\":\"***\"}"}"#),
+        (#"{"token":{"a":"x","b":[1,null]},"c":"d"}"#, #"{"token":{"a":"***","b":["***",null]},"c":"d"}"#),
+        (#"{"\u0074oken":"x","token":"y"}"#, #"{"\u0074oken":"***","token":"***"}"#),
+        (#"{"u":"http:\/\/a:b@h\/?x=1\u0026key=k"}"#, #"{"u":"http:\/\/***@h\/?x=1\u0026key=***"}"#),
+        (#"{"token":"tk-5f1","path":"/a/tk-5f1","b":"xtk-5f1"}"#, #"{"token":"***","path":"/a/***","b":"xtk-5f1"}"#),
+        (#"{"code":404,"key":"user-7"}"#, #"{"code":404,"key":"user-7"}"#),
+        (#"5" disk {"token":"x"}"#, #"5" disk {"token":"***"}"#),
+        ("{'apiToken': 'x', 'a': 'b'}", "{'apiToken': '***', 'a': 'b'}"),
+        ("user: a\npassword: b c\n", "user: a\npassword: ***\n"),
+        ("invalid token: expired at http://auth:8080", "invalid token: expired at http://auth:8080"),
+        ("curl -H 'Authorization: Bearer x' --token=\"a b\"", "curl -H 'Authorization: Bearer ***' --token=\"***\""),
+        ("got Basic dTpw and Bearer abcdefg1, no Basic plan", "got Basic *** and Bearer ***, no Basic plan"),
+        ("next=http%3A%2F%2Fu%3Ap%40h&user%5Bpassword%5D=x", "next=http%3A%2F%2F***%40h&user%5Bpassword%5D=***"),
+        (#"string "postgres://app:cut-sho…""#, #"string "postgres://***…""#),
     ])
     func bodiesLoseTheirSecrets(_ text: String, _ shown: String) {
         #expect(SecretMask.shown(text: text) == shown)
@@ -33,8 +47,23 @@ struct SecretTests {
     @Test(arguments: [
         ("http://u:p@h/a?token=x&limit=1", "http://***@h/a?token=***&limit=1"), ("https://token@h", "https://***@h"),
         ("http://h/a@b?x=1", "http://h/a@b?x=1"), ("/a?apiSecret=x#y", "/a?apiSecret=***"),
+        ("/?jwt=a&pwd=b&hmac=c&code=d&v=2", "/?jwt=***&pwd=***&hmac=***&code=***&v=2"),
+        ("http://u:p/w@h/", "http://***@h/"), ("http://[::1]:80/a@b", "http://[::1]:80/a@b"),
     ])
     func urlsLoseTheirSecrets(_ url: String, _ shown: String) {
         #expect(SecretMask.shown(url: url) == shown)
+    }
+
+    @Test func aTextThatIsCutAnywhereShowsNoSecret() {
+        let text =
+            #"{"a":"{\"token\":[\"QQ\\\"QQ\",{\"b\":\"QQ\"}]}","c":"x?key=QQ%51&pwd='QQ QQ'","Password":"\u0051QQ"}"#
+        for end in text.indices { #expect(!SecretMask.shown(text: String(text[...end])).contains("Q")) }
+    }
+
+    /// Each would take minutes, or overflow the stack, if a part of the text were read again for each repetition.
+    @Test(arguments: ["\"", "\\\"", "a=", "token:[", "://a:", "Bearer/", "x=%2525", " ", "\"a\" "])
+    func longRepetitionsAreReadOnce(_ piece: String) {
+        let text = String(repeating: piece, count: 50_000)
+        #expect(SecretMask.shown(text: "password=x " + text).hasPrefix("password=*** "))
     }
 }

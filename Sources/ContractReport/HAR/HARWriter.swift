@@ -28,7 +28,8 @@ public struct HARWriter: Sendable {
         var request: JSONObject = [
             "method": .string(exchange.method), "url": .string(SecretMask.shown(url: exchange.url)),
             "httpVersion": "HTTP/1.1", "cookies": [], "headers": headers(exchange.requestHeaders),
-            "queryString": headers(exchange.query), "headersSize": -1, "bodySize": .int(Int64(body.count)),
+            "queryString": pairs(exchange.query, SecretMask.shown(_:ofParameter:)), "headersSize": -1,
+            "bodySize": .int(Int64(body.count)),
         ]
         if !body.isEmpty {
             request.append("postData", ["mimeType": type(exchange.requestHeaders), "text": text(body)])
@@ -51,8 +52,11 @@ public struct HARWriter: Sendable {
         ]
     }
 
-    private func headers(_ fields: [RecordedExchange.Field]) -> JSON {
-        .array(fields.map { ["name": .string($0.name), "value": .string(SecretMask.shown($0.value, of: $0.name))] })
+    private func headers(_ fields: [RecordedExchange.Field]) -> JSON { pairs(fields, SecretMask.shown(_:of:)) }
+
+    private func pairs(_ fields: [RecordedExchange.Field], _ shown: (_ value: String, _ name: String) -> String) -> JSON
+    {
+        .array(fields.map { ["name": .string($0.name), "value": .string(shown($0.value, $0.name))] })
     }
 
     private func type(_ headers: [RecordedExchange.Field]) -> JSON {

@@ -1,3 +1,4 @@
+import UserInput
 import WireJSON
 
 /// Short names for jobs. Where `data` is a JSON object, the label has the fields that tell the job from similar ones.
@@ -5,9 +6,9 @@ enum JobLabels {
     private typealias Field = (path: String, value: String)
     private static let longest = 200
 
-    /// The rows of `GET jobs`, each with a `label`.
+    /// The rows of `GET jobs`, each with a `label`. Labels are printed, so secrets in them are masked.
     static func added(to rows: [JSON]) -> [JSON] {
-        let texts = rows.map { $0["data"]?.stringValue ?? "" }
+        let texts = rows.map { SecretWalk.masked($0["data"]?.stringValue ?? "") }
         let fields = texts.map { text in (try? JSON.parse(text))?.objectValue.map { leaves($0, under: "") } ?? [] }
         var labels = texts
         for group in Dictionary(grouping: rows.indices, by: { Set(fields[$0].map(\.path)) }).values {

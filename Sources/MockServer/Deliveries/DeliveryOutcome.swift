@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import MockCore
 
 /// How a delivery ended.
@@ -20,7 +21,7 @@ enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
     var description: String {
         switch self {
         case .answered(let status): "answered \(status)"
-        case .failed(let reason): reason
+        case .failed(let reason): SecretMask.shown(text: reason)
         case .timedOut: "no answer in time"
         case .cancelled: "broken off"
         }

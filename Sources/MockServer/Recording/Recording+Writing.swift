@@ -8,25 +8,17 @@ extension Recording {
 
     /// The contents of the file, with the user's secrets replaced.
     package var json: JSON {
-        let start = self.start, steps = self.steps.enumerated().map { Self.json($0.element, number: $0.offset + 1) }
-        var secrets = SecretReplacer()
-        secrets.collect(from: start, isSupplied: true)
-        for step in steps {
-            // What first appears in the mock's own output, it has generated, and will generate again.
-            let isWebhook = step["kind"] == "webhook"
-            secrets.collect(from: step["request"] ?? .null, isSupplied: !isWebhook)
-            secrets.collect(from: step["response"] ?? .null, isSupplied: isWebhook)
-        }
+        let (start, steps) = withoutSecrets(start: self.start)
         return [
             "format": .string(Self.format), "version": .int(Self.version), "server": .string(mockServerVersion),
             "revision": .int(Int64(revision)), "world": .string(world),
             "incomplete": incomplete.map(JSON.string) ?? .null,
-            "stepCount": .int(Int64(steps.count)), "start": secrets.replacing(in: start),
-            "steps": secrets.replacing(in: .array(steps)),
+            "stepCount": .int(Int64(steps.count)), "start": .object(start),
+            "steps": .array(steps.enumerated().map { Self.json($0.element, number: $0.offset + 1) }),
         ]
     }
 
-    private var start: JSON {
+    private var start: JSONObject {
         var object = JSONObject()
         object["wall"] = .string(began.rfc3339())
         if case .frozen(let instant) = options.clock { object["frozenAt"] = .string(instant.rfc3339()) }
@@ -43,7 +35,7 @@ extension Recording {
         case .empty: object["seed"] = "empty"
         case .document(let document, _): object["seed"] = document
         }
-        return .object(object)
+        return object
     }
 
     private static func json(_ step: Step, number: Int) -> JSON {
@@ -83,7 +75,7 @@ extension Recording {
         .array(pairs.map { [$0.name: .string($0.value)] })
     }
 
-    /// A string; if the bytes are not UTF-8, one character for each, so that secrets are still found.
+    /// A string; if the bytes are not UTF-8, one character for each.
     private static func json(body: [UInt8]) -> JSON {
         if let text = String(validating: body, as: UTF8.self) { return .string(text) }
         return ["latin1": .string(String(String.UnicodeScalarView(body.map { Unicode.Scalar($0) })))]

@@ -17,7 +17,7 @@ package struct Recording: Sendable {
     }
 
     struct Step: Sendable {
-        let action: Action
+        var action: Action
         /// Steps and responses are numbered together, from 0.
         let order: Int
         let at: Instant
@@ -30,7 +30,7 @@ package struct Recording: Sendable {
         let order: Int
         let wall: Instant
         let outcome: DeliveryOutcome
-        let body: [UInt8]
+        var body: [UInt8]
     }
 
     /// Counts the releases that write recordings, from 0. Raise it once after each release.

@@ -1,3 +1,4 @@
+import UserInput
 import WireJSON
 
 /// One place where a replayed body differs from the recorded one.
@@ -37,7 +38,7 @@ enum BodyComparison {
         case (.object(let old)?, .object(let new)?):
             return (old.keys + new.keys.filter { old[$0] == nil }).flatMap { key -> [BodyDifference] in
                 // What the mock derives from a secret differs for its stand-in.
-                let isDerived = SecretReplacer.isSecret(key) && old[key]?.kindName == new[key]?.kindName
+                let isDerived = SecretName(key.utf8) != nil && old[key]?.kindName == new[key]?.kindName
                 return isDerived || ignored.contains(key) ? [] : differences(old[key], new[key], at: path + [key])
             }
         case (.array(let old)?, .array(let new)?):
@@ -48,11 +49,14 @@ enum BodyComparison {
             if let old = JSON(embeddedIn: old), let new = JSON(embeddedIn: new) {
                 return differences(old, new, at: path)
             }
-            if withoutFolders(old) == withoutFolders(new) { return [] }
+            if comparable(old) == comparable(new) { return [] }
         default: break
         }
         return [BodyDifference(path: path, recorded: recorded, replayed: replayed)]
     }
+
+    /// A message may show the beginning of a key, or of its stand-in.
+    private static func comparable(_ text: String) -> String { SecretWalk { _ in "" }.rewrite(withoutFolders(text)) }
 
     /// A replay keeps its backups in another directory, which messages about them name.
     private static func withoutFolders(_ text: String) -> String {
@@ -60,5 +64,16 @@ enum BodyComparison {
             let last = text.lastIndex(of: "/")
         else { return text }
         return "\(text[..<first])\(text[last...])"
+    }
+}
+
+extension JSON {
+    /// The object or array that a string contains.
+    fileprivate init?(embeddedIn text: String) {
+        let json = text.drop { $0.isWhitespace || $0 == "\u{FEFF}" }
+        guard json.first == "{" || json.first == "[", let value = try? JSON.parse(String(json), maximumDepth: 64) else {
+            return nil
+        }
+        self = value
     }
 }

@@ -9,8 +9,13 @@ struct Correction {
         case laterSteps
     }
 
+    private static let renumbered = "deliveries are numbered in the order in which they start"
+
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
     static let all = [
+        Correction(revision: 1, "POST /__admin/sentence", .body("/jobs/*/spec"), "the jobs have six fields"),
+        Correction(revision: 1, "POST /__admin/jobs/*/run", .body("/deliveries"), renumbered),
+        Correction(revision: 1, "POST /__admin/deliveries/*/send", .laterSteps, renumbered),
         Correction(
             revision: 1, "POST /api/v1/ai/prompt", .status, "some prompts that were refused get a schedule"),
         Correction(

@@ -50,7 +50,11 @@ package struct ReplayVerdict: Sendable {
 
     /// Compares a body of the step at `index`; returns the first difference that is not intended.
     mutating func compare(_ index: Int, recorded: [UInt8], replayed: [UInt8]) -> String? {
+        // A recording has a seed as JSON and may have no labels: see `Recording+Secrets.swift`.
+        let action = steps[index].action
+        guard !action.loadsSeed else { return nil }
         for difference in BodyComparison.differences(recorded: recorded, replayed: replayed) {
+            if action.listsJobs, difference.path.dropFirst(2) == ["label"] { continue }
             guard isOlder, let reason = reason(for: difference, index) else { return difference.description }
             note(index, difference.description, reason, field: difference.path.last { Int($0) == nil })
         }

@@ -1,23 +1,35 @@
 import CivilTime
 import ContractReport
 import Cron
+import HTTPSyntax
 import MockServer
 import Sockets
+import UserInput
 import WireJSON
 
 /// A seed made from the API's rows. Only the fields named here are copied, so no unknown secret field can pass.
 struct ExportedSeed: Sendable {
+    private static let removed = "REMOVED"
+
     private(set) var json = JSON.null
     /// Where the copy departs from the source.
     private(set) var notes: [String] = []
     private let account: JSON
+    private let keepsData: Bool
     private var needsLibrarySyntax = false
+    private var jobsWithSecrets: [Int64] = []
 
-    init(account id: Int64, projects: [JSON], executors: [JSON], jobs: [JSON]) {
+    /// - Parameter keepsData: Copies the data of jobs and the commands of executors with their secrets.
+    init(account id: Int64, projects: [JSON], executors: [JSON], jobs: [JSON], keepsData: Bool = false) {
         account = .int(id)
+        self.keepsData = keepsData
         var projects = projects.map { JSON.object(copy($0, "name description")) }
         var executors = executors.map { JSON.object(executor($0)) }
         let jobs = jobs.map { JSON.object(job($0)) }
+        if let first = jobsWithSecrets.first {
+            let others = jobsWithSecrets.count > 1 ? " and \(jobsWithSecrets.count - 1) more" : ""
+            notes.append("job \(first)\(others): secrets in the data were replaced; --keep-data copies them")
+        }
         projects += placeholders("project", for: jobs, besides: projects).map { .object(copy($0, "name")) }
         executors += placeholders("executor", for: jobs, besides: executors).map { .object(executor($0)) }
         let credential: JSON = [
@@ -57,25 +69,33 @@ struct ExportedSeed: Sendable {
             notes.append("\(name) has the unknown type '\(row.shown("type"))'; the copy is a webhook executor")
             copy["type"] = "webhook_url"
         }
+        if removeSecrets(from: "command", of: &copy) {
+            notes.append("\(name): secrets in its command were replaced; --keep-data copies them")
+        }
         if let url = row["cloudResourceUrl"]?.stringValue, !url.isEmpty {
             copy["cloudResourceUrl"] = .string(SecretMask.shown(url: String(url.prefix { $0 != "?" })))
         }
         guard copy["type"] == "webhook_url" else { return copy }
-        let target = HTTPAddress(row["webhookUrl"]?.stringValue ?? "")?.target ?? "/", masked = Self.masked(target)
+        let target = HTTPAddress(row["webhookUrl"]?.stringValue ?? "")?.target ?? "/", masked = Self.removing(target)
         if masked != target { notes.append("\(name): secrets in the query of its URL were replaced: \(masked)") }
+        let kept = URLParts(masked).queryItems.filter { $0.value != Self.removed }.map(\.name)
+        if !kept.isEmpty {
+            notes.append("\(name): these query parameters of its URL were kept: \(kept.joined(separator: ", "))")
+        }
         copy["webhookUrl"] = .string("/__sink/executor-\(row.number("id"))\(masked)")
         return copy
     }
 
-    /// Stricter than the mask of reports, which shows the start of a key and passes `key` and `code`.
-    private static func masked(_ target: String) -> String {
-        target.replacing(/([?&])([^=&]+)=[^&]*/) { match in
-            let name = match.2.lowercased()
-            let isSecret =
-                SecretMask.shown("x", of: name) != "x" || name == "code"
-                || ["key", "token", "auth", "signature", "credential"].contains(where: name.hasSuffix)
-            return isSecret ? "\(match.1)\(match.2)=REMOVED" : String(match.0)
-        }
+    private static func removing(_ text: String) -> String {
+        SecretWalk { $0.form == .number ? "0" : removed }.rewrite(text)
+    }
+
+    /// Returns whether the field had a secret.
+    private func removeSecrets(from field: String, of copy: inout JSONObject) -> Bool {
+        guard !keepsData, let text = copy[field]?.stringValue, case let masked = Self.removing(text), masked != text
+        else { return false }
+        copy[field] = .string(masked)
+        return true
     }
 
     private mutating func job(_ row: JSON) -> JSONObject {
@@ -83,6 +103,7 @@ struct ExportedSeed: Sendable {
             row,
             "projectId executorId spec data startDate endDate lastExecutionDate timezone timezoneOffset retryMax status"
         )
+        if removeSecrets(from: "data", of: &copy) { jobsWithSecrets.append(row.number("id")) }
         guard let spec = copy["spec"]?.stringValue else { return copy }
         // The real server lists no last run. Without one, `--profile server` would repeat the job's first run at once.
         if !copy.keys.contains("lastExecutionDate"),

@@ -1,0 +1,70 @@
+/// The replacement of some bytes of a text.
+struct TextEdit {
+    let range: Range<Int>
+    let text: [UInt8]
+}
+
+/// A part of a text with its escapes decoded. An edit of it can be applied to the original, which is never encoded anew.
+struct EscapedText {
+    enum Escaping {
+        case json, percent
+
+        var mark: UInt8 { self == .json ? UInt8(ascii: "\\") : UInt8(ascii: "%") }
+    }
+
+    private(set) var bytes: [UInt8] = []
+    /// Where each byte, and the end, are in the original.
+    private var places: [Int] = []
+    private let escaping: Escaping
+
+    /// An invalid escape stays as it is.
+    init(_ original: [UInt8], _ range: Range<Int>, _ escaping: Escaping) {
+        self.escaping = escaping
+        let mark = escaping.mark
+        var place = range.lowerBound
+        while place < range.upperBound {
+            if original[place] == mark, let escape = decoded(original[place + 1..<range.upperBound]) {
+                bytes += escape.bytes
+                places += repeatElement(place, count: escape.bytes.count)
+                place += 1 + escape.length
+            } else {
+                bytes.append(original[place])
+                places.append(place)
+                place += 1
+            }
+        }
+        places.append(range.upperBound)
+    }
+
+    func inOriginal(_ edit: TextEdit) -> TextEdit {
+        let text = edit.text.flatMap { byte -> [UInt8] in
+            guard byte.isOne(of: "\"\\") else { return [byte] }
+            return escaping == .json ? [escaping.mark, byte] : Array("%\(String(byte, radix: 16))".utf8)
+        }
+        return TextEdit(range: places[edit.range.lowerBound]..<places[edit.range.upperBound], text: text)
+    }
+
+    /// - Parameter rest: What follows the backslash or the percent sign.
+    private func decoded(_ rest: ArraySlice<UInt8>) -> (bytes: [UInt8], length: Int)? {
+        if escaping == .percent { return Self.hexadecimal(rest, count: 2).map { ([UInt8($0)], 2) } }
+        guard let letter = rest.first else { return nil }
+        if letter.isOne(of: "\"\\/") { return ([letter], 1) }
+        if let pair = zip("bfnrt".utf8, [8, 12, 10, 13, 9] as [UInt8]).first(where: { $0.0 == letter }) {
+            return ([pair.1], 1)
+        }
+        guard letter == UInt8(ascii: "u"), let unit = Self.hexadecimal(rest.dropFirst(), count: 4) else { return nil }
+        var units = [unit]
+        if UTF16.isLeadSurrogate(unit), rest.dropFirst(5).starts(with: "\\u".utf8),
+            let trail = Self.hexadecimal(rest.dropFirst(7), count: 4)
+        {
+            units.append(trail)
+        }
+        return (Array(String(decoding: units, as: UTF16.self).utf8), 6 * units.count - 1)
+    }
+
+    private static func hexadecimal(_ text: ArraySlice<UInt8>, count: Int) -> UInt16? {
+        let digits = text.prefix(count)
+        guard digits.count == count, digits.allSatisfy(\.isLetterOrDigit) else { return nil }
+        return UInt16(String(decoding: digits, as: UTF8.self), radix: 16)
+    }
+}
