@@ -44,8 +44,10 @@ extension Reader {
     func hasTask(before end: Int, besides fragments: [Fragment] = []) -> Bool {
         (0..<end).contains { place in
             guard WordRole.of(place, in: self) == .task, !isWord(place, Self.courtesies) else { return false }
-            return !isWord(place, "add alarm create remind reminder run schedule set")
-                && !fragments.contains { $0.range.contains(place) }
+            if isWord(place, "add alarm alert create notify nudge remind reminder run schedule send set") {
+                return false
+            }
+            return !fragments.contains { $0.range.contains(place) }
         }
     }
 

@@ -77,7 +77,7 @@ extension Reader {
     private func beginsOtherPhrase(_ index: Int) -> Bool {
         let isName = tokens[index].isCapitalised
         if isWord(index, "eat art wet west") { return !isName || !endsPhrase(index + 1) }
-        if isWord(index, "central eastern"), isZoneNoun(index + 2) { return true }
+        if isWord(index, "central eastern"), isWord(index + 1), isZoneNoun(index + 2) { return true }
         guard isWord(index, "central mountain"), !isName else { return false }
         return !endsPhrase(index + 1) && !isWord(index + 1, Verbs.all)
     }
@@ -108,12 +108,13 @@ extension Reader {
         return isCapitalised || followsIn || words.upperBound == count
     }
 
-    /// The place behind "Sydney*, Australia time*" or "Perth*, Western Australia time*". Not "London, Canada time".
+    /// The place behind "Sydney*, Australia time*" or "Perth *(Western Australia time)*". Not "London, Canada time".
     private func afterRegion(of found: ZoneFound) -> Int {
-        guard isMark(found.next, ","), isWord(found.next + 1) else { return found.next }
+        guard isMark(found.next, ",(-"), isWord(found.next + 1) else { return found.next }
         let region = isWord(found.next + 1, "western south") ? found.next + 2 : found.next + 1
         guard isZoneNoun(region + 1), ZoneNames.region(word(region), has: found.identifier) else { return found.next }
-        return afterZoneNoun(region + 1)
+        let next = afterZoneNoun(region + 1)
+        return isMark(found.next, "(") && isMark(next, ")") ? next + 1 : next
     }
 
     // MARK: Unknown zones

@@ -11,9 +11,14 @@ extension FrameBuilder {
         if reader.mentions("to about for via by of", in: gap.prefix(upTo: first)) { return nil }
         if words.allSatisfy(confirms) { return nil }
         let isSetOff = reader.isJoint(gap.lowerBound)
-        let isSecondClause = isSetOff && reader.hasTaskWords(0..<gap.lowerBound, besides: items)
-        let isUnexplained = words.count == 1 && !isTask(first, isSetOff: isSetOff)
-        return isSecondClause || isUnexplained ? first..<gap.upperBound : nil
+        if isSetOff, isSecondClause(words, from: gap.lowerBound) { return first..<gap.upperBound }
+        return words.count == 1 && !isTask(first, isSetOff: isSetOff) ? first..<gap.upperBound : nil
+    }
+
+    /// "remind me every hour, *keep quiet* on Sundays"; not "remind me every hour, *stretch* on weekdays".
+    private func isSecondClause(_ words: [Int], from start: Int) -> Bool {
+        if reader.hasTask(before: start, besides: items) { return true }
+        return reader.hasTaskWords(0..<start, besides: items) && words.contains(where: excludes)
     }
 
     /// Whether the fragment names some of the days or hours on which the schedule so far runs.
@@ -34,7 +39,7 @@ extension FrameBuilder {
     /// "every hour, *active* on weekdays", "every hour *automatically* on weekdays"
     private func confirms(_ word: Int) -> Bool {
         if reader.word(word).hasSuffix("ly") { return !reader.isWord(word, "rarely especially particularly") }
-        return reader.isWord(word, "run runs running repeat repeating active enabled")
+        return reader.isWord(word, "run runs running repeat repeating active enabled scheduled")
     }
 
     /// "closed", "unavailable", "off"
@@ -48,7 +53,7 @@ extension FrameBuilder {
     private static let excluding = WordSet(
         """
         absent asleep avoid avoiding away bar blackout break cancel close closing dark deactivate disable disregard \
-        disregarding dormant down downtime drop dropping ex exc free freeze frozen gone halt hold idle ignore ignoring \
+        disregarding don't dormant down downtime drop dropping ex exc free freeze frozen gone halt hold idle ignore ignoring \
         inactive leave less minus mute muting never nil none nothing off offline omit out outside pause pausing quiet \
         resting save shut shutdown silence silent skip skipping sleep sleeping snooze stop stopping suppress suspend \
         suspending w wo
