@@ -17,6 +17,10 @@ public struct Delivery: Sendable, Identifiable {
     public static let timeLimit = Span.seconds(30)
     /// Carries the world's time. The real server does not send it.
     package static let timeHeader = "X-Mock-Now"
+    /// Tells a receiver in the test's process not to wait for the test's thread.
+    package static let urgentHeader = "X-Mock-Urgent"
+    /// Whether its receiver runs in the test's process. Such webhooks are sent one at a time.
+    package var isInProcess = false
 
     /// What a delivery is sent for. Nothing of it goes over the wire.
     public struct Cause: Sendable {

@@ -7,6 +7,7 @@ public final class Statistics: Sendable {
     let violations = Atomic<Int>(0)
     /// The report over all worlds, deleted ones included.
     package let liveReport = LiveReport()
+    let unclaimed = UnclaimedReports()
     private let reported = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
 
     init() {}
@@ -18,7 +19,7 @@ public final class Statistics: Sendable {
     public var contractViolations: Int { violations.load(ordering: .relaxed) }
 
     /// Where the real server would have done otherwise, over all worlds, in the order in which they were met.
-    public var differences: [Differences.Entry] { reported.withLock(\.differences) }
+    public var differences: [Differences.Entry] { reported.withLock(\.differences).filter { $0.count > 0 } }
 
     /// Answers those that were not there before.
     func add(_ news: [Differences.Entry]) -> [Difference] {

@@ -6,7 +6,9 @@ struct SettingsControl {
     static let handlers: [String: ControlHandler] = [
         "getSettings": { ControlResponse.json(SettingsControl(world: $0.world).json) },
         "getLogin": { request in
-            ControlResponse.json(try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json() })
+            let key = request.parameters.text("apiKey")
+            return ControlResponse.json(
+                try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json(key: key) })
         },
         "getQuota": { request in
             ControlResponse.json(

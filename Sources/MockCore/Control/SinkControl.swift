@@ -14,11 +14,11 @@ enum SinkControl {
             }
         },
         "forgetSink": { request in
-            request.world.sinkExtent = nil
             try request.transaction { db in
                 try db.run("DELETE FROM sinks WHERE name = ?", [request.name])
                 try db.run("DELETE FROM sink_requests WHERE sink = ?", [request.name])
             }
+            request.world.sinkExtent?.forget(request.name)
             return ControlResponse.done
         },
     ]
@@ -38,11 +38,11 @@ enum SinkControl {
                 "path": .string(row[3]), "headers": try JSON.parse(row[4] as String), "body": .string(row[5]),
             ]
         }
-        return query.result(
-            total: Int(total),
-            [
-                "name": .string(request.name), "total": .int(total),
-                "received": .array(query.since == nil ? received.reversed() : received),
-            ])
+        var sink: JSONObject = [
+            "name": .string(request.name), "total": .int(total),
+            "received": .array(query.since == nil ? received.reversed() : received),
+        ]
+        if let evicted = request.world.sinkExtent?.evicted[request.name] { sink["evicted"] = .int(evicted) }
+        return query.result(total: Int(total), .object(sink))
     }
 }

@@ -14,7 +14,7 @@ package enum ControlHandlers {
         ClockControl.handlers, JobControl.handlers, OutcomeControl.handlers, SinkControl.handlers, TaskControl.handlers,
         FaultControl.handlers, PromptControl.handlers, FunctionControl.handlers, SettingsControl.handlers,
         StateControl.handlers, SnapshotControl.handlers, JobListControl.handlers, TimelineControl.handlers,
-        SentenceControl.handlers, ResourceControl.handlers, ClusterControl.handlers,
+        SentenceControl.handlers, ResourceControl.handlers, ClusterControl.handlers, ForwardingControl.handlers,
     ].reduce(into: [:]) { all, some in all.merge(some) { _, last in last } }
 }
 

@@ -7,4 +7,6 @@ struct QuirkState {
     var tokenSpenders: Set<Int64> = []
     /// For each task, the state change to return next in place of the task: see `Quirk.taskEventsFirst`.
     var taskEvents: [Int64: TaskState] = [:]
+    /// For each executor, its updates since it was last read: see `Quirk.executorUpdateAnswersFirst`.
+    var unreadUpdates: [Int64: Int] = [:]
 }

@@ -8,6 +8,7 @@ final class SharedState {
     let identifiers: Identifiers
     /// Advice for the server's log, which prints each once.
     var hints: [String] = []
+    var forwarding: Forwarding?
 
     init(_ options: WorldOptions) {
         quirks = options.chosenQuirks

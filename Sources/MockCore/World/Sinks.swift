@@ -26,6 +26,14 @@ struct Sinks {
         fileprivate var bytes: Int64 = 0
         fileprivate var sinks: [String: (requests: Int64, bytes: Int64)] = [:]
 
+        /// How many requests each sink has lost to the limits.
+        fileprivate(set) var evicted: [String: Int64] = [:]
+
+        func forget(_ name: String) {
+            if let held = sinks[name] { add(-held.requests, bytes: -held.bytes, to: name) }
+            evicted[name] = nil
+        }
+
         fileprivate func add(_ count: Int64, bytes size: Int64, to name: String) {
             requests += count
             bytes += size
@@ -81,6 +89,7 @@ struct Sinks {
             guard let (id, bytes) = oldest else { break }
             try db.run("DELETE FROM sink_requests WHERE id = ?", [id])
             extent.add(-1, bytes: -bytes, to: sink)
+            extent.evicted[sink, default: 0] += 1
         }
         world.sinkExtent = extent
     }

@@ -9,6 +9,8 @@ struct DeliveryQueue {
     private static let largestShare = 32
     /// What all shares together come to when there are many receivers. Each has a share of one at least.
     private static let allShares = 1_024
+    /// In place of an address, for all webhooks to a handler in the test's process.
+    private static let inProcess = "in process"
 
     private struct Receiver {
         /// Deliveries that are ready or open.
@@ -17,7 +19,7 @@ struct DeliveryQueue {
     }
 
     private struct Open {
-        let url: String
+        let receiver: String
         let task: Task<Void, Never>
     }
 
@@ -31,10 +33,12 @@ struct DeliveryQueue {
 
     var openCount: Int { open.count }
 
+    private static func receiver(of delivery: Delivery) -> String { delivery.isInProcess ? inProcess : delivery.url }
+
     mutating func append(_ deliveries: [Delivery]) {
         for delivery in deliveries {
-            receivers[delivery.url, default: Receiver()].waiting.append(delivery)
-            callNext(at: delivery.url)
+            receivers[Self.receiver(of: delivery), default: Receiver()].waiting.append(delivery)
+            callNext(at: Self.receiver(of: delivery))
         }
     }
 
@@ -42,34 +46,37 @@ struct DeliveryQueue {
     mutating func popStartable() -> Delivery? { ready.popFirst() }
 
     mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>) {
-        open[delivery.id] = Open(url: delivery.url, task: task)
+        open[delivery.id] = Open(receiver: Self.receiver(of: delivery), task: task)
     }
 
     mutating func deliveryCompleted(_ delivery: Delivery) {
-        if open.removeValue(forKey: delivery.id) != nil { makeRoom(at: delivery.url) }
+        if open.removeValue(forKey: delivery.id) != nil { makeRoom(at: Self.receiver(of: delivery)) }
     }
 
-    private mutating func makeRoom(at url: String) {
-        receivers[url]?.underWay -= 1
-        callNext(at: url)
-        if receivers[url]?.underWay == 0 { receivers[url] = nil }
+    private mutating func makeRoom(at receiver: String) {
+        receivers[receiver]?.underWay -= 1
+        callNext(at: receiver)
+        if receivers[receiver]?.underWay == 0 { receivers[receiver] = nil }
     }
 
-    private mutating func callNext(at url: String) {
-        let share = max(1, min(Self.largestShare, Self.allShares / max(1, receivers.count)))
+    private mutating func callNext(at receiver: String) {
+        let largest = receiver == Self.inProcess ? 1 : Self.largestShare
+        let share = max(1, min(largest, Self.allShares / max(1, receivers.count)))
         // More than one when the share has grown: others have no deliveries any more.
-        while receivers[url, default: Receiver()].underWay < share, let next = receivers[url]?.waiting.popFirst() {
-            receivers[url]?.underWay += 1
+        while receivers[receiver, default: Receiver()].underWay < share,
+            let next = receivers[receiver]?.waiting.popFirst()
+        {
+            receivers[receiver]?.underWay += 1
             ready.append(next)
         }
     }
 
     /// Breaks off those that nobody waits for any more.
     mutating func drop(where isUnwanted: (Delivery.ID) -> Bool) {
-        for url in receivers.keys { receivers[url]?.waiting.removeAll { isUnwanted($0.id) } }
+        for receiver in receivers.keys { receivers[receiver]?.waiting.removeAll { isUnwanted($0.id) } }
         let dropped = ready.filter { isUnwanted($0.id) }
         ready.removeAll { isUnwanted($0.id) }
-        for delivery in dropped { makeRoom(at: delivery.url) }
+        for delivery in dropped { makeRoom(at: Self.receiver(of: delivery)) }
         for (id, open) in open where isUnwanted(id) { open.task.cancel() }
     }
 

@@ -5,12 +5,17 @@ import WireJSON
 extension BoundedLog {
     /// One page of the rows that pass, under the field `name`; a wait if there are fewer than were asked for.
     func list(
-        as name: String, _ parameters: ControlValues, where passes: (Row) -> Bool, _ summary: (Row) -> JSONObject
+        as name: String, _ parameters: ControlValues, warning: String? = nil, where passes: (Row) -> Bool,
+        _ summary: (Row) -> JSONObject
     ) -> HandlerResult {
         let query = ListQuery(parameters)
         let page = page(since: query.since, limit: query.limit, atLeast: query.atLeast, where: passes)
         let rows = page.rows.map { JSON.object(summary($0)) }
-        return query.result(total: page.total, ["total": .int(Int64(page.total)), name: .array(rows)])
+        var list: JSONObject = ["total": .int(Int64(page.total)), name: .array(rows)]
+        let evicted = evicted(since: query.since ?? 0)
+        if evicted > 0 { list["evicted"] = .int(Int64(evicted)) }
+        if let warning { list["warning"] = .string(warning) }
+        return query.result(total: page.total, .object(list))
     }
 
     /// The row that the path names.

@@ -21,6 +21,14 @@ final class BoundedLog<Row: LogRow>: Clearable {
         var lastID: Int64 = 0
         /// Somebody has read the log, found too little, and wants to hear of the next row.
         var isAwaited = false
+        /// The number of rows that were evicted since the log was last cleared, and the ID of the newest.
+        var evicted: (count: Int, lastID: Int64) = (0, 0)
+
+        mutating func evictOldest() {
+            let row = rows.removeFirst()
+            bytes -= row.bytes
+            evicted = (evicted.count + 1, max(evicted.lastID, row.id))
+        }
     }
 
     private let contents = Mutex(Contents())
@@ -43,7 +51,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
             contents.rows.append(row)
             contents.bytes += row.bytes
             while contents.rows.count > budget.mostRows || contents.bytes > Self.mostBytes && contents.rows.count > 1 {
-                contents.bytes -= contents.rows.removeFirst().bytes
+                contents.evictOldest()
             }
             defer { contents.isAwaited = false }
             return (row.id, contents.isAwaited, contents.bytes)
@@ -57,6 +65,15 @@ final class BoundedLog<Row: LogRow>: Clearable {
         contents.withLock { contents in
             contents.rows = CircularBuffer()
             contents.bytes = 0
+            contents.evicted = (0, 0)
+        }
+        budget.left(ObjectIdentifier(self))
+    }
+
+    func evictAll() {
+        contents.withLock { contents in
+            while !contents.rows.isEmpty { contents.evictOldest() }
+            contents.rows = CircularBuffer()
         }
         budget.left(ObjectIdentifier(self))
     }
@@ -64,6 +81,9 @@ final class BoundedLog<Row: LogRow>: Clearable {
     // MARK: Reading
 
     var all: [Row] { contents.withLock { Array($0.rows) } }
+
+    /// How many rows were evicted; 0 if none of them came after the one with this ID.
+    func evicted(since id: Int64) -> Int { contents.withLock { $0.evicted.lastID > id ? $0.evicted.count : 0 } }
 
     func find(_ id: Int64) -> Row? { contents.withLock { $0.rows.first { $0.id == id } } }
 

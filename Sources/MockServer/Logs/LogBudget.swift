@@ -3,6 +3,12 @@ import Synchronization
 /// A log that can be asked to make room.
 protocol Clearable: AnyObject, Sendable {
     func clear()
+    /// As `clear`, but nobody has asked for it.
+    func evictAll()
+}
+
+extension Clearable {
+    func evictAll() { clear() }
 }
 
 /// The memory that the logs of all worlds share. When it is used up, those that were written to longest ago are emptied:
@@ -48,7 +54,7 @@ final class LogBudget: Sendable {
             }
             return emptied
         }
-        for record in emptied { record.clear() }
+        for record in emptied { record.evictAll() }
     }
 
     /// The log is empty, or gone.

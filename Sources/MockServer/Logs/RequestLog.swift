@@ -13,16 +13,17 @@ struct RequestLog: WorldObserver {
 
     static func list(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
         let rows = context.world.requests.rows, filters = context.parameters
+        var warning: String?
         do throws(ControlError) { try turn.world.checkRequestFilter(filters) } catch {
             // Requests to unknown paths are logged too, and a test may look or wait for one.
-            let isWaiting = filters.number("atLeast") ?? 0 > 0 && !filters.has("operation")
-            guard isWaiting || rows.all.contains(where: { $0.passes(filters) }) else { throw error }
+            if !rows.all.contains(where: { $0.passes(filters) }) { warning = "\(error.error) (\(error.hint))" }
         }
         let search = try LogSearch(filters)
         var tasks: [String: String] = [:]
         for job in search.jobs { tasks[job] = try Int64(job).flatMap(turn.world.task(creating:)) }
         return rows.list(
-            as: "requests", filters, where: { $0.passes(filters) && search.matches($0, tasks: tasks) }, \.summary)
+            as: "requests", filters, warning: warning,
+            where: { $0.passes(filters) && search.matches($0, tasks: tasks) }, \.summary)
     }
 
     static func find(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {

@@ -31,18 +31,29 @@ package final class LiveReport: Sendable {
     /// Does nothing if it has been started before.
     func start(with report: Report) { state.withLock { if $0 == nil { $0 = report } } }
 
+    /// Returns the report so far.
+    func restart(with empty: Report) -> Report? {
+        state.withLock { report in
+            defer { report = empty }
+            return report
+        }
+    }
+
     func add(_ checked: CheckedExchange, of exchange: RecordedExchange, source: String?) {
         state.withLock { $0?.add(checked, of: exchange, source: source, bodyLimitBytes: 16 << 10) }
     }
 
-    func add(_ differences: [Differences.Entry], source: String?) {
+    /// An entry with a negative count takes back what an earlier one has added.
+    func add(_ differences: [Differences.Entry], source: String?, accepting accepted: Set<String> = []) {
         state.withLock { report in
             for entry in differences {
                 let difference = entry.difference
-                report?.add(
-                    Finding(
-                        .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
-                        source: source, count: entry.count))
+                let finding = Finding(
+                    .difference, cause: difference.name, message: difference.sentence, advice: difference.instead,
+                    severity: accepted.contains(difference.name) ? .accepted : .warning, source: source,
+                    count: entry.count)
+                if entry.count > 0 { report?.add(finding) }
+                for _ in 0..<max(0, -entry.count) { report?.withdraw(finding) }
             }
         }
     }

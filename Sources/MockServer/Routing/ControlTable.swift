@@ -18,6 +18,9 @@ enum ControlTable {
         "endTest": .init(.server(TestControl.end)),
         "startReport": .init(.server(TestControl.startReport)),
         "getReport": .init(.server(TestControl.serverReport)),
+        "takeReports": .init(.server(SharedWorldControl.takeReports)),
+        "setAlias": .init(.server(SharedWorldControl.setAlias)),
+        "removeAlias": .init(.server(SharedWorldControl.removeAlias)),
         "getLogin": .init(.core, isObserved: false),
 
         // The clock
@@ -44,6 +47,8 @@ enum ControlTable {
         "getSink": .init(.core),
         "setSinkAnswers": .init(.core),
         "forgetSink": .init(.core),
+        "setForwarding": .init(.core),
+        "endForwarding": .init(.core),
 
         // Faults
         "listFaults": .init(.core),

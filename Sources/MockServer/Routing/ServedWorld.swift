@@ -27,7 +27,7 @@ final class ServedWorld: Sendable {
 
         requests = RequestLog(in: recipe.logBudget)
         deliveries = DeliveryLog(in: recipe.logBudget)
-        reports = WorldReports(of: name, server: recipe.statistics.liveReport)
+        reports = WorldReports(of: name, server: recipe.statistics.liveReport, unclaimed: recipe.statistics.unclaimed)
         events = WorldEvents(clock: recipe.clock)
         recorder = Recorder(
             world, name: name.text, isStored: path != nil, wall: began, budget: recipe.logBudget,

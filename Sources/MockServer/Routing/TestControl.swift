@@ -10,6 +10,7 @@ enum TestControl {
         worlds.reopen(context.name)
         let world = try await worlds.open(context.name, awaitsSeed: true)
         world.reports.beginTest(named: body.text("name"), isCounted: body.flag("counted"))
+        try world.reports.accept(body.json["acceptDifferences"]?.arrayValue?.compactMap(\.stringValue) ?? [])
         if body.flag("report") { world.reports.own.start(with: try LiveReport.emptyReport()) }
         let chosen = SettingsLayers.resolve(body.list("settings").map(\.json))
         let settings = SettingsLayers.resolve([body.json["defaults"] ?? [:], chosen])

@@ -42,6 +42,8 @@ final class Worlds: Sendable {
 
     private struct Registry {
         var places: [WorldName: Place] = [:]
+        /// Names that lead to another world than their own.
+        var aliases: [WorldName: WorldName] = [:]
         var isStopped = false
         /// The worlds of tests that have ended, by `WorldName.number`, in two generations to bound their memory.
         var closed: (recent: Set<UInt64>, older: Set<UInt64>) = ([], [])
@@ -63,7 +65,15 @@ final class Worlds: Sendable {
     }
 
     /// The world of that name, if there is one.
-    func find(_ name: WorldName) -> ServedWorld? { registry.withLock { $0.places[name] }?.world }
+    func find(_ name: WorldName) -> ServedWorld? { registry.withLock { $0.places[$0.aliases[name] ?? name] }?.world }
+
+    /// Until `world` is dropped, `alias` leads to it. With nil, `alias` names its own world again.
+    func setAlias(_ alias: WorldName, of world: WorldName?) {
+        registry.withLock { registry in
+            let target = world.map { [aliases = registry.aliases] in aliases[$0] ?? $0 }
+            registry.aliases[alias] = target
+        }
+    }
 
     /// The world of that name, made now if there is none yet.
     ///
@@ -125,6 +135,7 @@ final class Worlds: Sendable {
 
     /// Forgets a world; false when there is none. The default world stays.
     func drop(_ name: WorldName) async -> Bool {
+        if name != .default { registry.withLock { $0.aliases = $0.aliases.filter { $0.value != name } } }
         guard name != .default, let place = registry.withLock({ $0.places.removeValue(forKey: name) }),
             let world = try? await place.finished()
         else { return false }

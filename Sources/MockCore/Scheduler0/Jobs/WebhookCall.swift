@@ -7,18 +7,26 @@ struct WebhookCall {
     let api: Scheduler0
 
     /// POST when no method is stored; the body is sent with every method.
-    func delivery(id: Int64, body: JSON) -> Delivery {
+    ///
+    /// - Parameter isAwaited: Whether the response to a request waits for this webhook.
+    func delivery(id: Int64, body: JSON, isAwaited: Bool = false) -> Delivery {
+        let forwarding = api.shared.forwarding, (url, isForwarded) = api.webhookDestination(of: executor)
+        let chosenSecret = executor.id == Forwarding.executorID ? forwarding?.secret : nil
         var headers: Headers = [("Content-Type", "application/json")]
         headers.append((Delivery.timeHeader, api.engine.clock.now.rfc3339()))
-        if let secret = executor.webhookSecret, !secret.isEmpty {
+        if let secret = chosenSecret ?? executor.webhookSecret, !secret.isEmpty {
             headers.append(("X-Webhook-Secret", secret))
         }
         let method = executor.webhookMethod.isEmpty ? "POST" : executor.webhookMethod.uppercased()
         // Go's client adds these. Observed by running the 2024 server.
         headers.append(("User-Agent", "Go-http-client/1.1"))
         if method != "HEAD" { headers.append(("Accept-Encoding", "gzip")) }
-        return Delivery(
-            id: id, method: method, url: api.webhookDestination(executor.webhookURL), headers: headers,
-            body: body.serialized(), cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))
+        let isInProcess = isForwarded && forwarding?.isInProcess == true
+        if isInProcess, isAwaited || !api.engine.clock.isFrozen { headers.append((Delivery.urgentHeader, "true")) }
+        var delivery = Delivery(
+            id: id, method: method, url: url, headers: headers, body: body.serialized(),
+            cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))
+        delivery.isInProcess = isInProcess
+        return delivery
     }
 }

@@ -1,12 +1,34 @@
+/// Where a test has sent the webhooks of its world: `PUT /__admin/forwarding`. It is no part of the world's state.
+struct Forwarding {
+    /// The executor of the quickstart seed, which `path` and `secret` apply to.
+    static let executorID: Int64 = 456
+
+    /// Without a trailing slash.
+    let base: String
+    let path: String?
+    let secret: String?
+    /// Whether the receiver runs on the test's own thread, and so takes one webhook at a time.
+    let isInProcess: Bool
+}
+
 extension Scheduler0 {
-    /// Where a webhook for an executor's URL goes: to that URL, or with its path and query to `--forward-to`.
-    func webhookDestination(_ stored: String) -> String {
-        let url = engine.absolute(stored), sinks = engine.absolute("/__sink/")
-        guard let base = options.forwardTo else { return url }
+    /// Where an executor's webhooks go: to its URL, or with that URL's login, path and query to another base URL.
+    ///
+    /// - Returns: The URL, and whether it is the one of the world's ``Forwarding``.
+    func webhookDestination(of executor: StoredExecutor) -> (url: String, isForwarded: Bool) {
+        let forwarding = shared.forwarding
+        if let forwarding, let path = forwarding.path, executor.id == Forwarding.executorID {
+            return (forwarding.base + path, true)
+        }
+        let url = engine.absolute(executor.webhookURL), sinks = engine.absolute("/__sink/")
+        guard let base = forwarding?.base ?? options.forwardTo else { return (url, false) }
         // An exported executor keeps its original path and query after the name of its sink.
         let original = url.hasPrefix(sinks) ? url.dropFirst(sinks.count).drop { $0 != "/" && $0 != "?" } : ""
-        if original.hasPrefix("/") { return base + original }
+        if original.hasPrefix("/") { return (base + original, forwarding != nil) }
+        if forwarding != nil, url.hasPrefix(sinks) { return (url, false) }
         let parts = URLParts(url)
-        return base + parts.path + parts.querySuffix
+        var destination = URLParts(base)
+        if let login = parts.userInfo { destination.authority = "\(login)@\(destination.hostAndPort ?? "")" }
+        return (destination.origin + destination.path + parts.path + parts.querySuffix, forwarding != nil)
     }
 }

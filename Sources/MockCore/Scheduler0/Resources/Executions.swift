@@ -71,7 +71,7 @@ enum Executions {
             WHERE account_id = ? AND date_created >= ? AND date_created < ? GROUP BY 1, 2
             """, [window.start, bucket, request.accountID, window.start, window.end]
         ) { (Int($0[0] as Int64), $0[1] as Int64, $0[2] as Int64) }
-        _ = request.api.follows(.hourlyAnalytics, "the real server counts by the hour: 13 points")
+        if !rows.isEmpty { _ = request.api.follows(.hourlyAnalytics, "the real server counts by the hour: 13 points") }
         try reportLocalJobs(
             where: "account_id = ? AND date_created >= ? AND date_created < ?",
             [request.accountID, window.start, window.end], request)

@@ -39,7 +39,7 @@ enum TestInvocation {
         }
         let delivery = api.engine.withFaults(
             WebhookCall(executor: executor, api: api)
-                .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload))
+                .delivery(id: api.engine.deliveries.nextID(), body: invocation.payload, isAwaited: true))
         let started = request.now
         return HandlerResult.webhook(
             PendingWebhook(delivery: delivery) { _, result in

@@ -1,0 +1,32 @@
+import UserInput
+
+/// Sends a world's webhooks to the application under test: `/forwarding`.
+enum ForwardingControl {
+    static let handlers: [String: ControlHandler] = [
+        "setForwarding": forward,
+        "endForwarding": { request in
+            request.world.shared.forwarding = nil
+            return ControlResponse.done
+        },
+    ]
+
+    private static func forward(_ request: ControlRequest) throws -> HTTPResponse {
+        let body = request.body, path = body.text("path"), secret = body.text("webhookSecret")
+        let base: BaseURL
+        do { base = try BaseURL(body.text("to") ?? "") } catch { throw ControlError.body("to: \(error)") }
+        if let path, !path.hasPrefix("/") {
+            throw ControlError.body("path \"\(path)\" does not start with a slash", hint: "as in /hooks/due")
+        }
+        if path != nil || secret != nil {
+            let query = "SELECT COUNT(*) FROM executors WHERE id = ?"
+            guard try request.access({ db in try db.count(query, [Forwarding.executorID]) }) > 0 else {
+                throw ControlError(
+                    status: 409, error: "this world has no executor \(Forwarding.executorID) for a path or a secret",
+                    hint: "leave them out: other executors keep their own path and secret")
+            }
+        }
+        request.world.shared.forwarding = Forwarding(
+            base: base.origin + base.path, path: path, secret: secret, isInProcess: body.flag("inProcess"))
+        return ControlResponse.done
+    }
+}

@@ -1,0 +1,25 @@
+import ContractReport
+import MockCore
+import Synchronization
+
+/// The findings of worlds that no test was set up in, kept until a test runner takes them.
+final class UnclaimedReports: Sendable {
+    /// By world; the key nil stands for all worlds that have no report of their own here.
+    private let reports = Mutex<[WorldName?: LiveReport]>([:])
+
+    /// Nil while nobody has asked for the findings of this world.
+    func report(of world: WorldName) -> LiveReport? { reports.withLock { $0[world] ?? $0[nil] } }
+
+    /// What has been found since the last call for these worlds, if anything. The first call starts to collect it.
+    func take(_ worlds: [WorldName?]) throws(ControlError) -> [Report] {
+        let empty = try LiveReport.emptyReport()
+        return worlds.compactMap { world in
+            let live = reports.withLock { reports in
+                let live = reports[world] ?? LiveReport()
+                reports[world] = live
+                return live
+            }
+            return live.restart(with: empty).flatMap { $0.exchangeCount > 0 || !$0.findings.isEmpty ? $0 : nil }
+        }
+    }
+}

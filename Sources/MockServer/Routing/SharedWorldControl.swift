@@ -1,0 +1,37 @@
+import ContractReport
+import MockCore
+import WireJSON
+
+/// The control calls for worlds, and names of worlds, that outlive one test.
+enum SharedWorldControl {
+    static func takeReports(_ context: ServerCall) throws -> HTTPResponse {
+        var worlds: [WorldName?] = []
+        for text in context.call.body.json["worlds"]?.arrayValue?.compactMap(\.stringValue) ?? [] {
+            guard let name = WorldName(text) else { return AdminProblem.badWorldName(text).response }
+            worlds.append(name)
+        }
+        let reports = try context.worlds.statistics.unclaimed.take(context.call.body.has("worlds") ? worlds : [nil])
+        return ControlResponse.json(["reports": .array(reports.map { JSONReport($0).partial })])
+    }
+
+    static func setAlias(_ context: ServerCall) async throws -> HTTPResponse {
+        let alias = try alias(context)
+        _ = try await context.worlds.open(context.name)
+        context.worlds.setAlias(alias, of: context.name)
+        return ControlResponse.done
+    }
+
+    static func removeAlias(_ context: ServerCall) throws -> HTTPResponse {
+        context.worlds.setAlias(try alias(context), of: nil)
+        return ControlResponse.done
+    }
+
+    private static func alias(_ context: ServerCall) throws(ControlError) -> WorldName {
+        let text = context.call.parameters.text("name") ?? ""
+        guard let name = WorldName(text), name != .default else {
+            throw ControlError(
+                status: 400, error: "\"\(text)\" cannot be an alias", hint: "use any name of a world but default")
+        }
+        return name
+    }
+}
