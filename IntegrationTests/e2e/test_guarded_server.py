@@ -83,6 +83,12 @@ def test_plain_http_uses_the_absolute_form(cli, scheduler0_mock):
     assert "http://staging.test/api/v1/healthcheck" in dict(proxy.seen)
 
 
+def test_a_proxy_password_is_decoded_as_by_curl(cli):
+    with receiver(lambda request: request.reply(407)) as proxy:
+        cli(*CONTRACT, "--base-url", "https://staging.test", env=through(proxy, "me:p^w%40"))
+    assert {headers["Proxy-Authorization"] for _, headers in proxy.seen} == {"Basic bWU6cF53QA=="}
+
+
 def test_a_refusing_proxy_is_named_and_loopback_bypasses_it(cli, gateway):
     with receiver(tunnel_to(gateway.server_port)) as proxy:
         variables = through(proxy, "me:hunter2")

@@ -27,7 +27,7 @@ public struct TrustRoots: Sendable {
     private let files: [String]
     private let folders: [String]
     /// Of `--ca-file`.
-    private let certificates: [NIOSSLCertificate]
+    let certificates: [NIOSSLCertificate]
 
     /// - Parameters:
     ///   - caFile: PEM, with one certificate or more.
@@ -47,7 +47,7 @@ public struct TrustRoots: Sendable {
         var configuration = ClientTLS.configuration(identity)
         let paths = files + folders.flatMap(Self.hashedFiles)
         // As OpenSSL does, what cannot be read is passed over: the others may be all that is needed.
-        let found = paths.flatMap { (try? NIOSSLCertificate.fromPEMFile($0)) ?? [] }
+        let found = paths.flatMap { (try? NIOSSLCertificate.fromPEMBytes(Self.pemText(at: $0))) ?? [] }
         configuration.additionalTrustRoots = [.certificates(found + certificates)]
         // With those of the system it fails where there are none, as in an empty container: the others count all the same.
         if !replacesSystem, let context = try? NIOSSLContext(configuration: configuration) { return context }
@@ -67,13 +67,28 @@ public struct TrustRoots: Sendable {
         guard FileManager.default.isReadableFile(atPath: path) else {
             throw Fault(description: "\(path) cannot be read")
         }
-        let certificates = (try? NIOSSLCertificate.fromPEMFile(path)) ?? []
+        let certificates = (try? NIOSSLCertificate.fromPEMBytes(pemText(at: path))) ?? []
         guard !certificates.isEmpty else {
             throw Fault(
                 description: "\(path) contains no certificate: a PEM file begins with -----BEGIN CERTIFICATE-----")
         }
         return certificates
     }
+
+    /// The ASCII text of a file. That drops byte order marks, and reads UTF-16 as Windows PowerShell writes it.
+    static func pemText(at path: String) -> [UInt8] {
+        guard let file = fopen(path, "r") else { return [] }
+        defer { fclose(file) }
+        var text: [UInt8] = []
+        for _ in 0..<pemLimitBytes {
+            let byte = getc(file)
+            if byte == EOF { return text }
+            if (1..<0x80).contains(byte) { text.append(UInt8(byte)) }
+        }
+        return []
+    }
+
+    private static let pemLimitBytes = 16 << 20
 
     /// The paths that a variable names, separated by colons; none when it is not set.
     private static func paths(_ name: String, _ environment: [String: String]) -> [String] {

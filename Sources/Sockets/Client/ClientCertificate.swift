@@ -9,7 +9,7 @@ package struct ClientCertificate: Sendable {
     package init(certificateFile: String, keyFile: String) throws(ConnectionError) {
         do { chain = try TrustRoots.certificates(in: certificateFile) } catch { throw ConnectionError("\(error)") }
         do {
-            key = try NIOSSLPrivateKey(file: keyFile, format: .pem)
+            key = try NIOSSLPrivateKey(bytes: TrustRoots.pemText(at: keyFile), format: .pem)
         } catch {
             throw ConnectionError("cannot read a private key from \(keyFile): expected an unencrypted PEM key")
         }

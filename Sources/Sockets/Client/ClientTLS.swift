@@ -26,13 +26,18 @@ enum ClientTLS {
         let (host, address) = (server.canonicalHost, HTTPAddress.Server.addressBytes(server.host))
         return try ._makeSSLClientHandler(context: context, serverHostname: address == nil ? host : nil) {
             certificate, channel in
-            let matches = certificate._subjectAlternativeNames().contains { name in
-                if let address { return name.nameType == .ipAddress && address.elementsEqual(name.contents) }
-                return name.nameType == .dnsName && pattern(Array(name.contents), matches: host)
-            }
-            if matches { return channel.eventLoop.makeSucceededVoidFuture() }
+            if isFor(server, certificate) { return channel.eventLoop.makeSucceededVoidFuture() }
             return channel.eventLoop.makeFailedFuture(
                 ConnectionError("its certificate has no subject alternative name (SAN) for \(host)"))
+        }
+    }
+
+    /// Whether a subject alternative name of the certificate covers the server.
+    static func isFor(_ server: HTTPAddress.Server, _ certificate: NIOSSLCertificate) -> Bool {
+        let (host, address) = (server.canonicalHost, HTTPAddress.Server.addressBytes(server.host))
+        return certificate._subjectAlternativeNames().contains { name in
+            if let address { return name.nameType == .ipAddress && address.elementsEqual(name.contents) }
+            return name.nameType == .dnsName && pattern(Array(name.contents), matches: host)
         }
     }
 

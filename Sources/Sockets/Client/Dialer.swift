@@ -13,7 +13,7 @@ public final class Dialer: Sendable {
     /// Added to every request.
     package let headers: [(name: String, value: String)]
     /// Made for the first https address: reading the roots takes longer than a call.
-    private let tls = Mutex<NIOSSLContext?>(nil)
+    private let tls = Mutex<(context: NIOSSLContext, given: [NIOSSLCertificate])?>(nil)
 
     /// - Parameters:
     ///   - caFile: A PEM file with certificate authorities to trust besides the system's, see ``TrustRoots``.
@@ -41,18 +41,34 @@ public final class Dialer: Sendable {
         to server: HTTPAddress.Server, on eventLoop: any EventLoop, within limit: TimeAmount,
         setUp: @escaping @Sendable (any Channel) throws -> Void
     ) -> EventLoopFuture<any Channel> {
-        let opened =
+        @Sendable func opened() -> EventLoopFuture<any Channel> {
             proxy.map { open(server, through: $0, on: eventLoop, within: limit) }
-            ?? Self.open(server, on: eventLoop, within: limit)
-        return Self.prepare(opened) { channel in
-            if server.usesTLS { try self.addTLS(for: server, to: channel) }
+                ?? Self.open(server, on: eventLoop, within: limit)
+        }
+        guard server.usesTLS, caFile != nil, let trust = try? trust(),
+            let pinned = PinnedCertificates(for: server, among: trust.given)
+        else { return start(opened(), server, addsTLS: server.usesTLS, setUp) }
+        let secured = Self.prepare(opened()) { try pinned.startTLS(on: $0, trust.context, within: limit) }
+        return start(secured, server, addsTLS: false, setUp).flatMapError { error in
+            // The server may have another certificate, from an authority that is trusted.
+            guard (error as? ChannelError) == .ioOnClosedChannel else { return eventLoop.makeFailedFuture(error) }
+            return self.start(opened(), server, addsTLS: true, setUp)
+        }
+    }
+
+    private func start(
+        _ opened: EventLoopFuture<any Channel>, _ server: HTTPAddress.Server, addsTLS: Bool,
+        _ setUp: @escaping @Sendable (any Channel) throws -> Void
+    ) -> EventLoopFuture<any Channel> {
+        Self.prepare(opened) { channel in
+            if addsTLS { try self.addTLS(for: server, to: channel) }
             try Self.addHTTP(to: channel)
             try self.addRewriter(for: server, to: channel)
             try setUp(channel)
             guard channel.isActive else { throw ChannelError.ioOnClosedChannel }
             // The handlers were added after the channel's own event.
             try channel.pipeline.syncOperations.context(handlerType: LineEndingCheck.self).fireChannelActive()
-            return eventLoop.makeSucceededVoidFuture()
+            return channel.eventLoop.makeSucceededVoidFuture()
         }
     }
 
@@ -99,7 +115,7 @@ public final class Dialer: Sendable {
     }
 
     private func addTLS(for server: HTTPAddress.Server, to channel: any Channel) throws {
-        try channel.pipeline.syncOperations.addHandler(ClientTLS.handler(for: server, context()))
+        try channel.pipeline.syncOperations.addHandler(ClientTLS.handler(for: server, trust().context))
     }
 
     private func addRewriter(for server: HTTPAddress.Server, to channel: any Channel) throws {
@@ -112,11 +128,13 @@ public final class Dialer: Sendable {
             RequestRewriter(headers: fields, origin: reader == nil ? "" : "http://\(server.authority)"))
     }
 
-    private func context() throws -> NIOSSLContext {
-        try tls.withLock { context in
-            if let context { return context }
-            let made = try TrustRoots(caFile: caFile, environment: environment).tlsContext(identity)
-            context = made
+    /// The context for all TLS connections, and the certificates of `caFile`.
+    private func trust() throws -> (context: NIOSSLContext, given: [NIOSSLCertificate]) {
+        try tls.withLock { known in
+            if let known { return known }
+            let roots = try TrustRoots(caFile: caFile, environment: environment)
+            let made = (context: try roots.tlsContext(identity), given: roots.certificates)
+            known = made
             return made
         }
     }

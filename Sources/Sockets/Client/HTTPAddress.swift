@@ -37,7 +37,7 @@ public struct HTTPAddress: Hashable, Sendable {
 
     init?(_ text: String, defaultHTTPPort: Int) {
         let parts = URLParts(text)
-        guard let url = URL(string: parts.origin),
+        guard let url = URL(string: "\(parts.scheme ?? "")://\(parts.hostAndPort ?? "")"),
             let usesTLS = ["http": false, "https": true][url.scheme?.lowercased() ?? ""],
             let host = url.host(percentEncoded: false), !host.isEmpty, host.utf8.allSatisfy({ $0 > 0x20 })
         else { return nil }
@@ -49,10 +49,8 @@ public struct HTTPAddress: Hashable, Sendable {
 
     /// The user and password of a URL as the value of an `Authorization` header; nil if it has no user.
     package static func basicAuthorization(in text: String) -> String? {
-        guard text.utf8.contains(UInt8(ascii: "@")), let url = URL(string: URLParts(text).origin),
-            let user = url.user(percentEncoded: false)
-        else { return nil }
-        let login = "\(user):\(url.password(percentEncoded: false) ?? "")"
+        guard let userInfo = URLParts(text).userInfo else { return nil }
+        let login = userInfo.percentDecoded() + (userInfo.contains(":") ? "" : ":")
         return "Basic \(Data(login.utf8).base64EncodedString())"
     }
 }
