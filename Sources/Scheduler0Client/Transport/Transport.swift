@@ -61,3 +61,13 @@ public enum TransportError: Error, Hashable, Sendable {
     case timedOut
     case cancelled
 }
+
+extension TransportError: CustomStringConvertible {
+    public var description: String {
+        switch self {
+        case .unreachable(let reason): reason
+        case .timedOut: "the request timed out"
+        case .cancelled: "the request was cancelled"
+        }
+    }
+}

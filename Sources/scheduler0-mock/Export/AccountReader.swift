@@ -4,8 +4,14 @@ import MockServer
 import Scheduler0Client
 import WireJSON
 
-/// Reads whole lists from one account of a Scheduler0 server.
+/// Reads the projects, executors and jobs of one account of a Scheduler0 server.
 struct AccountReader: Sendable {
+    /// A response without the requested data.
+    struct ErrorResponse: Error {
+        let status: Int
+        let message: String
+    }
+
     let account: Int64
     private let target: SuiteTarget
     private let headers: [HeaderField]
@@ -28,24 +34,67 @@ struct AccountReader: Sendable {
             ]
     }
 
-    /// Every row of `projects`, `executors` or `jobs`, in the order of their IDs.
-    func all(_ list: String) async throws -> [JSON] {
-        var rows: [Int64: JSON] = [:]
-        var offset: Int64 = 0, total: Int64 = 0
-        repeat {
-            let page = try await get("\(list)?limit=100&offset=\(offset)&orderBy=id&orderByDirection=ASC")
-            let deleted = total - page.number("total"), known = rows.count
-            total = page.number("total")
-            for row in page.rows(list) { rows[row.number("id")] = row }
-            // Rows deleted meanwhile move unread ones to earlier offsets.
-            offset = deleted > 0 ? max(0, offset - deleted) : offset + Int64(page.rows(list).count)
-            guard rows.count > known || deleted > 0 || rows.count >= total else {
-                throw CommandFailure.cannotStart("the server counts \(total) \(list) but lists only \(rows.count)")
+    func read() async throws -> (projects: [JSON], executors: [JSON], jobs: [JSON]) {
+        do {
+            // Jobs first: whatever they refer to was created before them, so the later lists have it.
+            let jobs = try await allJobs()
+            let projects = try await all("projects"), executors = try await allExecutors(of: jobs)
+            return try await (
+                projects + deleted("project", of: jobs, besides: projects),
+                executors + deleted("executor", of: jobs, besides: executors), jobs
+            )
+        } catch let response as ErrorResponse {
+            throw CommandFailure.cannotStart(response.message)
+        }
+    }
+
+    private func allJobs() async throws -> [JSON] {
+        do { return try await all("jobs") } catch let response as ErrorResponse where response.status == 400 {
+            // The 2024 server lists jobs only by project (measured).
+            var jobs: [Int64: JSON] = [:]
+            for project in try await all("projects") {
+                for job in try await all("jobs", project: project.number("id")) { jobs[job.number("id")] = job }
             }
-            Standard.error.write("\(list): \(min(offset, total)) of \(total)\n")
-            if page.rows(list).isEmpty, deleted <= 0 { break }
-        } while offset < total
-        return rows.sorted { $0.key < $1.key }.map(\.value)
+            return jobs.sorted { $0.key < $1.key }.map(\.value)
+        }
+    }
+
+    private func allExecutors(of jobs: [JSON]) async throws -> [JSON] {
+        do { return try await all("executors") } catch let response as ErrorResponse where response.status == 404 {
+            guard jobs.allSatisfy({ $0.number("executorId") == 0 }) else { throw response }
+            Standard.error.write("note: the server has no /executors, so the copied jobs call no webhook\n")
+            return []
+        }
+    }
+
+    /// The projects or executors that jobs refer to and the list lacks. The real server still returns them by ID.
+    private func deleted(_ kind: String, of jobs: [JSON], besides listed: [JSON]) async throws -> [JSON] {
+        let ids = Set(jobs.map { $0.number("\(kind)Id") }).subtracting(listed.map { $0.number("id") } + [0])
+        var rows: [JSON] = []
+        for id in ids.sorted() {
+            do {
+                let row = try await get("\(kind)s/\(id)")
+                guard row.number("id") == id else { continue }
+                Standard.error.write("note: \(kind) \(id) is deleted at the source; it is copied for its jobs\n")
+                rows.append(row)
+            } catch let response as ErrorResponse where [400, 404].contains(response.status) {
+                // The seed gets a placeholder.
+                continue
+            }
+        }
+        return rows
+    }
+
+    private func all(_ list: String, project: Int64? = nil) async throws -> [JSON] {
+        let query = "orderBy=id&orderByDirection=ASC" + (project.map { "&projectId=\($0)" } ?? "")
+        let label = list + (project.map { " of project \($0)" } ?? "")
+        var reader = ListReader(list)
+        while let offset = reader.offset {
+            let page = try await get("\(list)?limit=\(ListReader.pageSize)&offset=\(offset)&\(query)")
+            try reader.add(page)
+            Standard.error.write("\(label): \(min(reader.count, reader.total)) of \(reader.total)\n")
+        }
+        return reader.rows
     }
 
     /// The `data` of the response. Waits and retries after a rate limit or a gateway error.
@@ -71,9 +120,9 @@ struct AccountReader: Sendable {
             let data = body["data"], data.objectValue != nil
         else {
             let text = SecretMask.shown(text: String(decoding: response.body, as: UTF8.self))
-            throw CommandFailure.cannotStart(
-                "\(call) returned \(response.status) instead of a list: \(PlainText.short(PlainText.oneLine(text), 200))"
-            )
+            throw ErrorResponse(
+                status: response.status,
+                message: "\(call) returned \(response.status): \(PlainText.short(PlainText.oneLine(text), 200))")
         }
         return data
     }

@@ -16,11 +16,8 @@ struct ExportCommand: ParsableCommand {
     func run() throws {
         let reader = try AccountReader(source.target(.ofProcess))
         let seed = try waitFor {
-            // Jobs first: whatever they refer to was created before them, so the later lists have it.
-            let jobs = try await reader.all("jobs")
-            return try await ExportedSeed(
-                account: reader.account, projects: reader.all("projects"), executors: reader.all("executors"),
-                jobs: jobs)
+            let (projects, executors, jobs) = try await reader.read()
+            return ExportedSeed(account: reader.account, projects: projects, executors: executors, jobs: jobs)
         }
         for note in seed.notes { Standard.error.write("note: \(PlainText.oneLine(note))\n") }
         guard Standard.output.write(seed.json.prettyPrinted() + "\n") else {
