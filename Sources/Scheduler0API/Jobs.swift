@@ -124,7 +124,7 @@ public struct JobCreate: Codable, Hashable, Sendable {
 public struct JobUpdate: Codable, Hashable, Sendable {
     /// Who asks.
     public var modifiedBy: String
-    /// Ignored: a job stays in its project.
+    /// Moves the job to this project. The real server requires it, but never moves the job.
     public var projectID: Int64?
     /// IANA name.
     public var timezone: String?
