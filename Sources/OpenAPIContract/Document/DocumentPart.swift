@@ -5,12 +5,16 @@ struct DocumentPart {
     let json: JSON
     /// Without the `#`.
     let pointer: String
+    /// The text it stands in, as ``SchemaLocation`` numbers it, and that text's URI.
+    var text = (number: 0, uri: "")
+
+    var location: SchemaLocation { SchemaLocation(document: text.number, pointer: pointer) }
 
     /// The place for people: `#/paths/~1jobs`.
-    var display: String { "#" + pointer }
+    var display: String { text.uri + "#" + pointer }
 
     subscript(key: String) -> DocumentPart? {
-        json[key].map { DocumentPart(json: $0, pointer: JSONPointer.appending(key, to: pointer)) }
+        json[key].map { DocumentPart(json: $0, pointer: JSONPointer.appending(key, to: pointer), text: text) }
     }
 
     /// The members of an object, in order; none for any other value.
@@ -24,14 +28,14 @@ struct DocumentPart {
         return object.members.compactMap { member in
             guard isWanted(member.key) else { return nil }
             let pointer = JSONPointer.appending(member.key, to: pointer)
-            return (member.key, DocumentPart(json: member.value, pointer: pointer))
+            return (member.key, DocumentPart(json: member.value, pointer: pointer, text: text))
         }
     }
 
     /// The elements of a list; none for any other value.
     var elements: [DocumentPart] {
         (json.arrayValue ?? []).enumerated().map { index, element in
-            DocumentPart(json: element, pointer: "\(pointer)/\(index)")
+            DocumentPart(json: element, pointer: "\(pointer)/\(index)", text: text)
         }
     }
 

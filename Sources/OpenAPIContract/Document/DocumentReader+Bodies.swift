@@ -20,9 +20,9 @@ extension DocumentReader {
     }
 
     private func parameter(_ part: DocumentPart) -> Parameter? {
-        if let known = readParameters[part.pointer] { return known }
+        if let known = readParameters[part.display] { return known }
         let parameter = newParameter(part)
-        readParameters[part.pointer] = parameter
+        readParameters[part.display] = parameter
         return parameter
     }
 
@@ -69,11 +69,11 @@ extension DocumentReader {
 
     func requestBody(_ part: DocumentPart) -> RequestBody? {
         guard isObject(part, "a request body"), let part = resolved(part) else { return nil }
-        if let known = readRequestBodies[part.pointer] { return known }
+        if let known = readRequestBodies[part.display] { return known }
         checkFields(of: part, DocumentFields.requestBody)
         let body = RequestBody(
             isRequired: flag(part, "required"), content: content(part["content"]), pointer: part.display)
-        readRequestBodies[part.pointer] = body
+        readRequestBodies[part.display] = body
         return body
     }
 
@@ -104,7 +104,7 @@ extension DocumentReader {
     }
 
     private func headersAndContent(of part: DocumentPart) -> (headers: [Parameter], content: [MediaType]) {
-        if let known = readResponses[part.pointer] { return known }
+        if let known = readResponses[part.display] { return known }
         checkFields(of: part, DocumentFields.response)
         let headers = (part["headers"]?.ownMembers ?? []).compactMap { name, member -> Parameter? in
             // OpenAPI: a header called Content-Type is ignored, the media types speak for it.
@@ -116,7 +116,7 @@ extension DocumentReader {
             return parameter(header, name: name, location: .header, standard: .simple)
         }
         let result = (headers, content(part["content"]))
-        readResponses[part.pointer] = result
+        readResponses[part.display] = result
         return result
     }
 

@@ -31,7 +31,7 @@ extension DocumentReader {
         }
         let shared = parameters(item["parameters"])
         return DocumentFields.methods.compactMap { method in
-            guard let part = item[method], isObject(part, "an operation") else { return nil }
+            guard let part = item[method], isObject(part, "an operation"), let part = resolved(part) else { return nil }
             return operation(part, method: method.uppercased(), template: template, shared: shared)
         }
     }

@@ -5,6 +5,7 @@ final class DocumentReader {
     let root: DocumentPart
     let compiler: SchemaCompiler
     let table: SchemaTable
+    /// Where the references of the document itself lead.
     private var partByReference: [String: DocumentPart] = [:]
     /// What was read already, by pointer: shared parts are read, and what is odd about them named, once.
     var readParameters: [String: Parameter] = [:]
@@ -41,7 +42,8 @@ final class DocumentReader {
     func resolved(_ part: DocumentPart) -> DocumentPart? {
         var part = part
         for _ in 0..<Self.maximumHops {
-            if let known = part.json["$ref"]?.stringValue.flatMap({ partByReference[$0] }) {
+            let isInRoot = part.text.number == 0
+            if isInRoot, let known = part.json["$ref"]?.stringValue.flatMap({ partByReference[$0] }) {
                 part = known
                 continue
             }
@@ -50,26 +52,25 @@ final class DocumentReader {
                 problem(reference, "$ref must be a string, not \(reference.json.shortDescription)")
                 return nil
             }
-            guard text.hasPrefix("#") else {
-                finding(
-                    .externalReference, reference, "refers to \(text), outside the document: nothing is checked here")
-                return nil
-            }
-            let pointer = PercentEncoding.decoded(text.dropFirst())
-            guard let target = JSONPointer.value(at: pointer, in: root.json) else {
+            switch compiler.resources.resolve(text, from: part.location) {
+            case .found(let place, let json):
+                let uri = compiler.resources.documentURIs[place.document]
+                part = DocumentPart(json: json, pointer: place.pointer, text: (place.document, uri))
+                if isInRoot { partByReference[text] = part }
+            case .dangling:
                 problem(reference, "$ref \"\(text)\" cannot be resolved")
                 return nil
+            case .external(let uri):
+                compiler.notGiven(uri, at: reference.display)
+                return nil
             }
-            part = DocumentPart(json: target, pointer: pointer)
-            partByReference[text] = part
         }
         problem(part, "circular references")
         return nil
     }
 
     func schema(at part: DocumentPart) -> Schema {
-        let place = SchemaLocation(document: 0, pointer: part.pointer)
-        return Schema(table: table, index: compiler.schema(at: place, part.json))
+        Schema(table: table, index: compiler.schema(at: part.location, part.json))
     }
 
     /// The text field `key`; nil when it is absent or, which is reported, something else.

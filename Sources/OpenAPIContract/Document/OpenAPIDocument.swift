@@ -31,7 +31,7 @@ public struct OpenAPIDocument: Sendable {
     private let routes: RouteTable
     private let placeById: [String: Int]
 
-    /// Reads a document that is already parsed. `resources` are other texts, by URI, that its schemas refer to.
+    /// Reads a document that is already parsed. `resources` are other texts, by URI, that it refers to.
     ///
     /// Throws every problem at once: a wrong version, missing paths, references that lead nowhere or in a circle,
     /// repeated operationIds, paths that exclude each other.

@@ -119,9 +119,7 @@ final class SchemaCompiler {
         case .dangling:
             problem(resources.display(location.appending(keyword)), "\(keyword) \"\(reference)\" cannot be resolved")
         case .external(let uri):
-            let text = uri.isEmpty ? reference : uri
-            let message = "refers to \(text), which was not given: nothing is checked here"
-            finding(.externalReference, resources.display(location.appending(keyword)), message)
+            notGiven(uri.isEmpty ? reference : uri, at: resources.display(location.appending(keyword)))
         }
         return nil
     }
@@ -137,6 +135,12 @@ final class SchemaCompiler {
 
     func finding(_ kind: DocumentFinding.Kind, _ pointer: String, _ message: String) {
         findings.append(DocumentFinding(kind: kind, pointer: pointer, message: message))
+    }
+
+    /// Notes a reference to a text that is not among the resources.
+    func notGiven(_ uri: String, at pointer: String) {
+        let message = "refers to \(uri), which was not given: nothing is checked here"
+        findings.append(DocumentFinding(kind: .externalReference, pointer: pointer, message: message, missingURI: uri))
     }
 
     func problem(_ pointer: String, _ message: String) {

@@ -3,7 +3,7 @@ import WireJSON
 /// The loaded texts, and what in them can be referred to by a URI: resources (`$id`) and anchors.
 struct SchemaResources {
     private(set) var documents: [JSON] = []
-    private var documentURIs: [String] = []
+    private(set) var documentURIs: [String] = []
     /// The absolute URI of each schema with an `$id`, and of each document's root.
     private var baseURIs: [SchemaLocation: String] = [:]
     private var locationByURI: [String: SchemaLocation] = [:]
@@ -19,6 +19,11 @@ struct SchemaResources {
     mutating func addDocument(_ json: JSON, uri: String) {
         let location = SchemaLocation(document: documents.count, pointer: "")
         let uri = uri.hasSuffix("#") ? String(uri.dropLast()) : uri
+        // Another file refers back to the document.
+        guard documents.isEmpty || documents[0] != json else {
+            locationByURI[uri] = SchemaLocation(document: 0, pointer: "")
+            return
+        }
         documents.append(json)
         hasIdentifiers = hasIdentifiers || Self.mentionsIdentifiers(json)
         documentURIs.append(uri)
@@ -115,7 +120,7 @@ struct SchemaResources {
         if let fragment = target.fragment.map({ PercentEncoding.decoded($0) }), !fragment.isEmpty {
             if fragment.hasPrefix("/") {
                 place = SchemaLocation(document: root.document, pointer: root.pointer + fragment)
-            } else if let anchored = locationByAnchor["\(uri)#\(fragment)"] {
+            } else if let anchored = locationByAnchor["\(baseURIs[root] ?? uri)#\(fragment)"] {
                 place = anchored
             } else {
                 return .dangling

@@ -82,7 +82,12 @@ struct URIReference: Hashable {
             switch part {
             case ".": if isLast { kept.append("") }
             case "..":
-                if let last = kept.last, !last.isEmpty || kept.count > 1 { kept.removeLast() }
+                if kept.isEmpty || kept.last == ".." {
+                    // A relative path may lead out of its folder.
+                    kept.append(part)
+                } else if kept != [""] {
+                    kept.removeLast()
+                }
                 if isLast { kept.append("") }
             default: kept.append(part)
             }

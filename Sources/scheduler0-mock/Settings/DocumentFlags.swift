@@ -9,7 +9,8 @@ struct DocumentFlags: ParsableArguments {
     @Option(
         name: .customLong("openapi"),
         help: ArgumentHelp(
-            "Validate against this OpenAPI document, JSON or YAML. (default: built in)", valueName: "file"))
+            "Validate against this OpenAPI document, JSON or YAML. (default: built in)", valueName: "file"),
+        completion: .file())
     var file: String?
 
     /// The document, and its JSON.
@@ -21,9 +22,15 @@ struct DocumentFlags: ParsableArguments {
         do {
             if let path { file = try InputFile(path: path, kind: .openAPI) }
             let source = try file.json()
-            return (try OpenAPIDocument(source), source)
+            let folder = path?.lastIndex(of: "/").flatMap { path?[...$0] } ?? ""
+            let contract = try OpenAPIDocument(
+                source,
+                readingFiles: { try InputFile(path: $0.hasPrefix("/") ? $0 : "\(folder)\($0)", kind: .openAPI).json() })
+            return (contract, source)
         } catch let error as DocumentError {
-            let line = error.problems.first.flatMap { file.place(of: $0.pointer) }.map { " (\($0))" } ?? ""
+            // The place of a problem in another file starts with that file's name.
+            let pointer = error.problems.first.flatMap { $0.pointer.hasPrefix("#") ? $0.pointer : nil }
+            let line = pointer.flatMap { file.place(of: $0) }.map { " (\($0))" } ?? ""
             throw .cannotStart("--openapi: \(file.name): \(error)\(line)")
         } catch {
             throw .cannotStart("--openapi: \(error)")
