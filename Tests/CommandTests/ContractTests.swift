@@ -44,8 +44,8 @@ struct ContractTests {
             "--report: 'pdf=a' is not a report format: use junit=FILE, json=FILE, html=FILE, text=FILE or github"
         ),
         (
-            ["--base-url", closedURL, "--report", "json=/nonsense/a"] + login,
-            "--report: /nonsense/a cannot be written: there is no directory /nonsense"
+            ["--base-url", closedURL, "--report", "json=/dev/null/a"] + login,
+            "--report: /dev/null/a cannot be written: /dev/null is not a directory"
         ),
     ])
     func whatCannotRunIsToldInOneLine(arguments: [String], line: String) async throws {

@@ -20,14 +20,36 @@ extension Finding {
         return expectation.map { Self.cause($0, checkName) } ?? Cause(id: "finding", place: checkName)
     }
 
+    /// Findings that share one of these are reported as one. Baselines store ``cause``, which names the scenario; a
+    /// fault that shows in several scenarios needs a name without it.
+    var groupNames: [String] {
+        if let deviation { return ["habit \(deviation.row) \(deviation.sentence)"] }
+        guard let expectation, fault == nil, violations.isEmpty else { return [cause.id] }
+        switch expectation.subject {
+        case .secret(let name): return ["leak of \(name)"]
+        case .ownRows: return ["isolation of \(Cause.lasting(expectation.expected))"]
+        case .status where seriousness == .errorDetail:
+            guard let operationID, let exchange else { return [cause.id] }
+            let body = Cause.lasting(String(decoding: exchange.responseBody.bytes.prefix(200), as: UTF8.self))
+            return [cause.id, "\(operationID): \(expectation.expected), not \(expectation.found) \(body)"]
+        default: return [cause.id]
+        }
+    }
+
     static func cause(_ expectation: Expectation, _ checkName: String?) -> Cause {
         let scenario = checkName.map { String($0.prefix { $0 != ":" }) + ": " } ?? ""
         // Statuses are told by their numbers; all other numbers change from run to run.
-        guard expectation.expected.hasPrefix("status ") else {
+        guard expectation.isAboutStatus else {
             let found = checkName == nil ? ", not \(Cause.lasting(expectation.found))" : ""
             return Cause(id: scenario + Cause.lasting(expectation.expected) + found, place: checkName)
         }
         return Cause(id: "\(scenario)\(expectation.expected), not \(expectation.found.prefix(40))", place: checkName)
+    }
+}
+
+extension Finding.Expectation {
+    fileprivate var isAboutStatus: Bool {
+        if case .status = subject { true } else { subject == .value("status") }
     }
 }
 

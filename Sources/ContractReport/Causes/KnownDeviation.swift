@@ -1,5 +1,3 @@
-import OpenAPIContract
-
 /// A way in which the real server departs from its documentation: listed as such, and no contract violation.
 public struct KnownDeviation: Sendable, Hashable {
     /// The row of server-behaviour 13.2.
@@ -12,12 +10,12 @@ public struct KnownDeviation: Sendable, Hashable {
     public struct Sign: Sendable, Hashable {
         /// The check's full name; `*` stands for anything.
         public let check: String
-        /// Part of `expected status 404, found 400`.
-        public let words: String
+        let symptom: Symptom
+        /// A part of the server's response body.
+        let body: String
 
-        public init(_ check: String, _ words: String) {
-            self.check = check
-            self.words = words
+        package init(_ check: String, _ symptom: Symptom, body: String = "") {
+            (self.check, self.symptom, self.body) = (check, symptom, body)
         }
     }
 
@@ -30,12 +28,10 @@ public struct KnownDeviation: Sendable, Hashable {
     public func explains(_ finding: Finding) -> Bool {
         if ExchangeDeviation(rawValue: row)?.explains(finding) == true { return true }
         guard let check = finding.checkName, finding.fault == nil else { return false }
-        let found =
-            finding.expectation.map { ($0.expected, $0.found) }
-            ?? finding.violations.first.map { ($0.expected, $0.found) }
-        guard let found else { return false }
-        let text = "expected \(found.0), found \(found.1)"
-        return signs.contains { text.contains($0.words) && Self.fits(check, $0.check) }
+        return signs.contains { sign in
+            sign.symptom.shows(in: finding) && Self.fits(check, sign.check)
+                && (sign.body.isEmpty || finding.exchange?.responseBody.bytes.firstRange(of: sign.body.utf8) != nil)
+        }
     }
 
     private static func fits(_ name: String, _ pattern: String) -> Bool {

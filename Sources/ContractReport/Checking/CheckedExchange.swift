@@ -13,12 +13,26 @@ public struct CheckedExchange: Sendable {
     public var undocumented: Finding.Expectation?
     /// What could not be checked, and why.
     public var unchecked: [String] = []
+    /// How many of those are about a body.
+    private(set) var uncheckedBodyCount = 0
     /// The response's body, when it is JSON.
     public var responseJSON: JSON?
     /// What the request sent, and what of it is ignored.
     package var input = RequestInput()
 
     public init(operation: Operation?) { self.operation = operation }
+
+    /// Its raw value starts the reason in a report.
+    package enum Body: String {
+        case request = "request body"
+        case response = "response body"
+    }
+
+    /// Notes that a body was not validated.
+    package mutating func skip(_ body: Body, because reason: String) {
+        unchecked.append("\(body.rawValue): \(reason)")
+        uncheckedBodyCount += 1
+    }
 
     /// The number of faults, those of the request included.
     public var faultCount: Int { request.count + response.count + (undocumented == nil ? 0 : 1) }
@@ -81,7 +95,7 @@ extension Report {
         source: String? = nil, bodyLimitBytes: Int = 64 << 10
     ) {
         exchangeCount += 1
-        for reason in checked.unchecked { addUnchecked(reason) }
+        addUnchecked(in: checked)
         if let operation = checked.operation, let status = exchange.status {
             coverage.record(operationID: operation.id, status: status, body: checked.responseJSON)
             coverage.record(checked.input, operationID: operation.id)

@@ -68,7 +68,7 @@ public struct ExchangeChecker: Sendable {
             requestBody: Self.body(recorded.requestBody, json), status: 0)
         checked.request = document.requestViolations(of: exchange, for: operation)
         if let reason = recorded.requestBody.obstacle {
-            checked.unchecked.append("request body: \(reason)")
+            checked.skip(.request, because: reason)
             checked.request.removeAll { $0.location == .requestBody }
         }
         let bytes = recorded.requestBody.bytes
@@ -85,14 +85,14 @@ public struct ExchangeChecker: Sendable {
     ) {
         checked.responseJSON = json ?? Self.json(recorded.responseBody, recorded.responseHeaders)
         guard let status = recorded.status else { return }
-        if operation.responses.isEmpty { checked.unchecked.append("response body: no response is documented") }
+        if operation.responses.isEmpty { checked.skip(.response, because: "no response is documented") }
         let exchange = Exchange(
             method: recorded.method, path: operation.pathTemplate, status: status,
             responseHeaders: recorded.responseHeaders.map { ($0.name, $0.value) },
             responseBody: Self.body(recorded.responseBody, checked.responseJSON))
         checked.response = document.violations(of: exchange, for: operation) + SingleHeaders.violations(recorded)
         if let reason = recorded.responseBody.obstacle {
-            checked.unchecked.append("response body: \(reason)")
+            checked.skip(.response, because: reason)
             checked.response.removeAll { $0.location == .responseBody }
         }
     }

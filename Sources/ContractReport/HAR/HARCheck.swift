@@ -79,6 +79,10 @@ public struct HARCheck: Sendable {
     }
 
     private func add(_ entry: HAREntry, to report: inout Report, _ fileName: String) {
+        if let finding = closedConnection(entry, source: "\(fileName), \(entry.pointer)") {
+            report.exchangeCount += 1
+            return report.add(finding)
+        }
         if let reason = entry.skipReason { return report.addUnchecked(reason) }
         var checked = checker.check(entry.exchange)
         if entry.isFromMock {
@@ -102,6 +106,21 @@ public struct HARCheck: Sendable {
     private static func isCausedByMask(_ violation: Violation) -> Bool {
         ["pattern", "format", "minLength", "enum"].contains(violation.keyword)
             && violation.found.contains(SecretMask.hidden)
+    }
+
+    /// The finding that `proxy` makes when the server closes the connection. An entry that does not say why it has no
+    /// response counts only if a known deviation explains it.
+    private func closedConnection(_ entry: HAREntry, source: String) -> Finding? {
+        guard entry.exchange.status == nil, let operationID = checker.operationID(of: entry.exchange) else {
+            return nil
+        }
+        var exchange = entry.exchange
+        exchange.responseBody = .connectionClosed
+        let finding = Finding(
+            operationID: operationID, source: source, exchange: exchange,
+            expectation: .init(expected: "a complete response", found: "the connection was closed"))
+        let isExplained = entry.failure == nil && options.knownDeviations.contains { $0.explains(finding) }
+        return entry.isClosedByServer || isExplained ? finding : nil
     }
 
     private func isChosen(_ url: String) -> Bool {

@@ -81,7 +81,16 @@ struct HARReader {
             responseBody: try responseBody(response, mayHaveBody: mayHaveBody),
             durationMilliseconds: max(0, entry.member("time").json?.doubleValue ?? 0),
             startedAt: entry.member("startedDateTime").json?.stringValue.flatMap { Instant(rfc3339: $0) })
-        return HAREntry(pointer: entry.pointer, exchange: exchange, skipReason: Self.skipReason(exchange))
+        let failure = Self.failure(of: response)
+        let isHeadLost = try headers(response).isEmpty && failure != nil && exchange.status != nil
+        return HAREntry(
+            pointer: entry.pointer, exchange: exchange,
+            skipReason: isHeadLost ? "the transfer did not finish" : Self.skipReason(exchange), failure: failure)
+    }
+
+    /// Playwright's and Chrome's marks for a transfer that did not finish.
+    private static func failure(of response: HARValue) -> String? {
+        ["_failureText", "_error"].compactMap { response.json?[$0]?.stringValue }.first { !$0.isEmpty }
     }
 
     /// What browsers record beside HTTP.
@@ -94,6 +103,8 @@ struct HARReader {
 
     private static func skipReason(_ exchange: RecordedExchange) -> String? {
         guard exchange.status != nil else { return "no response was recorded" }
+        // The API has no conditional requests, and a browser records the body that it had stored.
+        if exchange.status == 304 { return "a cache confirmed its copy (304)" }
         // scheduler0-mock marks what a test has broken on purpose.
         if exchange.responseHeaders["X-Mock-Fault"] != nil {
             return "the response was changed by an injected fault"
@@ -136,10 +147,7 @@ struct HARReader {
     }
 
     private func responseBody(_ response: HARValue, mayHaveBody: Bool) throws(HARError) -> RecordedBody {
-        // Playwright's and Chrome's marks for a transfer that was cancelled after the headers.
-        if ["_failureText", "_error"].contains(where: { response.json?[$0]?.stringValue?.isEmpty == false }) {
-            return .unread(reason: "the transfer did not finish")
-        }
+        if Self.failure(of: response) != nil { return .unread(reason: "the transfer did not finish") }
         let content = response.member("content")
         let text = content.member("text")
         if text.json?.stringValue?.isEmpty == false { return try body(text, encoding: content.member("encoding")) }

@@ -21,6 +21,7 @@ public struct Finding: Sendable, Hashable {
         public var expected: String
         /// `status 200`
         public var found: String
+        package var subject = Subject.other
 
         public init(expected: String, found: String) {
             self.expected = expected
@@ -56,6 +57,8 @@ public struct Finding: Sendable, Hashable {
     public private(set) var checkNames: [String] = []
     /// Its cause at every place it was met, and what followed from it there.
     private(set) var causes: Set<Cause> = []
+    /// Of its most serious occurrence.
+    private(set) var seriousness = Seriousness.behaviour
     /// What the check expected besides, of an exchange that breaks the document anyway.
     private var consequences: [Expectation] = []
 
@@ -84,6 +87,7 @@ public struct Finding: Sendable, Hashable {
     var settled: Finding {
         var finding = self
         finding.causes = [cause]
+        finding.seriousness = Seriousness(of: self, [expectation].compactMap(\.self) + consequences)
         for consequence in consequences { finding.causes.insert(Finding.cause(consequence, checkName)) }
         if occurrences.isEmpty { finding.occurrences = [occurrence] }
         var seen: Set<String> = []
@@ -98,6 +102,7 @@ public struct Finding: Sendable, Hashable {
             occurrences += other.occurrences
         }
         count += other.count
+        seriousness = min(seriousness, other.seriousness)
         causes.formUnion(other.causes)
         operationIDs += other.operationIDs.filter { !operationIDs.contains($0) }
         checkNames += other.checkNames.filter { !checkNames.contains($0) }

@@ -28,8 +28,8 @@ public struct RecordedExchange: Sendable, Hashable {
     /// From the request's first byte to the response's last one.
     public var durationMilliseconds: Double
     public var startedAt: Instant?
-    /// Whether only the operator can repeat it, since the key it was made with is gone.
-    public var isRepeatedByOperator = false
+    /// By the lower-case name of their header. Known only for requests of the suite.
+    package var credentials: [String: CredentialKind] = [:]
 
     public init(
         method: String, url: String, requestHeaders: [Field] = [], requestBody: RecordedBody = .none,

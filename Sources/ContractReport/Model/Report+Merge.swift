@@ -12,9 +12,16 @@ extension Report {
         guard json["kind"]?.stringValue == Kind.tests.rawValue, let findings = json["findings"]?.arrayValue else {
             throw MergeError(description: "expected a JSON report written by exec or by the pytest plugin")
         }
+        if let minimum = json["coverage"]?["minimum"]?.doubleValue {
+            guard (0...100).contains(minimum) else {
+                throw MergeError(description: "expected a minimum coverage of 0 to 100, found \(minimum)")
+            }
+            minimumCoverage = max(minimumCoverage ?? 0, minimum)
+        }
         exchangeCount += try Self.count(json["counts"]?["exchanges"])
         for (reason, count) in json["unchecked"]?.objectValue ?? [:] {
-            addUnchecked(reason, count: try Self.count(count))
+            let body = CheckedExchange.Body(rawValue: String(reason.prefix { $0 != ":" }))
+            addUnchecked(reason, count: try Self.count(count), isBody: body != nil)
         }
         for finding in findings { add(try Self.finding(finding)) }
         for row in json["omitted"]?.arrayValue ?? [] {

@@ -46,6 +46,8 @@ public struct Report: Sendable {
     public private(set) var unchecked: [String: Int] = [:]
     /// How many of those are request or response bodies.
     private(set) var uncheckedBodyCount = 0
+    /// What the OpenAPI document demands and the validator does not apply, each with its place.
+    package let uncheckedParts: [String]
     /// What else the reader should know, one line each.
     public var notes: [String] = []
     /// Whether the run was broken off, so that nothing found is not all is well.
@@ -61,6 +63,7 @@ public struct Report: Sendable {
         self.target = target
         documentTitle = document.title
         documentVersion = document.version
+        uncheckedParts = document.findings.map(\.description)
         self.startedAt = startedAt
         durationMilliseconds = 0
         checks = []
@@ -100,17 +103,17 @@ public struct Report: Sendable {
     /// Keeps or counts a finding; true for the first of its cause.
     private mutating func isNews(_ finding: Finding) -> Bool {
         faultCounts[finding.severity, default: 0] += finding.faultCount
-        let cause = finding.deviation.map { "habit \($0.row) \($0.sentence)" } ?? finding.cause.id
-        let key = FindingKey(cause: cause, kind: finding.kind, severity: finding.severity)
+        let keys = finding.groupNames.map { FindingKey(cause: $0, kind: finding.kind, severity: finding.severity) }
         if finding.severity == .violation { failedOperations.formUnion(finding.operationIDs) }
-        if let place = placeByCause[key] {
+        if let place = keys.compactMap({ placeByCause[$0] }).first {
+            for key in keys where placeByCause[key] == nil { placeByCause[key] = place }
             // A report with a limit belongs to a process that may run for days.
             findings[place].add(finding, occurrenceLimit: findingLimit == .max ? .max : 1_000)
             return false
         }
         if kind == .tests ? keptByKind[finding.kind, default: 0] < findingLimit : findings.count < findingLimit {
             keptByKind[finding.kind, default: 0] += 1
-            placeByCause[key] = findings.count
+            for key in keys { placeByCause[key] = findings.count }
             findings.append(finding)
         } else {
             omit(finding.kind, finding.severity, count: finding.count)
@@ -162,8 +165,13 @@ public struct Report: Sendable {
     /// Notes that something was not checked.
     public mutating func addUnchecked(_ reason: String) { addUnchecked(reason, count: 1) }
 
-    mutating func addUnchecked(_ reason: String, count: Int) {
-        if reason.hasPrefix("request body") || reason.hasPrefix("response body") { uncheckedBodyCount += count }
+    package mutating func addUnchecked(in checked: CheckedExchange) {
+        for reason in checked.unchecked { addUnchecked(reason) }
+        uncheckedBodyCount += checked.uncheckedBodyCount
+    }
+
+    mutating func addUnchecked(_ reason: String, count: Int, isBody: Bool = false) {
+        if isBody { uncheckedBodyCount += count }
         // Reasons are few words of ours; a bound all the same, since some name what a server sent.
         let key = unchecked[reason] != nil || unchecked.count < 100 ? reason : "other reasons"
         unchecked[key, default: 0] += count

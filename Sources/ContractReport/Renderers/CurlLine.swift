@@ -2,8 +2,8 @@ import HTTPSyntax
 
 /// A request as a command that, pasted into a shell, is answered in the same way.
 ///
-/// Credentials are taken from the variables that `exec` sets and `contract` reads. What is long is broken at `\`, and
-/// filler is made on the spot.
+/// Credentials are taken from the variables that `exec` sets and `contract` reads, or the shell asks for them. What is
+/// long is broken at `\`, and filler is made on the spot.
 public struct CurlLine: Sendable {
     /// A body that is longer in the shell's words is named by a file: nobody pastes it.
     private static let bodyLimitBytes = 8_000
@@ -34,27 +34,42 @@ public struct CurlLine: Sendable {
     }
 
     private static func headers(_ exchange: RecordedExchange) -> [String] {
-        // What was refused with these credentials is refused with masked ones, too.
-        let isKnown = exchange.status != 401
-        let login = #"-u "$SCHEDULER0_USERNAME:$SCHEDULER0_PASSWORD""#
-        var words = exchange.isRepeatedByOperator && isKnown ? [login, "-H 'X-Peer: cmd'"] : []
+        var words: [String] = []
         for header in exchange.requestHeaders {
             let name = header.name.lowercased()
             switch name {
             case _ where ownHeaders.contains(name): continue
             // No header has such a name, and curl would read it as a file.
             case _ where name.utf8.first == UInt8(ascii: "@"): continue
-            case "x-api-key" where isKnown, "x-secret-key" where isKnown:
-                guard !exchange.isRepeatedByOperator else { continue }
-                words.append("-H \"\(header.name): $SCHEDULER0_API_\(name == "x-api-key" ? "KEY" : "SECRET")\"")
-            case "authorization" where isKnown && header.value.hasPrefix("Basic "): words.append(login)
             default:
+                if let option = credentialOption(header, exchange) {
+                    words.append(option)
+                    continue
+                }
                 let value = SecretMask.shown(header.value, of: header.name)
                 // "Name:" would remove the header; "Name;" sends it empty.
                 words.append("-H " + ShellWord(header.name + (value.isEmpty ? ";" : ": \(value)")).text)
             }
         }
         return words
+    }
+
+    /// Takes a valid credential from a variable. An invalid one is as wrong when it is masked.
+    private static func credentialOption(_ header: RecordedExchange.Field, _ exchange: RecordedExchange) -> String? {
+        let name = header.name.lowercased(), part = name == "x-secret-key" ? "SECRET" : "KEY"
+        switch exchange.credentials[name] ?? (exchange.status == 401 ? .invalid : .given) {
+        case .given where name == "x-api-key", .given where name == "x-secret-key":
+            return "-H \"\(header.name): $SCHEDULER0_API_\(part)\""
+        case .given where name == "authorization" && header.value.hasPrefix("Basic "):
+            return #"-u "$SCHEDULER0_USERNAME:$SCHEDULER0_PASSWORD""#
+        case .temporary(let scopes, let account, let state):
+            let variable = (scopes + [part]).joined(separator: "_").uppercased()
+            let wanted =
+                "a credential of account \(account) that is \(state) and has only \(scopes.joined(separator: ", "))"
+            let hint = part == "KEY" ? "set it to the key of \(wanted)" : "set it to the secret of that credential"
+            return "-H \"\(header.name): ${\(variable):?\(hint)}\""
+        case .given, .invalid: return nil
+        }
     }
 
     /// The argument for the body, and what is written before the command to make it.

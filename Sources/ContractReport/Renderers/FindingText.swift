@@ -98,7 +98,7 @@ struct FindingText {
     private static func line(_ expectation: Finding.Expectation) -> String {
         let found = PlainText.oneLine(SecretMask.shown(text: expectation.found))
         let expected = PlainText.short(PlainText.oneLine(expectation.expected), 140)
-        return "expected \(expected), found \(PlainText.short(found, 140))"
+        return "expected \(expected), found \(found.isEmpty ? "an empty string" : PlainText.short(found, 140))"
     }
 
     var curl: String? { finding.exchange.map { CurlLine($0).text } }

@@ -17,8 +17,8 @@ public struct GitHubReport: Sendable {
 
     /// Workflow commands, one a line: `::error title=…::…`.
     public var annotations: String {
-        let contractViolations = report.findings.filter { $0.severity == .violation }
-        let warnings = report.findings.filter { $0.severity == .warning }
+        let contractViolations = report.rankedFindings.filter { $0.severity == .violation }
+        let warnings = report.rankedFindings.filter { $0.severity == .warning }
         var lines = annotations("error", contractViolations) + annotations("warning", warnings)
         let words = ReportWords(report)
         let level = report.hasFailed ? "error" : report.isInterrupted ? "warning" : "notice"
@@ -55,7 +55,7 @@ public struct GitHubReport: Sendable {
         ]
         lines += [Self.inline(words.title), "", Self.inline(words.summary), "", Self.inline(words.coverage), ""]
         lines += words.remarks.map { "- \(Self.inline($0))" } + [""]
-        for finding in report.findings.prefix(Self.findingLimit) { lines += section(finding) }
+        for finding in report.rankedFindings.prefix(Self.findingLimit) { lines += section(finding) }
         let more = report.findings.count - Self.findingLimit
         if more > 0 { lines += ["\(PlainText.count(more, "more finding", "more findings")).", ""] }
         lines += skipped + table

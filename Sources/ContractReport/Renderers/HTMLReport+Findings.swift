@@ -4,7 +4,7 @@ extension HTMLReport {
     /// What was found, the evidence folded but for the first.
     var findings: String {
         guard !report.findings.isEmpty else { return "" }
-        let items = report.findings.enumerated().map { item($1, number: $0 + 1) }
+        let items = report.rankedFindings.enumerated().map { item($1, number: $0 + 1) }
         let omitted = words.omitted.map { "<p class=\"note\">\(MarkupText.escaped($0))</p>" } ?? ""
         return Self.section(
             "Findings", filter: "findings",

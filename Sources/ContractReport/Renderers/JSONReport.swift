@@ -36,6 +36,7 @@ public struct JSONReport: Sendable {
             "findings": .array(report.findings.map(finding)),
             "coverage": coverage,
             "unchecked": unchecked, "omitted": omitted,
+            "uncheckedParts": .array(report.uncheckedParts.map(JSON.string)),
             "notes": .array(report.notes.map { .string($0) }),
         ]
     }

@@ -20,7 +20,7 @@ public struct JUnitReport: Sendable {
     public init(_ report: Report) { self.report = report }
 
     public var text: String {
-        let cases = cases
+        let cases = Self.distinctlyNamed(cases)
         let suites = Dictionary(grouping: cases, by: \.suite)
         var seen: Set<String> = []
         let order = cases.map(\.suite).filter { seen.insert($0).inserted }
@@ -59,6 +59,22 @@ public struct JUnitReport: Sendable {
                 Case(suite: "contract", name: ReportWords(report).coverage, seconds: 0, hasFailed: true))
         }
         return cases
+    }
+
+    /// GitLab keeps only the first case of a name. Cases that share one get their cause, and if need be a number.
+    private static func distinctlyNamed(_ cases: [Case]) -> [Case] {
+        let namesakes = Dictionary(grouping: cases) { [$0.suite, $0.name] }
+        var counts: [[String]: Int] = [:]
+        return cases.map { test in
+            var test = test
+            if namesakes[[test.suite, test.name], default: []].count > 1, let finding = test.failures.first {
+                test.name += ": \(PlainText.oneLine(SecretMask.shown(text: finding.cause.id)))"
+            }
+            let number = counts[[test.suite, test.name], default: 0] + 1
+            counts[[test.suite, test.name]] = number
+            if number > 1 { test.name += " #\(number)" }
+            return test
+        }
     }
 
     /// One failed case for each operation at which the cause was met.

@@ -22,7 +22,8 @@ struct ReportWords {
             if report.kind == .tests, counts.warnings > 0 {
                 return "GREEN: passed with " + PlainText.count(counts.warnings, "warning", "warnings")
             }
-            return "GREEN: " + (known.map { "nothing new; \($0)" } ?? "the contract is kept")
+            let kept = report.uncheckedParts.isEmpty ? "the contract is kept" : "no breach in what could be checked"
+            return "GREEN: " + (known.map { "nothing new; \($0)" } ?? kept)
         }
         var reasons: [String] = []
         if counts.contractViolations > 0 {
@@ -70,9 +71,12 @@ struct ReportWords {
 
     /// What every summary line adds when there is any: `2 ignored inputs`, `1 body not checked`.
     var caveats: [String] {
-        let ignored = report.total(of: [.ignored]), bodies = report.uncheckedBodyCount
-        return (ignored > 0 ? [PlainText.count(ignored, "ignored input", "ignored inputs")] : [])
-            + (bodies > 0 ? [PlainText.count(bodies, "body", "bodies") + " not checked"] : [])
+        let counts: [(count: Int, one: String, many: String, rest: String)] = [
+            (report.total(of: [.ignored]), "ignored input", "ignored inputs", ""),
+            (report.uncheckedBodyCount, "body", "bodies", " not checked"),
+            (report.uncheckedParts.count, "part", "parts", " of the OpenAPI document not checked"),
+        ]
+        return counts.filter { $0.count > 0 }.map { PlainText.count($0.count, $0.one, $0.many) + $0.rest }
     }
 
     var coverage: String {
@@ -99,7 +103,11 @@ struct ReportWords {
     }
 
     /// Parts that were not checked, and what else there is to say, one line each.
-    var remarks: [String] {
+    var remarks: [String] { remarksOnTheRun + remarksOnTheDocument }
+
+    var remarksOnTheDocument: [String] { report.uncheckedParts.map { "not checked: \(PlainText.oneLine($0))" } }
+
+    var remarksOnTheRun: [String] {
         report.unchecked.sorted { $0.key < $1.key }.map { "not checked: \(PlainText.oneLine($0.key)) (\($0.value) ×)" }
             + report.notes.map(PlainText.oneLine)
     }

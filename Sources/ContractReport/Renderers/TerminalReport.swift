@@ -24,8 +24,11 @@ public struct TerminalReport: Sendable {
         switch length {
         case .whole: lines += known + skipped(Int.max) + table + [words.coverage] + words.remarks
         case .screen:
-            lines += skipped(4) + [words.coverage] + words.remarks.prefix(8).map { PlainText.short($0, 200) }
-            if words.remarks.count > 8 { lines.append("and \(words.remarks.count - 8) more remarks") }
+            lines += skipped(4) + [words.coverage]
+            for remarks in [words.remarksOnTheRun, words.remarksOnTheDocument] {
+                lines += remarks.prefix(8).map { PlainText.short($0, 300) }
+                if remarks.count > 8 { lines.append("and \(remarks.count - 8) more remarks; --report text=- has all") }
+            }
         }
         lines += [
             words.summary, colored(words.verdict, report.hasFailed ? .red : report.isInterrupted ? .yellow : .green),
@@ -48,19 +51,19 @@ public struct TerminalReport: Sendable {
 
     // MARK: - Findings
 
-    /// On a screen the first few at length, and the others by name.
+    /// On a screen the first few at length, and the next by name. An exposure is never left out.
     private static let screenfuls = (atLength: 5, byName: 8)
 
     private var findings: [String] {
-        let news =
-            report.findings.filter { $0.severity == .violation } + report.findings.filter { $0.severity == .warning }
+        let news = report.rankedFindings.filter { [.violation, .warning].contains($0.severity) }
         let atLength = length == .whole ? news.count : Self.screenfuls.atLength
         var lines = news.prefix(atLength).enumerated().flatMap { self.lines($1, number: $0 + 1) + [""] }
         let others = news.dropFirst(atLength)
-        lines += others.prefix(Self.screenfuls.byName).enumerated().map { index, finding in
+        let byName = max(Self.screenfuls.byName, others.count { $0.seriousness == .exposure })
+        lines += others.prefix(byName).enumerated().map { index, finding in
             "\(atLength + index + 1). \(mark(finding)) \(PlainText.short(FindingText(finding, in: report.coverage).sentence, 160))"
         }
-        if others.count > Self.screenfuls.byName { lines.append("and \(others.count - Self.screenfuls.byName) more") }
+        if others.count > byName { lines.append("and \(others.count - byName) more") }
         if !others.isEmpty { lines += ["--report html=FILE shows them all, with their responses", ""] }
         let withoutFinding = report.checks.filter { check in
             check.outcome == .failed && !news.contains { $0.checkNames.contains(check.fullName) }

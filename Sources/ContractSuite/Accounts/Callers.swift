@@ -57,6 +57,7 @@ enum SkipReason {
     static let systemProject =
         "would leave a project in the System account, where none can be deleted: give another --account-id"
     static let harmful = "destructive: runs only against this mock or with --may-harm"
+    static let crashesHandler = "can crash a request handler: runs only against this mock or with --may-harm"
     static let leavesAccount =
         "would leave an account behind: runs only the first time, against this mock or with --may-harm"
 

@@ -19,8 +19,11 @@ package struct Calibration: Sendable {
         package let outcome: Outcome
         /// The evidence, or why there is none; one line, with secrets masked.
         package let reason: String
+        /// Whether the probe was stopped by the scopes of the key.
+        let lacksScope: Bool
 
-        init(_ outcome: Outcome, _ reason: String) {
+        init(_ outcome: Outcome, _ reason: String, lacksScope: Bool = false) {
+            self.lacksScope = lacksScope
             self.outcome = outcome
             self.reason = reason
         }

@@ -29,7 +29,7 @@ extension Probe {
         }
         .explains(
             row: 26, "an archived credential still authenticates",
-            [.init("authentication: an archived credential no longer authenticates", "found the call succeeded")]),
+            [.init("authentication: an archived credential no longer authenticates", .accepted(insteadOf: 401))]),
         Probe("account-header-everywhere") { server in
             let caller = server.caller(try await server.credential())
             try await server.test.raw("GET", "/features", as: caller).required(200)
@@ -41,8 +41,8 @@ extension Probe {
             row: 17, "an admin key is rejected for every account but its own",
             ["*Account*", "*ExecutionCount*", "getAIUsage"].flatMap { operation -> [KnownDeviation.Sign] in
                 [
-                    .init("scopes: \(operation) is allowed with admin", "neither 401 nor 403, found 403"),
-                    .init("path-ids: \(operation) knows no id *", "status 404, found 403"),
+                    .init("scopes: \(operation) is allowed with admin", .wrongStatus(403)),
+                    .init("path-ids: \(operation) knows no id *", .status(404, found: 403)),
                 ]
             }),
         Probe("missing-account-is-server-error") { server in
@@ -55,7 +55,7 @@ extension Probe {
         .explains(
             row: 55, "a missing account header is a 500 where the handler reads it",
             ["*LocalExecutor*", "*LocalExecutions", "*AISettings", "*PromptRequests"].map {
-                .init("account-header: \($0) with *", "status 400, found 500")
+                .init("account-header: \($0) with *", .status(400, found: 500))
             }),
         Probe("unknown-credential-is-bad-request") { server in
             try await server.send("GET", "/credentials/\(Prober.unknownID)")
@@ -64,9 +64,9 @@ extension Probe {
         .explains(
             row: 46, "a credential that does not exist is a 400",
             [
-                .init("path-ids: *Credential knows no id *", "status 404, found 400"),
-                .init("credentials: deleted, it is gone", "status 404, found 400"),
-                .init("isolation: credentials of another account cannot be *", "status 404, found 400"),
+                .init("path-ids: *Credential knows no id *", .status(404, found: 400)),
+                .init("credentials: deleted, it is gone", .status(404, found: 400)),
+                .init("isolation: credentials of another account cannot be *", .status(404, found: 400)),
             ]),
         Probe("body-id-wins") { server in
             let inPath = try server.id(of: await server.credential())

@@ -14,18 +14,18 @@ extension Probe {
         .explains(
             row: 24, "an executor that does not exist is returned as an empty one",
             [
-                .init("scopes: getExecutor *", "found row 0"), .init("path-ids: getExecutor *", "found row 0"),
-                .init("path-ids: updateExecutor *", "found row 0"),
-                .init("isolation: executors of another account cannot be changed", "found row 0"),
-                .init("isolation: executors of another account cannot be changed", "status 404, found 200"),
-                .init("path-ids: getExecutor *", "status 404, found 200"),
-                .init("isolation: executors of another account cannot be read", "found row 0"),
-                .init("isolation: executors of another account cannot be read", "status 404, found 200"),
+                .init("scopes: getExecutor *", .row(0)), .init("path-ids: getExecutor *", .row(0)),
+                .init("path-ids: updateExecutor *", .row(0)),
+                .init("isolation: executors of another account cannot be changed", .row(0)),
+                .init("isolation: executors of another account cannot be changed", .status(404, found: 200)),
+                .init("path-ids: getExecutor *", .status(404, found: 200)),
+                .init("isolation: executors of another account cannot be read", .row(0)),
+                .init("isolation: executors of another account cannot be read", .status(404, found: 200)),
             ]
         )
         .explains(
             row: 91, "a deleted executor can still be read",
-            [.init("executors: deleted, it is gone", "status 404, found the call succeeded")]),
+            [.init("executors: deleted, it is gone", .accepted(insteadOf: 404))]),
         Probe("unknown-executor-delete-is-bad-request") { server in
             var response = try await server.delete("/executors/\(server.deletedExecutor())")
             // This server still knows deleted executors.
@@ -37,9 +37,9 @@ extension Probe {
             row: 47,
             "an executor that does not exist is a 400 when it is deleted",
             [
-                .init("executors: deleted, it is gone", "status 404, found 400"),
-                .init("path-ids: deleteExecutor knows no id *", "status 404, found 400"),
-                .init("isolation: executors of another account cannot be deleted", "status 404, found 400"),
+                .init("executors: deleted, it is gone", .status(404, found: 400)),
+                .init("path-ids: deleteExecutor knows no id *", .status(404, found: 400)),
+                .init("isolation: executors of another account cannot be deleted", .status(404, found: 400)),
             ]),
         Probe("deleted-executors-work") { server in
             try await server.send("GET", "/local-executors/\(server.deletedExecutor())/jobs")
@@ -62,7 +62,7 @@ extension Probe {
         }
         .explains(
             row: 89, "updating an executor clears the fields that the request leaves out",
-            [.init("consistency: updateExecutor keeps *", "found that name changed")]),
+            [.init("consistency: updateExecutor keeps *", .value("name"))]),
         Probe("executor-update-answers-first") { server in
             var id = try await server.executor()
             if id == 1 { id = try await server.executor() }
@@ -78,7 +78,7 @@ extension Probe {
             // Executor 1, or an empty one where that belongs to another account.
             ["executors: it changes, and keeps its address when none is given", "consistency: updateExecutor *"]
                 .flatMap {
-                    [KnownDeviation.Sign($0, "found row 0 instead"), KnownDeviation.Sign($0, "found row 1 instead")]
+                    [KnownDeviation.Sign($0, .row(0)), KnownDeviation.Sign($0, .row(1))]
                 }),
         Probe("any-executor-type") { server in
             try await server.postExecutor(["type": "my-local-type"])
@@ -96,7 +96,7 @@ extension Probe {
         }
         .explains(
             row: 21, "a pull also returns inactive jobs",
-            [.init("local-executors: its active jobs are pulled, with a real start", "active jobs:")]),
+            [.init("local-executors: its active jobs are pulled, with a real start", .value("active jobs"))]),
         Probe("any-report-state") { server in
             // Without a uniqueId the report is neither logged nor counted against the quota.
             let report: JSON = ["jobId": .int(try await server.job()), "state": 7]

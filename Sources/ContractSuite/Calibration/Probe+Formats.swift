@@ -13,7 +13,7 @@ extension Probe {
         }
         .explains(
             row: 56, "malformed JSON for a project is a 400, not a 422",
-            [.init("bodies: createProject *", "status 422, found 400")]),
+            [.init("bodies: createProject *", .status(422, found: 400))]),
         Probe("error-objects") { server in
             let response = try await server.send("POST", "/projects", ["description": "d", "createdBy": server.author])
             let isAboutName = response.matches(.error(400, "name"))
@@ -31,7 +31,7 @@ extension Probe {
         }
         .explains(
             row: 54, "an empty request body gets a response with two JSON documents",
-            [.init("bodies: * needs a body", "expected JSON, found")]),
+            [.init("bodies: * needs a body", .malformedBody)]),
         Probe("zero-dates") { server in
             let job = try await server.read("/jobs/\(server.job())")
             let end = job.field("endDate")
@@ -40,7 +40,7 @@ extension Probe {
         }
         .explains(
             row: 30, "an unset date is the year 1",
-            [.init("projects: a project can be made", "no dateModified of a new row, found")]),
+            [.init("projects: a project can be made", .value("dateModified"))]),
         Probe("no-allow-header") { server in
             let response = try await server.test.raw("POST", "/healthcheck", isDocumented: false)
             let allow = response.header("Allow")
@@ -51,7 +51,7 @@ extension Probe {
         }
         .explains(
             row: 58, "a 405 has no Allow header",
-            [.init("routing: * is not allowed", " in Allow, found")]),
+            [.init("routing: * is not allowed", .value("Allow"))]),
     ]
 
     static let closedConnections: [Probe] = [
@@ -88,15 +88,15 @@ extension Probe {
         unknownNode("cluster-faults-are-server-errors", "promote-node", present: .error(500, "node"))
             .explains(
                 row: 101, "a node that does not exist is a 500",
-                [.init("cluster: * knows no node 999999", "status 404, found 500")]
+                [.init("cluster: * knows no node 999999", .status(404, found: 500))]
             )
             .explains(
                 row: 102, "forcing a rebuild on a node other than the seed is a 500",
-                [.init("cluster: /cluster/force-rebuild?seedNodeId=999999 is refused", "status 400, found 500")]),
+                [.init("cluster: /cluster/force-rebuild?seedNodeId=999999 is refused", .status(400, found: 500))]),
         unknownNode("unknown-nodes-removed", "remove-node", present: 200)
             .explains(
                 row: 101, "a node that does not exist is a 500, or a 200 when it is removed",
-                [.init("cluster: removeNode knows no node 999999", "status 404, found 200")]),
+                [.init("cluster: removeNode knows no node 999999", .status(404, found: 200))]),
     ]
 
     private static func unknownNode(_ quirk: String, _ action: String, present: RawResponse.Pattern) -> Probe {

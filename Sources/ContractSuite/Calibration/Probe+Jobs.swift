@@ -13,33 +13,33 @@ extension Probe {
         specs("cron-seconds-first", accepted: "0 0 0 * *", rejected: "0 9 * * MON")
             .explains(
                 row: 18, "a cron spec of five fields begins with seconds, so that 7 is a month",
-                [.init("job-rules: a job with weekday 7 is refused", "status 400, found 202")]),
+                [.init("job-rules: a job with weekday 7 is refused", .status(400, found: 202))]),
         specs("cron-library-syntax", accepted: "0 0 9, * * *", rejected: "@daily "),
         rejects("executor-required", "without executorId", ["executorId": .null], .error(400, "executor"))
             .explains(
                 row: 7, "a job needs an executor",
-                [.init("job-rules: a job without executor is fine", "status 202, found 400")]),
+                [.init("job-rules: a job without executor is fine", .status(202, found: 400))]),
         rejects("job-creator-required", "without createdBy", ["createdBy": .null], .error(400, "createdBy"))
             .explains(
                 row: 43, jobRuleSummary,
-                [.init("job-rules: a job without createdBy is fine", "status 202, found 400")]),
+                [.init("job-rules: a job without createdBy is fine", .status(202, found: 400))]),
         rejects(
             "past-dates-refused", "that starts in 2020", ["startDate": "2020-01-01T00:00:00Z"], .error(400, "past")
         )
         .explains(
             row: 43, jobRuleSummary,
-            [.init("job-rules: a job with an end in the past is fine", "status 202, found 400")]),
+            [.init("job-rules: a job with an end in the past is fine", .status(202, found: 400))]),
         rejects(
             "dates-need-offset", "with a date without offset", ["startDate": "2099-01-01T00:00:00"],
             .error(422, "parsing time")
         )
         .explains(
             row: 72, "a date needs an offset",
-            [.init("job-rules: a job with dates without offset is fine", "status 202, found 422")]),
+            [.init("job-rules: a job with dates without offset is fine", .status(202, found: 422))]),
         rejects("strict-job-decoding", "with an empty endDate", ["endDate": ""], .error(422, "parsing time"))
             .explains(
                 row: 72, "the error for an invalid date does not name its field",
-                [.init("job-rules: a job with a start that is no date is refused", "parsing time ")]),
+                [.init("job-rules: a job with a start that is no date is refused", .message, body: "parsing time ")]),
         Probe("retry-max-three") { server in
             let result = try await server.postJob(["retryMax": 4])
                 .decides("a job with retryMax 4", present: .error(400, "retry"), absent: 202)
@@ -53,8 +53,8 @@ extension Probe {
         .explains(
             row: 43, jobRuleSummary,
             [
-                .init("job-rules: a job with 15 retries is fine", "status 202, found 400"),
-                .init(jobUpdateCheck, "found 400: "),
+                .init("job-rules: a job with 15 retries is fine", .status(202, found: 400)),
+                .init(jobUpdateCheck, .wrongStatus(400)),
             ]),
         Probe("deleted-owners-accepted") { server in
             try await server.postJob(["executorId": .int(server.deletedExecutor())])
@@ -98,7 +98,7 @@ extension Probe {
         }
         .explains(
             row: 43, jobRuleSummary,
-            [.init(jobUpdateCheck, "found 400: "), .init("jobs: a change to *", "expected a message about")]),
+            [.init(jobUpdateCheck, .wrongStatus(400)), .init("jobs: a change to *", .message)]),
         Probe("update-needs-project") { server in
             let path = "/jobs/\(try await server.job())"
             try await server.update(path, ["projectId": server.projectID(), "data": "first"]).required(200)
@@ -107,7 +107,7 @@ extension Probe {
         }
         .explains(
             row: 22, "updating a job requires projectId",
-            [.init(jobUpdateCheck, "found 404: project")]),
+            [.init(jobUpdateCheck, .wrongStatus(404), body: "project")]),
         Probe("deleted-jobs-readable") { server in
             let response = try await server.send("GET", "/jobs/\(server.deletedJob())")
             return Result(
@@ -117,8 +117,8 @@ extension Probe {
         .explains(
             row: 69, "a deleted job can still be read",
             [
-                .init("jobs: deleted, it is gone", "status 404, found the call succeeded"),
-                .init("projects: deleted, it is gone, and its jobs with it", "status 404, found the call succeeded"),
+                .init("jobs: deleted, it is gone", .accepted(insteadOf: 404)),
+                .init("projects: deleted, it is gone, and its jobs with it", .accepted(insteadOf: 404)),
             ]),
         Probe("deleted-jobs-come-back") { server in
             let path = "/jobs/\(try await server.deletedJob())"

@@ -27,7 +27,7 @@ extension Probe {
         }
         .explains(
             row: 29, "lists cannot be ordered by modified_by",
-            [.init("paging: * is ordered by modified_by, both ways", "status 200, found")]),
+            [.init("paging: * is ordered by modified_by, both ways", .status(200, found: nil))]),
         Probe("executor-list-errors-are-server-errors") { server in
             _ = try await server.executor()
             return try await server.send("GET", "/executors?orderBy=nonsense").decides(
@@ -35,7 +35,7 @@ extension Probe {
         }
         .explains(
             row: 59, "an invalid query for the list of executors is a 500",
-            [.init("paging: /executors?* is refused", "found 500")]),
+            [.init("paging: /executors?* is refused", .wrongStatus(500))]),
         Probe("empty-page-is-null") { server in
             let rows = try await server.read("/executions?limit=1&jobId=\(Prober.unknownID)")["executions"]
             return Result(
@@ -48,7 +48,7 @@ extension Probe {
         }
         .explains(
             row: 15, "the execution log has 50 rows a page",
-            [.init("executions: without limit there are 10 rows a page", "limit 10, found 50")]),
+            [.init("executions: without limit there are 10 rows a page", .value("limit", found: "50"))]),
         Probe("order-direction-ignored") { server in
             // Reports in state 0 are not counted against the quota.
             let path = "/executions?limit=50&jobId=\(try await server.reportedJob(states: [0, 0]))"
@@ -64,7 +64,7 @@ extension Probe {
         .explains(
             row: 64,
             "the execution log honours orderDirection only in upper case and with orderBy",
-            [.init("executions: the log is ordered by *", "expected dates ")]),
+            [.init("executions: the log is ordered by *", .value("dates"))]),
         Probe("hourly-analytics") { server in
             let window = try await server.read("/executions/analytics?startDate=2026-01-01&startTime=12:00:00")
             let count = window["points"]?.arrayValue?.count ?? 0
@@ -72,7 +72,7 @@ extension Probe {
         }
         .explains(
             row: 20, "analytics count by the hour",
-            [.init("executions: analytics count a point a minute around the instant", "points: 721, found 13")]),
+            [.init("executions: analytics count a point a minute around the instant", .value("points", found: "13"))]),
     ]
 }
 

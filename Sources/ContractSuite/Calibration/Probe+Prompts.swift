@@ -30,7 +30,7 @@ extension Probe {
         .explains(
             row: 38, "a prompt beyond the limits is a 500",
             ["161 characters", "six *", "a long *"].map {
-                .init("prompts: \($0) at * is refused", "status 400, found 500")
+                .init("prompts: \($0) at * is refused", .status(400, found: 500))
             }),
         Probe("prompt-limits-in-bytes") { server in
             // Invalid either way; the message says which limit was exceeded first.
@@ -49,8 +49,8 @@ extension Probe {
         .explains(
             row: 97, "a blank prompt is a 500",
             [
-                .init("prompts: a blank prompt at * is refused", "status 400, found 500"),
-                .init("prompts: an answer costs one token, a refusal none", "status 400, found 500"),
+                .init("prompts: a blank prompt at * is refused", .status(400, found: 500)),
+                .init("prompts: an answer costs one token, a refusal none", .status(400, found: 500)),
             ]),
         Probe("prompts-cost-no-token") { server in
             try server.needsMayHarm(Prober.spendsCredits)
@@ -67,9 +67,9 @@ extension Probe {
         .explains(
             row: 39, "prompts cost no tokens of the account",
             [
-                .init("prompts: an answer costs one token, a refusal none", "expected tokens"),
-                .init("prompts: without tokens there is no answer at *", "status 402, found 200"),
-                .init("schedule: without tokens nothing is scheduled", "status 402, found the call succeeded"),
+                .init("prompts: an answer costs one token, a refusal none", .value("tokens")),
+                .init("prompts: without tokens there is no answer at *", .status(402, found: 200)),
+                .init("schedule: without tokens nothing is scheduled", .accepted(insteadOf: 402)),
             ]),
         Probe("failed-schedules-count") { server in
             try server.needsMayHarm(Prober.spendsCredits)

@@ -23,7 +23,7 @@ extension Probe {
         }
         .explains(
             row: 73, "updating a job shifts its dates by the offset of its timezone",
-            [.init(jobUpdateCheck, "startDate 2097-01-01T09:00:00Z, found 2097-01-01T08:00:00Z")]),
+            [.init(jobUpdateCheck, .value("startDate", found: "2097-01-01T08:00:00Z"))]),
         Probe("first-run-at-start-date") { server in
             let start = "2098-12-30T12:00:00Z"
             let (_, run) = try await server.plannedJob(start: start)

@@ -19,7 +19,7 @@ extension Probe {
         undecided("followers-answer-twice", "needs the address of a follower node")
             .explains(
                 row: 33, "a follower's redirect contains two JSON documents",
-                [.init("cluster-states: * answers 302 when follower", "expected JSON, found")]),
+                [.init("cluster-states: * answers 302 when follower", .malformedBody)]),
         undecided("patch-needs-trigger", "concerns Flask-APScheduler"),
         undecided("scheduler-never-recovers", "concerns Flask-APScheduler"),
     ]

@@ -49,7 +49,7 @@ struct Probe: Sendable {
         let printable = SecretMask.shown(text: result.reason).unicodeScalars.map { scalar -> Character in
             scalar.properties.generalCategory == .control ? " " : Character(scalar)
         }
-        return Result(result.outcome, String(printable))
+        return Result(result.outcome, String(printable), lacksScope: result.lacksScope)
     }
 }
 
@@ -90,11 +90,14 @@ extension RawResponse {
         return pattern.message.isEmpty || data.text.localizedLowercaseContains(pattern.message)
     }
 
+    private var reportsFailure: Bool { json?["success"]?.boolValue == false }
+
     /// `400 "createdBy is required"`
     var summary: String {
-        guard status >= 300, !body.isEmpty else { return "\(status)" }
-        let message = json?["data"]?.text ?? text
-        return "\(status) \(message.prefix(80))\(message.count > 80 ? "…" : "")"
+        guard status >= 300 || reportsFailure, !body.isEmpty else { return "\(status)" }
+        let message = (json?["data"] ?? json?["message"] ?? json?["error"])?.text ?? text
+        let flag = status < 300 ? " with success false and" : ""
+        return "\(status)\(flag) \(message.prefix(80))\(message.count > 80 ? "…" : "")"
     }
 
     /// - Parameter request: What was sent, in words.
@@ -107,7 +110,7 @@ extension RawResponse {
     func required(_ status: Int) throws -> JSON {
         guard !matches(Pattern(integerLiteral: status)) else { return data }
         let request = source.map { "\($0.exchange.method) \($0.exchange.path)" } ?? "a request"
-        let found = self.status == status ? "an unexpected body" : summary
+        let found = self.status == status && !reportsFailure ? "an unexpected body" : summary
         throw Calibration.Result(
             isOutage ? .notProbed : .unrecognized, "a preparatory step failed: \(request) returns \(found)")
     }

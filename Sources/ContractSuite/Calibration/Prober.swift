@@ -14,7 +14,6 @@ final class Prober {
     /// The start of every active job, so that none runs. It is a time of the jobs' spec.
     static let start = "2099-01-01T00:00:00Z"
     static let unknownID: Int64 = 999_999_999
-    private static let missingScope = "the key lacks a scope"
 
     init(_ test: TestContext) { self.test = test }
 
@@ -32,7 +31,9 @@ final class Prober {
 
     func send(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> RawResponse {
         let response = try await test.raw(method, path, body)
-        try needs(!response.matches(.error(403, "scope")), "\(Self.missingScope): \(response.summary)")
+        guard !response.matches(.error(403, "scope")) else {
+            throw Calibration.Result(.notProbed, "the key lacks a scope: \(response.summary)", lacksScope: true)
+        }
         return response
     }
 
@@ -71,7 +72,7 @@ final class Prober {
             return Calibration.Result(.absent, "")
         }
         let result = await control.result(with: self)
-        return result.outcome == .absent || result.reason.hasPrefix(Self.missingScope) ? nil : result.reason
+        return result.outcome == .absent || result.lacksScope ? nil : result.reason
     }
 
     func postExecutor(_ changes: JSONObject = [:]) async throws -> RawResponse {

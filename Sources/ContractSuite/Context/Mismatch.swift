@@ -1,7 +1,10 @@
+import ContractReport
+
 /// Something is not as it must be.
 struct Mismatch: Error {
     let expected: String
     let found: String
+    var about = Finding.Expectation.Subject.other
     /// The exchange at fault; by default the latest one.
     var source: Recorder.Recorded?
 }

@@ -1,18 +1,27 @@
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
 extension TestContext {
     /// What must be so.
-    func expect(_ isSo: Bool, _ expected: String, found: @autoclosure () -> Any? = nil) throws(Mismatch) {
+    func expect(
+        _ isSo: Bool, _ expected: String, found: @autoclosure () -> Any? = nil,
+        about subject: Finding.Expectation.Subject = .other
+    ) throws(Mismatch) {
         guard !isSo else { return }
-        throw Mismatch(expected: expected, found: found().map { Self.shortened(Self.words($0)) } ?? "not so")
+        throw Mismatch(
+            expected: expected, found: found().map { Self.shortened(Self.words($0)) } ?? "not so", about: subject)
     }
 
-    func expectEqual<Value: Equatable>(_ found: Value, _ expected: Value, _ what: String) throws(Mismatch) {
+    /// - Parameter subject: By default the value that `what` names.
+    func expectEqual<Value: Equatable>(
+        _ found: Value, _ expected: Value, _ what: String, about subject: Finding.Expectation.Subject? = nil
+    ) throws(Mismatch) {
         guard found != expected else { return }
         throw Mismatch(
-            expected: "\(what) \(Self.shortened(Self.words(expected)))", found: Self.shortened(Self.words(found)))
+            expected: "\(what) \(Self.shortened(Self.words(expected)))", found: Self.shortened(Self.words(found)),
+            about: subject ?? .value(String(what.prefix { $0 != ":" })))
     }
 
     func require<Value>(_ value: Value?, _ expected: String) throws(Mismatch) -> Value {
@@ -29,13 +38,14 @@ extension TestContext {
             _ = try await call()
         } catch {
             guard case .refused(let refusal) = error else { throw error }
-            try expectEqual(refusal.status, status, "status")
+            try expectEqual(refusal.status, status, "status", about: .status(status))
             guard word.isEmpty || refusal.message.localizedLowercaseContains(word) else {
-                throw Mismatch(expected: "a message about \"\(word)\"", found: Self.shortened(refusal.message))
+                throw Mismatch(
+                    expected: "a message about \"\(word)\"", found: Self.shortened(refusal.message), about: .message)
             }
             return refusal
         }
-        throw Mismatch(expected: "status \(status)", found: "the call succeeded")
+        throw Mismatch(expected: "status \(status)", found: "the call succeeded", about: .status(status))
     }
 
     /// A value without the word Optional around it.

@@ -1,3 +1,4 @@
+import ContractReport
 import HTTPSyntax
 import Scheduler0Client
 import WireJSON
@@ -82,13 +83,15 @@ extension TestContext {
     @discardableResult
     func expect(_ answer: RawResponse, status: Int, _ word: String = "") throws(Mismatch) -> RawResponse {
         guard answer.status == status else {
-            throw Mismatch(expected: "status \(status)", found: "\(answer.status)", source: answer.source)
+            throw Mismatch(
+                expected: "status \(status)", found: "\(answer.status)", about: .status(status), source: answer.source)
         }
         guard !word.isEmpty else { return answer }
         let text = String(decoding: answer.body, as: UTF8.self)
         guard text.localizedLowercaseContains(word) else {
             throw Mismatch(
-                expected: "a message about \"\(word)\"", found: String(text.prefix(300)), source: answer.source)
+                expected: "a message about \"\(word)\"", found: String(text.prefix(300)), about: .message,
+                source: answer.source)
         }
         return answer
     }

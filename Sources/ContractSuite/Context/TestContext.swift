@@ -80,8 +80,10 @@ struct TestContext: Sendable {
         if let suspect = seen.suspect { return findings + [suspect] }
         let expectation: Finding.Expectation =
             switch error {
-            case let mismatch as Mismatch: .init(expected: mismatch.expected, found: mismatch.found)
-            case let error as Scheduler0Error: .init(expected: "the call to succeed", found: error.description)
+            case let mismatch as Mismatch:
+                .init(expected: mismatch.expected, found: mismatch.found, about: mismatch.about)
+            case let error as Scheduler0Error:
+                .init(expected: "the call to succeed", found: error.description, about: .success)
             default: .init(expected: "no error", found: "\(error)")
             }
         let last = (error as? Mismatch)?.source ?? recorder.last

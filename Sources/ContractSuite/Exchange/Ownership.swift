@@ -11,13 +11,15 @@ enum Ownership {
         guard let status = exchange.status, status < 300, let data = answer?["data"] else { return nil }
         let asked = operation.hasIntegerID ? pathID(exchange.path, operation) : nil
         if operation.pathTemplate.hasSuffix("/{id}"), let asked, let found = data["id"]?.intValue, found != asked {
-            return .init(expected: "the row that was asked for, \(asked)", found: "row \(found) instead")
+            return .init(
+                expected: "the row that was asked for, \(asked)", found: "row \(found) instead",
+                about: .requestedRow(found: found))
         }
         let isAboutAccount = operation.pathTemplate.hasPrefix("/accounts/{id}")
         guard isAboutAccount || operation.needsAccount else { return nil }
         guard let account = isAboutAccount ? asked : accountHeader(exchange) else { return nil }
         guard let foreign = accounts(in: data, depth: 0).first(where: { $0 != account }) else { return nil }
-        return .init(expected: "rows of account \(account) only", found: "one of account \(foreign)")
+        return .init(expected: "rows of account \(account) only", found: "one of account \(foreign)", about: .ownRows)
     }
 
     private static func pathID(_ path: String, _ operation: Operation) -> Int64? {

@@ -67,7 +67,10 @@ extension Recorder {
         var received: TransportResponse?
         defer {
             if request.method != "GET", let operationID = operationID(of: request) {
-                state.withLock { $0.created.note(request, received, operationID, mark: runMark) }
+                state.withLock { state in
+                    state.created.note(request, received, operationID, mark: runMark)
+                    state.credentials.note(request, received, operationID)
+                }
             }
         }
         var response = try await inner.exchange(identified, timeout: timeout)
@@ -121,9 +124,7 @@ extension Recorder {
             requestHeaders: request.headers.map { .init($0.name, $0.value) }, requestBody: .whole(request.body),
             status: response?.status, responseHeaders: (response?.headers ?? []).map { .init($0.name, $0.value) },
             responseBody: .whole(response?.body ?? []), durationMilliseconds: took / .milliseconds(1))
-        // The suite's own keys are deleted when it ends.
-        let key = request.headers["X-API-Key"]
-        exchange.isRepeatedByOperator = target.operatorLogin != nil && key != nil && key != target.key?.key
+        exchange.credentials = state.withLock { $0.credentials.kinds(in: request.headers, target) }
         return AddedHeaders(target.addedHeaders).masked(in: exchange)
     }
 
@@ -205,7 +206,7 @@ extension Recorder {
             if let operation = checked.operation, let status = exchange.status {
                 state.report.coverage.record(operationID: operation.id, status: status, body: json)
                 state.report.coverage.record(checked.input, operationID: operation.id)
-                for reason in checked.unchecked { state.report.addUnchecked(reason) }
+                state.report.addUnchecked(in: checked)
                 if status == 403 { noteRefusal(exchange, operation, &state) }
             }
             let suspect = (fault ?? state.hiddenCache).map {
@@ -239,7 +240,7 @@ extension Recorder {
     private static func shown(_ secrets: [Secret], in body: [UInt8]) -> Finding.Expectation? {
         let text = String(decoding: body, as: UTF8.self)
         return secrets.first { strstr(text, $0.value) != nil }.map {
-            .init(expected: "no secret in the answer", found: $0.name)
+            .init(expected: "no secret in the answer", found: $0.name, about: .secret($0.name))
         }
     }
 }

@@ -42,6 +42,7 @@ final class Recorder: Transport {
         /// Why no more requests are of use.
         var end: String?
         var created = CreatedRows()
+        var credentials = IssuedCredentials()
         /// Other changes that could not be undone.
         var notUndone: [String] = []
         var routes = MissingRoutes()

@@ -1,3 +1,4 @@
+import ContractReport
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
@@ -33,7 +34,8 @@ enum BodyScenario {
                     let isUnknown = operation.hasIntegerID && id == "999999999"
                     try test.expect(
                         expected.contains(answer.status) && (answer.status != 404 || isUnknown),
-                        "status \(operation.documents(422) ? 422 : 400)", found: answer.status)
+                        "status \(operation.documents(422) ? 422 : 400)", found: answer.status,
+                        about: .status(operation.documents(422) ? 422 : 400))
                 }
             }
         }

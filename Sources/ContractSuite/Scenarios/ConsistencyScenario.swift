@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -122,6 +123,7 @@ enum ConsistencyScenario {
     ) throws(Mismatch) {
         let changed = (row.objectValue?.keys ?? []).filter { !ignored.contains($0) && found[$0] != row[$0] }
         guard !changed.isEmpty else { return }
-        throw Mismatch(expected: expected, found: "that \(changed.joined(separator: ", ")) changed", source: source)
+        let names = changed.joined(separator: ", ")
+        throw Mismatch(expected: expected, found: "that \(names) changed", about: .value(names), source: source)
     }
 }

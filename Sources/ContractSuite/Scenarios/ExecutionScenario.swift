@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -112,7 +113,7 @@ enum ExecutionScenario {
                         }
                     }
                     let sorted = direction == .ascending ? dates.sorted() : dates.sorted(by: >)
-                    try test.expectEqual(dates, sorted, "dates \(direction):")
+                    try test.expectEqual(dates, sorted, "dates \(direction):", about: .value("dates"))
                 }
             }
         }

@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -36,7 +37,7 @@ enum IsolationScenario {
                     let before = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
                     let answer = try await test.raw(method, "/\(plural)/\(id)", body, as: .client(other.client))
                     let after = try test.expect(try await test.raw("GET", "/\(plural)/\(id)"), status: 200)
-                    try test.expectEqual(after.data.text, before.data.text, "the row as it was:")
+                    try test.expectEqual(after.data.text, before.data.text, "the row as it was:", about: .ownRows)
                     try test.expect(answer, status: 404)
                 }
             }
@@ -46,7 +47,7 @@ enum IsolationScenario {
                 try test.expect(!listed.isEmpty, "rows of its own")
                 try test.expect(
                     listed.allSatisfy { $0["accountId"]?.intValue == other.account },
-                    "rows of account \(other.account) only")
+                    "rows of account \(other.account) only", about: .ownRows)
             }
         }
         try await crossings(fixture, job, other, test)
@@ -110,7 +111,8 @@ enum IsolationScenario {
         try await test.check("the execution log is one's own", "listExecutions") {
             let log = try await other.client.listExecutions(.init(limit: 100))
             try test.expect(
-                log.items.allSatisfy { $0.accountID == other.account }, "rows of account \(other.account) only")
+                log.items.allSatisfy { $0.accountID == other.account }, "rows of account \(other.account) only",
+                about: .ownRows)
             try test.expectEqual(
                 try await other.client.listExecutions(.init(limit: 1, jobID: job)).total, 0, "rows of the other's job:")
         }

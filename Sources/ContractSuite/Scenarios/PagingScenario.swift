@@ -69,7 +69,13 @@ enum PagingScenario {
             ("limit=-1", 429, ""), ("offset=abc", 400, "abc"), ("orderBy=nonsense", 400, "order by"),
             ("orderBy=id%3BDROP%20TABLE%20jobs", 400, "order by"), ("orderByDirection=sideways", 400, "direction"),
         ] {
-            try await test.check("\(list.path)?\(query) is refused", list.operationID) {
+            let name = "\(list.path)?\(query) is refused"
+            // A negative limit panics a handler of the 2024 server (measured).
+            guard test.callers.mayHarm || query != "limit=-1" else {
+                test.skip(name, list.operationID, because: SkipReason.crashesHandler)
+                continue
+            }
+            try await test.check(name, list.operationID) {
                 try test.expect(try await test.raw("GET", "\(list.path)?\(query)"), status: status, word)
             }
         }

@@ -1,3 +1,4 @@
+import ContractReport
 import Scheduler0API
 import Scheduler0Client
 import WireJSON
@@ -15,7 +16,9 @@ enum ProjectScenario {
             try test.expectEqual(made.description, "<first> & \"ünïcode\" 漢字 🙂", "description")
             try test.expectEqual(made.accountID, test.home.account, "the account")
             try test.expectEqual(made.createdBy, "contract suite", "createdBy")
-            try test.expect(made.dateModified == nil, "no dateModified of a new row", found: made.dateModified)
+            try test.expect(
+                made.dateModified == nil, "no dateModified of a new row", found: made.dateModified,
+                about: .value("dateModified"))
             try test.expectEqual(try await client.listProjects(.init(limit: 1)).total, before + 1, "a total of")
             return made
         }

@@ -1,3 +1,4 @@
+import ContractReport
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
@@ -26,9 +27,10 @@ enum RoutingScenario {
                     _ = try await test.raw(documented, path, as: .nobody)
                 }
                 try test.expect(answer, status: 405)
-                let allowed = answer.header("Allow") ?? ""
+                let allowed = answer.header("Allow") ?? "no Allow header"
                 for documented in Self.methods(of: path, test.document) {
-                    try test.expect(allowed.contains(documented), "\(documented) in Allow", found: allowed)
+                    try test.expect(
+                        allowed.contains(documented), "\(documented) in Allow", found: allowed, about: .value("Allow"))
                 }
             }
         }

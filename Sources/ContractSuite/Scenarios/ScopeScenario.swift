@@ -1,3 +1,4 @@
+import ContractReport
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
@@ -33,7 +34,8 @@ enum ScopeScenario {
             try await test.check("\(operation.id) is allowed with \(right)", operation.id) {
                 let answer = try await test.raw(
                     operation.method, operation.path(), operation.takesBody ? [:] : nil, as: .client(party.client))
-                try test.expect(![401, 403].contains(answer.status), "neither 401 nor 403", found: answer.status)
+                try test.expect(
+                    ![401, 403].contains(answer.status), "neither 401 nor 403", found: answer.status, about: .success)
             }
         }
     }

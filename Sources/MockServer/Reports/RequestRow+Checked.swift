@@ -1,4 +1,5 @@
 import ContractReport
+import HTTPSyntax
 import MockCore
 import OpenAPIContract
 import WireJSON
@@ -23,9 +24,17 @@ extension RequestRow {
                 checked.undocumented = .init(expected: "a path of the document", found: "\(call.method) \(call.path)")
             }
         }
+        if isFromContractSuite, checked.faultCount > 0 || !checked.input.ignored.isEmpty {
+            checked = CheckedExchange(operation: checked.operation)
+            checked.unchecked = ["requests that the contract suite made invalid on purpose"]
+        }
         checked.response = violations
-        if notes.isBeyondTheDocument { checked.unchecked.append("response body: set by a fault, a quirk or a script") }
+        if notes.isBeyondTheDocument { checked.skip(.response, because: "set by a fault, a quirk or a script") }
         return checked
+    }
+
+    private var isFromContractSuite: Bool {
+        recorded.requestHeaders["User-Agent"] == "scheduler0-mock/\(mockServerVersion)"
     }
 }
 

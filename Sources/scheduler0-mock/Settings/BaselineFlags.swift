@@ -12,7 +12,8 @@ import UserInput
 struct BaselineFlags: ParsableArguments {
     @Option(
         name: .customLong("baseline"),
-        help: ArgumentHelp("Accept the violations in this file; only new ones fail the run.", valueName: "file"))
+        help: ArgumentHelp("Accept the violations in this file; only new ones fail the run.", valueName: "file"),
+        completion: .file())
     var path: String?
 
     @Flag(help: "Write this run's violations to the --baseline file and exit 0.")
@@ -25,7 +26,10 @@ struct BaselineFlags: ParsableArguments {
             guard !isWritten else { throw .cannotStart("--write-baseline needs the file: --baseline FILE") }
             return nil
         }
-        guard !isWritten else { return nil }
+        guard !isWritten else {
+            try OutputFile(path: path, option: "--baseline").prepare()
+            return nil
+        }
         guard FileManager.default.fileExists(atPath: path) else {
             throw .cannotStart("--baseline: \(path) cannot be read; --write-baseline creates it")
         }
@@ -44,11 +48,7 @@ struct BaselineFlags: ParsableArguments {
             let path = try environment.value(path, "baseline")
         else { return false }
         let baseline = Baseline(of: report)
-        do {
-            try Data(baseline.text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic)
-        } catch {
-            throw .cannotStart("--baseline: \(path) cannot be written")
-        }
+        try OutputFile(path: path, option: "--baseline").write(baseline.text)
         Standard.error.write("scheduler0-mock: wrote \(path); accepted causes: \(baseline.count)\n")
         return true
     }

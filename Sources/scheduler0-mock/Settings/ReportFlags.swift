@@ -13,11 +13,13 @@ struct ReportFlags: ParsableArguments {
         name: .customLong("report"),
         help: ArgumentHelp(
             "Write the report: junit=FILE, json=FILE, html=FILE, text=FILE (- for standard output) or github. Repeatable.",
-            valueName: "format=file"))
+            valueName: "format=file"), completion: .file())
     var texts: [String] = []
 
     /// Where reports go. In the environment several are separated by commas.
-    func destinations(_ environment: Environment) throws(CommandFailure) -> [ReportDestination] {
+    func destinations(_ environment: Environment, createsFolders: Bool = true) throws(CommandFailure)
+        -> [ReportDestination]
+    {
         let variable: String? = try environment.value(nil, "report")
         let texts = texts.isEmpty ? (variable ?? "").split(separator: ",").map(String.init) : texts
         var destinations: [ReportDestination] = []
@@ -28,37 +30,22 @@ struct ReportFlags: ParsableArguments {
                 throw .cannotStart("--report: \(error)")
             }
         }
-        for path in destinations.compactMap(\.path) { try Self.checkFolder(of: path) }
+        for path in destinations.compactMap(\.path) {
+            try OutputFile(path: path, option: "--report").prepare(createsFolder: createsFolders)
+        }
         return destinations
     }
 
-    /// Found out before the run rather than after it.
-    private static func checkFolder(of path: String) throws(CommandFailure) {
-        let folder = URL(fileURLWithPath: path).deletingLastPathComponent().path
-        // Only a folder has a `.` in it.
-        guard FileManager.default.fileExists(atPath: "\(folder)/.") else {
-            throw .cannotStart("--report: \(path) cannot be written: there is no directory \(folder)")
-        }
-        let isThere = FileManager.default.fileExists(atPath: path)
-        guard FileManager.default.isWritableFile(atPath: isThere ? path : folder) else {
-            throw .cannotStart("--report: \(path) cannot be written: permission denied")
-        }
-        guard !FileManager.default.fileExists(atPath: "\(path)/.") else {
-            throw .cannotStart("--report: \(path) is a directory")
-        }
-    }
-
-    /// Writes `report` everywhere it was asked for.
+    /// Writes `report` everywhere it was asked for, also after a failure.
     static func write(
         _ report: Report, to destinations: [ReportDestination], _ environment: Environment
     ) throws(CommandFailure) {
+        var failures: [String] = []
         for destination in destinations {
             let text = destination.format.render(report)
             if let path = destination.path {
-                do {
-                    try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: .atomic)
-                } catch {
-                    throw .cannotStart("the report \(path) cannot be written")
+                do { try OutputFile(path: path, option: "--report").write(text) } catch {
+                    failures.append(error.message ?? path)
                 }
             } else if destination.format == .text || destination.format == .json {
                 Standard.output.write(text)
@@ -70,6 +57,7 @@ struct ReportFlags: ParsableArguments {
             else { continue }
             try append(GitHubReport(report).stepSummary, to: path)
         }
+        guard failures.isEmpty else { throw .cannotStart(failures.joined(separator: "; ")) }
     }
 
     /// Other steps of the same job write to the file too.

@@ -4,12 +4,6 @@ import MockCore
 import MockServer
 import WireJSON
 
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
-#else
-    import Foundation
-#endif
-
 /// `calibrate`: finds out which quirks a server has, and writes or checks a profile file.
 struct Calibrate: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -27,10 +21,14 @@ struct Calibrate: ParsableCommand {
     @OptionGroup(title: "Server")
     var server: ContractTargetFlags
 
-    @Option(help: ArgumentHelp("Write the decided quirks to this profile file.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp("Write the decided quirks to this profile file; - is standard output.", valueName: "file"),
+        completion: .file())
     var output: String?
 
-    @Option(help: ArgumentHelp("Exit 1 if the server no longer matches this profile file.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp("Exit 1 if the server no longer matches this profile file.", valueName: "file"),
+        completion: .file())
     var check: String?
 
     @Flag(
@@ -45,14 +43,23 @@ struct Calibrate: ParsableCommand {
     func run() throws {
         let environment = Environment.ofProcess
         let expected = try environment.value(check, "check").map(Self.profile)
+        let path = try environment.value(output, "output")
+        let file = path.flatMap { $0 == "-" ? nil : OutputFile(path: $0, option: "--output") }
+        try file?.prepare()
+        let messages: Standard = path == "-" ? .error : .output
         let calibration = try calibration(environment)
-        Standard.output.write(Self.table(calibration))
+        messages.write(Self.table(calibration))
         for note in calibration.notes { Standard.error.write("scheduler0-mock: calibrate: \(note)\n") }
         guard !Self.decided(calibration).isEmpty else {
             throw CommandFailure.cannotStart("calibrate: no quirk could be decided")
         }
-        if let path = try environment.value(output, "output") { try Self.write(calibration, to: path) }
-        if let expected { try Self.compare(calibration, with: expected) }
+        if let file {
+            try file.write(Self.profileText(calibration))
+            messages.write("wrote \(file.path); undecided quirks are left out and follow --profile server\n")
+        } else if path == "-", !Standard.output.write(Self.profileText(calibration)) {
+            throw CommandFailure.cannotStart("--output: the profile could not be written to standard output")
+        }
+        if let expected { try Self.compare(calibration, with: expected, messages) }
     }
 
     private func calibration(_ environment: Environment) throws -> Calibration {
@@ -110,28 +117,22 @@ struct Calibrate: ParsableCommand {
         return file
     }
 
-    private static func write(_ calibration: Calibration, to path: String) throws {
+    private static func profileText(_ calibration: Calibration) -> String {
         var settings: JSONObject = ["profile": "server"]
         if let level = calibration.apiLevel { settings.append("apiLevel", .string(level)) }
         let quirks = decided(calibration).map { (key: $0.name, value: JSON.bool($0.isPresent)) }
         settings.append("quirks", .object(JSONObject(quirks)))
         let text = JSON.object(settings).prettyPrinted()
-        do {
-            try Data((text.hasSuffix("\n") ? text : text + "\n").utf8)
-                .write(to: URL(fileURLWithPath: path), options: .atomic)
-        } catch {
-            throw CommandFailure.cannotStart("--output: cannot write \(path); its directory must exist and be writable")
-        }
-        Standard.output.write("wrote \(path); undecided quirks are left out and follow --profile server\n")
+        return text.hasSuffix("\n") ? text : text + "\n"
     }
 
-    private static func compare(_ calibration: Calibration, with file: ProfileFile) throws {
+    private static func compare(_ calibration: Calibration, with file: ProfileFile, _ messages: Standard) throws {
         var (changed, unverified, confirmed): ([String], [String], Int) = ([], [], 0)
         if let was = file.apiLevel?.rawValue, let now = calibration.apiLevel, was != now {
             changed.append("apiLevel")
-            Standard.output.write("changed: apiLevel was \(was), is now \(now)\n")
+            messages.write("changed: apiLevel was \(was), is now \(now)\n")
         } else if file.apiLevel != nil, calibration.apiLevel == nil {
-            Standard.output.write("not verified: apiLevel: needs a successful prompt, with --may-harm\n")
+            messages.write("not verified: apiLevel: needs a successful prompt, with --may-harm\n")
         }
         for (name, was) in file.quirks.sorted(by: { $0.key < $1.key }) {
             let result = calibration.result(for: name)
@@ -139,14 +140,14 @@ struct Calibrate: ParsableCommand {
             case (.present, true), (.presentOrNewerAPI, true), (.absent, false): confirmed += 1
             case (.present, false), (.presentOrNewerAPI, false), (.absent, true), (.unrecognized, _):
                 changed.append(name)
-                Standard.output.write("changed: \(name) was \(word(was)); now \(result.reason)\n")
+                messages.write("changed: \(name) was \(word(was)); now \(result.reason)\n")
             case (.notProbed, _), (.inconclusive, _):
                 if result.outcome == .notProbed { unverified.append(name) }
-                Standard.output.write("not verified: \(name): \(result.reason)\n")
+                messages.write("not verified: \(name): \(result.reason)\n")
             }
         }
         for (name, isPresent) in decided(calibration) where file.quirks[name] == nil {
-            Standard.output.write("not in the file: \(name) is \(word(isPresent))\n")
+            messages.write("not in the file: \(name) is \(word(isPresent))\n")
         }
         guard changed.isEmpty else {
             throw CommandFailure.checkFailed("calibrate: the server has changed: \(changed.joined(separator: ", "))")
@@ -156,6 +157,6 @@ struct Calibrate: ParsableCommand {
                 "calibrate: only \(confirmed) of \(file.quirks.count) quirks could be verified; "
                     + "use the credentials and options that wrote the file")
         }
-        Standard.output.write("no change: \(confirmed) of \(file.quirks.count) quirks verified\n")
+        messages.write("no change: \(confirmed) of \(file.quirks.count) quirks verified\n")
     }
 }

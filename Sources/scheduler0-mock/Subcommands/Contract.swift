@@ -26,7 +26,9 @@ struct Contract: ParsableCommand {
 
     @Option(
         parsing: .upToNextOption,
-        help: ArgumentHelp("Check recorded traffic (one or more HAR 1.2 files) instead of a server.", valueName: "file")
+        help: ArgumentHelp(
+            "Check recorded traffic (one or more HAR 1.2 files) instead of a server.", valueName: "file"),
+        completion: .file()
     )
     var har: [String] = []
 
@@ -58,8 +60,8 @@ struct Contract: ParsableCommand {
 
     @Flag(
         help: """
-            Also run destructive checks: rotate secrets, restore backups, remove cluster nodes and exhaust quotas. \
-            By default they run only if the API under test is proven to be this mock.
+            Also run destructive checks: rotate secrets, restore backups, remove cluster nodes, exhaust quotas \
+            and send requests that can crash a handler. By default they run only if the API under test is proven to be this mock.
             """)
     var mayHarm = false
 

@@ -30,7 +30,9 @@ struct Exec: ParsableCommand {
 
     @OptionGroup var reports: ReportFlags
 
-    @Option(help: ArgumentHelp("If the run fails, write a recording of each world here.", valueName: "directory"))
+    @Option(
+        help: ArgumentHelp("If the run fails, write a recording of each world here.", valueName: "directory"),
+        completion: .directory)
     var save: String?
 
     @OptionGroup(title: "Log")
@@ -77,8 +79,16 @@ struct Exec: ParsableCommand {
             RunSummary(report).text(
                 prefix: "scheduler0-mock exec: ", requests: server.statistics.requestsServed,
                 showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
-        try ReportFlags.write(report, to: destinations, environment)
-        if report.hasFailed, let archive = options.instruments.archive { try folder?.save(archive) }
+        let written = Result { try ReportFlags.write(report, to: destinations, environment) }
+        let saved = Result {
+            if report.hasFailed, let archive = options.instruments.archive { try folder?.save(archive) }
+        }
+        var isFileMissing = false
+        for case .failure(let error) in [written, saved] {
+            isFileMissing = true
+            Standard.error.write("scheduler0-mock exec: \((error as? CommandFailure)?.message ?? "\(error)")\n")
+        }
+        if isFileMissing, exitCode == 0 { throw CommandFailure.exit(2) }
         if report.hasFailed { throw CommandFailure.exit(exitCode == 0 ? 1 : exitCode) }
     }
 

@@ -4,6 +4,7 @@ import ContractReport
 import Logging
 import MockCore
 import MockServer
+import OpenAPIContract
 import Sockets
 
 /// `proxy`: passes traffic on to a server and checks it, until SIGTERM or SIGINT.
@@ -97,6 +98,9 @@ struct Proxy: ParsableCommand {
         let target: ProxyTarget
         do { target = try ProxyTarget(parsing: text) } catch { throw .cannotStart("--target: \(error)") }
         let (contract, source) = try document.document(environment)
+        for part in contract.findings {
+            Standard.error.write("scheduler0-mock: proxy: not checked: \(PlainText.oneLine(part.description))\n")
+        }
         let clock = WallClock()
         var options = ProxyOptions(
             target: target, document: contract, documentSource: source,

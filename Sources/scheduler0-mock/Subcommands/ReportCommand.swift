@@ -12,10 +12,11 @@ struct ReportCommand: ParsableCommand {
         discussion: """
             Reads what exec --report json=FILE, pytest --scheduler0-mock-report json=FILE and GET /__admin/report \
             write. A file may hold an array of reports. A failure in any report fails the run; coverage is combined.
+            Without --min-coverage, the highest minimum of the reports applies to the combined coverage.
             Exit codes: 0 passed, 1 failed, 2 invalid options or files.
             """)
 
-    @Argument(help: ArgumentHelp("The reports to merge.", valueName: "file"))
+    @Argument(help: ArgumentHelp("The reports to merge.", valueName: "file"), completion: .file())
     var files: [String]
 
     @OptionGroup(title: "Verdict")
@@ -28,10 +29,12 @@ struct ReportCommand: ParsableCommand {
 
     func run() throws {
         let environment = Environment.ofProcess
-        let destinations = try reports.destinations(environment)
+        let isDryRun = try environment.isSet(dryRun, "dry-run")
+        let destinations = try reports.destinations(environment, createsFolders: !isDryRun)
         var report = try LiveReport.emptyReport()
         report.severities = [:]
         try verdict.apply(to: &report, environment)
+        let givenMinimum = report.minimumCoverage
         for path in files {
             do {
                 let json = try InputFile(path: path, kind: .report).json()
@@ -42,7 +45,8 @@ struct ReportCommand: ParsableCommand {
                 throw CommandFailure.cannotStart("report: \(error)")
             }
         }
-        if try environment.isSet(dryRun, "dry-run") { return }
+        if isDryRun { return }
+        report.minimumCoverage = givenMinimum ?? report.minimumCoverage
         Standard.error.write(
             RunSummary(report).text(
                 prefix: "scheduler0-mock: ", showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))

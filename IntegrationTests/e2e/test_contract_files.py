@@ -1,0 +1,128 @@
+"""What `contract --har` reads, and the files that commands write."""
+
+import json
+from xml.etree import ElementTree as ET
+
+import pytest
+import yaml
+from cluster_stand_in import KEY, envelope, gateway, mock
+
+API = "http://127.0.0.1:7070/api/v1"
+PROJECT = {"id": 1, "name": "Tea", "description": "d", "accountId": 123, "dateCreated": "2026-01-01T00:00:00Z"}
+
+
+def entry(path="/projects/1", data=PROJECT, **response):
+    content = {"mimeType": "application/json", "text": json.dumps({"success": True, "data": data})}
+    request = {"method": "GET", "url": API + path, "headers": [{"name": "X-Account-ID", "value": "123"}]}
+    return {"request": request, "response": {"status": 200, "content": content, **response}}
+
+
+@pytest.fixture
+def check(cli, tmp_path):
+    def run(entries, *options):
+        (tmp_path / "a.har").write_text(json.dumps({"log": {"entries": entries}}))
+        return cli("contract", "--har", "a.har", *options)
+
+    return run
+
+
+def write_split_document(folder, version, identifier):
+    """Refers to a path item, a response and schemas in other folders, with a cycle and a way back."""
+    body = {"properties": {"data": {"$ref": "../shared%20types/project.json#/Project"}}, "example": {"$ref": "no.json"}}
+    files = {
+        "api/openapi.yaml": {
+            "openapi": version, "info": {"title": "Split", "version": "1"}, "servers": [{"url": "/api/v1"}],
+            "paths": {"/projects/1": {"$ref": "./paths/project.yaml"}}, "components": {"schemas": {"ID": identifier}},
+        },
+        "api/paths/project.yaml": {"get": {"responses": {"200": {"$ref": "../../common/responses.yaml#/OK"}}}},
+        "common/responses.yaml": {"OK": {"description": "", "content": {"application/json": {"schema": body}}}},
+        "shared types/project.json": {
+            "Project": {"properties": {"id": {"$ref": "#/ID"}, "parent": {"$ref": "#/Project"}}},
+            "ID": {"$ref": "../api/openapi.yaml#/components/schemas/ID"},
+        },
+    }
+    for name, value in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(json.dumps(value) if name.endswith("json") else yaml.safe_dump(value))
+    return "--openapi", "api/openapi.yaml"
+
+
+@pytest.mark.parametrize("version", ["3.0.3", "3.1.0"])
+def test_references_to_other_files_are_followed(check, tmp_path, version):
+    options = write_split_document(tmp_path, version, {"type": "integer"})
+    assert "GREEN: the contract is kept" in check([entry()], *options).stdout
+    wrong = check([entry(data={"parent": {"id": "1"}})], *options)
+    assert wrong.returncode == 1 and "/data/parent/id: expected integer" in wrong.stdout
+    (tmp_path / "shared types/project.json").unlink()
+    missing = check([entry()], *options)
+    assert missing.returncode == 2 and "project.json cannot be read" in missing.stderr
+
+
+def test_what_cannot_be_applied_is_named_and_no_url_is_fetched(check, tmp_path):
+    with gateway(lambda _: envelope(200, {})) as server:
+        options = write_split_document(tmp_path, "3.1.0", {"$ref": f"{server.url}/id.json", "minlength": 1})
+        result = check([entry()], *options)
+    assert (result.returncode, server.requests) == (0, [])
+    assert f"refers to {server.url}/id.json" in result.stdout and "minlength is not a known keyword" in result.stdout
+    assert "2 parts of the OpenAPI document not checked" in result.stdout
+    assert "the contract is kept" not in result.stdout
+
+
+def test_junit_cases_have_distinct_names(check):
+    result = check([entry(data={**PROJECT, "id": "1", "name": 5, "dateCreated": "yesterday"})], "--report", "junit=-")
+    names = [case.get("name") for case in ET.fromstring(result.stdout).iter("testcase")]
+    assert len(set(names)) == len(names) == 3
+
+
+@pytest.mark.parametrize("response", [
+    {"status": 304},
+    {"headers": [], "content": {"mimeType": "x-unknown", "size": -1}, "_failureText": "net::ERR_ABORTED"},
+    {"status": 0, "_error": "net::ERR_ABORTED"},
+])
+def test_what_the_server_did_not_send_is_not_checked(check, response):
+    result = check([entry(), entry("/executions?limit=-1", **response)], "--profile", "server")
+    assert result.returncode == 0 and "not checked" in result.stdout and "deviation" not in result.stdout
+
+
+@pytest.mark.parametrize("mark", [{}, {"_error": "net::ERR_EMPTY_RESPONSE"}])
+def test_a_closed_connection_is_judged_as_by_the_proxy(check, mark):
+    known = check([entry("/executions?limit=-1", status=0, **mark)], "--profile", "server")
+    assert known.returncode == 0 and "1 known deviation" in known.stdout
+    assert check([entry(), entry(status=0, **mark)], "--profile", "server").returncode == (1 if mark else 0)
+
+
+def test_the_folder_of_a_report_is_created(check, cli, tmp_path):
+    assert check([entry()], "--report", "junit=new/er/a.xml").returncode == 0
+    assert "<testsuites" in (tmp_path / "new/er/a.xml").read_text()
+    (tmp_path / "none.json").write_text("[]")
+    assert cli("report", "none.json", "--dry-run", "--report", "json=dry/a.json").returncode == 0
+    assert not (tmp_path / "dry").exists()
+
+
+@pytest.mark.parametrize(("code", "expected"), [(9, 9), (0, 2)])
+def test_a_lost_report_hides_neither_the_exit_code_nor_other_files(cli, program, tmp_path, code, expected):
+    script = f'rmdir out; "{program}" advance 1h --url "$SCHEDULER0_BASE_URL"; exit {code}'
+    files = ["--report", "json=out/r.json", "--report", "text=r.txt", "--save", "saved"]
+    result = cli("exec", *files, "--", "sh", "-c", script)
+    assert result.returncode == expected and "out/r.json cannot be written" in result.stderr
+    assert (tmp_path / "r.txt").exists()
+    assert bool(list(tmp_path.glob("saved/*"))) == (code != 0)
+
+
+def test_the_minimum_coverage_of_shards_applies_to_the_merged_report(cli):
+    assert cli("exec", "--min-coverage", 50, "--report", "json=shard.json", "--", "true").returncode == 1
+    merged = cli("report", "shard.json")
+    assert merged.returncode == 1 and "is below 50" in merged.stderr
+    assert cli("report", "shard.json", "--min-coverage", 0).returncode == 0
+
+
+def test_calibrate_writes_where_it_is_told(cli, tmp_path):
+    (tmp_path / "link.json").symlink_to("new/p.json")
+    with mock() as url:
+        with gateway(lambda request: request.send(url)) as front:
+            refused = cli("calibrate", "--base-url", front.url, *KEY, "--output", "/dev/null/p.json")
+        assert (refused.returncode, front.requests) == (2, [])
+        assert cli("calibrate", "--base-url", url, *KEY, "--output", "link.json").returncode == 0
+        printed = cli("calibrate", "--base-url", url, *KEY, "--output", "-")
+    assert (tmp_path / "link.json").is_symlink() and not (tmp_path / "-").exists()
+    assert json.loads(printed.stdout) == json.loads((tmp_path / "new/p.json").read_text())

@@ -1,0 +1,40 @@
+import OpenAPIContract
+
+/// How a check fails because of a known deviation.
+package enum Symptom: Sendable, Hashable {
+    /// One status was expected and another came; nil is any other.
+    case status(Int, found: Int?)
+    /// The request succeeded instead of getting this status.
+    case accepted(insteadOf: Int)
+    /// The response has this status, whichever was expected.
+    case wrongStatus(Int)
+    /// An error's message does not name its reason.
+    case message
+    /// The response has this row instead of the requested one.
+    case row(Int64)
+    /// The named value is wrong; nil is any wrong value.
+    case value(String, found: String? = nil)
+    /// The response body is not JSON.
+    case malformedBody
+
+    func shows(in finding: Finding) -> Bool {
+        let subject = finding.expectation?.subject, status = finding.exchange?.status
+        let violation = finding.violations.first
+        switch self {
+        case .status(let expected, let found): return subject == .status(expected) && (found == nil || found == status)
+        case .accepted(let expected): return subject == .status(expected) && (200..<300).contains(status ?? 0)
+        case .wrongStatus(let found): return status == found && (violation?.location == .status || isStatus(subject))
+        case .message: return subject == .message
+        case .row(let id): return subject == .requestedRow(found: id)
+        case .value(let name, let found):
+            return subject == .value(name) && (found == nil || found == finding.expectation?.found)
+        case .malformedBody:
+            return violation?.location == .responseBody && violation?.keyword == "content"
+                && finding.exchange?.responseBody.bytes.isEmpty == false
+        }
+    }
+
+    private func isStatus(_ subject: Finding.Expectation.Subject?) -> Bool {
+        if case .status? = subject { true } else { subject == .success }
+    }
+}
