@@ -33,7 +33,9 @@ extension FrameBuilder {
     /// Whether a single word is the task: "every 15 minutes *sync*", "every 5 minutes *healthcheck*".
     private func isTask(_ word: Int, isSetOff: Bool) -> Bool {
         if reader.isWord(word, Verbs.all), !isSetOff || reader.isWord(word + 1, "me us") { return true }
-        return !excludes(word) && !reader.hasTask(before: word, besides: items)
+        guard !excludes(word), !reader.hasTask(before: word, besides: items) else { return false }
+        // An unknown word may mean "only" as well as "except".
+        return TaskNouns.base(of: reader.word(word)).map { !Self.excluding.contains($0) } ?? false
     }
 
     /// "every hour, *active* on weekdays", "every hour *automatically* on weekdays"
