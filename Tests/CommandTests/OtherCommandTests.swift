@@ -5,7 +5,7 @@ import Testing
 
 @Suite("healthcheck, wait, openapi, routes")
 struct OtherCommandTests {
-    private let nobody = "http://127.0.0.1:1"
+    private let nobody = closedURL
 
     @Test func healthcheckTellsWhatIsWrong() async throws {
         let result = try await Program.run("healthcheck", "--url", nobody)
