@@ -21,9 +21,10 @@ def call(url: str, method: str, body: Any = None, token: Optional[str] = None, t
 
 
 def start(
-    url: str, method: str, body: Any = None, token: Optional[str] = None, taken: "tuple[int, ...]" = ()
+    url: str, method: str, body: Any = None, token: Optional[str] = None, taken: "tuple[int, ...]" = (),
+    on_headers: Optional[Callable[["set[str]"], None]] = None,
 ) -> Callable[[], Any]:
-    """Sends a call. The returned function waits for its result."""
+    """Sends a call. The returned function waits for its result, and gives `on_headers` the names of its headers."""
     address = urlsplit(url)
     headers = {"Content-Type": "application/json"}
     if token:
@@ -39,7 +40,9 @@ def start(
             raise ServerError(f"no response from {address.scheme}://{address.netloc}: {reason}") from error
 
     def result() -> Any:
-        status, text = connected(receive)
+        status, names, text = connected(receive)
+        if on_headers:
+            on_headers(names)
         try:
             value = json.loads(text) if text else None
         except ValueError:
@@ -91,9 +94,12 @@ def as_json(value: Any) -> Any:
 
 
 def rfc3339(instant: Instant) -> str:
-    """A date without a zone is in UTC, as the world's clock is. Strings are for the server to read."""
+    """A date without a zone is in UTC, as the world's clock is. Other strings than ISO dates are for the server to read."""
     if isinstance(instant, str):
-        return instant
+        try:
+            return rfc3339(datetime.fromisoformat(instant.upper().replace("Z", "+00:00")))
+        except (ValueError, OverflowError):
+            return instant
     if not isinstance(instant, datetime):
         return f"{instant}T00:00:00Z"
     if instant.tzinfo is None:

@@ -11,8 +11,8 @@ import pytest
 from . import hooks
 from .files import real_files
 from .options import (  # noqa: F401 (all have been importable from pytest_plugin)
-    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, choose, detect_exec, fail, is_strict,
-    marked, option, read_run_settings,
+    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, choose, detect_exec,
+    environment_lines, fail, is_strict, marked, option, read_run_settings,
 )
 from .pytest_internals import add_last_finalizer
 
@@ -36,8 +36,21 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     add_options(parser)
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_load_initial_conftests(early_config: pytest.Config) -> None:
+    """Runs before pytest-django reads its settings."""
+    detect_exec(early_config)
+    if lines := environment_lines(early_config):
+        from .environment import Environment
+
+        early_config.pluginmanager.register(Environment(early_config, lines))
+
+
 def pytest_configure(config: pytest.Config) -> None:
-    detect_exec(config)
+    if EXEC not in config.stash:  # A conftest.py has loaded this plugin.
+        pytest_load_initial_conftests(config)
+    if environment_lines(config):
+        config.addinivalue_line("usefixtures", "scheduler0_mock")  # Any test may reach the application.
     read_run_settings(config)
     check_switches(config)
     config.addinivalue_line(
@@ -52,24 +65,15 @@ def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]"
     with real_files():
         from . import lifecycle, runtest_hooks  # noqa: F401 (imported before a test can fake the file system)
         from .errors import MockError
-        from .server import Server
+        from .run_servers import start_for_run
 
-    config = request.config
-    url = config.stash[EXEC].get("url") or option(config, "url")
-    level = config.stash[EXEC].get("apiLevel")
-    more = {"api_level": level} if level else {}
-    # Tests run one at a time, and waking a second thread costs more than a request.
-    server = Server(url=url, token=option(config, "token"), binary=option(config, "binary"), threads=1, **more)
     try:
-        server.start()
-        if not url:
-            lifecycle.audit_server(config, server)
+        server = start_for_run(request.config)
     except MockError as error:
-        server.stop()
         fail(error)
     yield server
-    lifecycle.collect_server_report(config, server)
-    server.stop()
+    if not environment_lines(request.config):  # Then it serves until pytest exits.
+        server.stop()
 
 
 @pytest.fixture

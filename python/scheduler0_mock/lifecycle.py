@@ -4,43 +4,24 @@ import json
 import os
 import re
 import zlib
-from typing import Any, Dict, List, Optional, Set
+from contextlib import suppress
+from functools import partial
+from typing import Any, Dict, Optional, Set
 
 import pytest
 
-from . import run_report
+from . import control, run_report
 from .control import members, query, rfc3339
 from .errors import MockError, Refused
 from .files import read_bytes
-from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, is_on, is_switched_on, marked, option
-from .overlap import Overlap
+from .forwarding import close_receiver
+from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, marked
+from .run_servers import servers_of
 from .server import Server
+from .strict import Gate, fail_on
 from .world import World, sdk_level
 
 _USED_NAMES = pytest.StashKey[Set[str]]()
-#: The run's own server, which keeps one report over all its worlds. On any other, each test's world has a report.
-_AUDITED = pytest.StashKey[Server]()
-_OVERLAP = pytest.StashKey[Overlap]()
-
-
-def audit_server(config: pytest.Config, server: Server) -> None:
-    server.world().call("PUT", "report")
-    config.stash[_AUDITED] = server
-    config.stash.setdefault(_OVERLAP, Overlap())
-
-
-def collect_server_report(config: pytest.Config, server: Server) -> None:
-    if config.stash.get(_AUDITED, None) is server:
-        config.stash[_OVERLAP].finish()
-        try:
-            run_report.add_part(config, server.world().call("GET", "report"))
-        except MockError:
-            _note_lost_report(config)
-
-
-def _note_lost_report(config: pytest.Config) -> None:
-    note = "a server or world ended early; its requests are missing from this report"
-    run_report.add_part(config, {"kind": "tests", "findings": [], "notes": [note]})
 
 
 def _blame_profile_file(config: pytest.Config, world: World) -> None:
@@ -62,16 +43,19 @@ class WorldsOfTest:
         self._item = item
         self._server = server
         self._options: Dict[str, Dict[str, Any]] = {}
-        #: For each world that has any, the kinds of findings that fail the test.
-        self._strict: Dict[str, Dict[str, str]] = {}
+        #: For each world in which findings fail the test.
+        self._strict: Dict[str, Gate] = {}
+        #: The reports of worlds whose server the test has ended.
+        self._saved: Dict[str, Any] = {}
         #: The findings that have already failed the test.
         self._reported: Set[str] = set()
-        self._is_audited = item.config.stash.get(_AUDITED, None) is server
-        self._overlap = item.config.stash[_OVERLAP] if self._is_audited else None
-        if self._overlap and not self._overlap.is_usable:
-            self._overlap = None
+        self._servers = servers_of(item.config)
+        self._servers.before_end = self._save_reports
+        # The run's own server keeps one report over all its worlds. On any other, each test's world has a report.
+        is_audited = server is self._servers.own and server._is_ours
+        self._overlap = self._servers.overlap if is_audited and self._servers.overlap.is_usable else None
         self._last_set_up: Optional[Dict[str, Any]] = None
-        self._collects_reports = not self._is_audited and run_report.is_wanted(item.config)
+        self._collects_reports = not is_audited and run_report.is_wanted(item.config)
 
     def get(self, name: str) -> World:
         """The world that the test calls `name`, set up at its first use."""
@@ -82,18 +66,17 @@ class WorldsOfTest:
             try:
                 if not self._server.is_running:
                     self._server.start()  # Another test has brought it down.
-                    if self._is_audited:
-                        _note_lost_report(item.config)
-                        audit_server(item.config, self._server)
-                if forbidden := self._forbidden(options):
-                    self._strict[name] = forbidden
+                self._servers.started(self._server)
+                gate = Gate(item.config, options)
+                if gate.forbidden:
+                    self._strict[name] = gate
                 unique = self._unused_name(item, name)
                 item.config.stash[_USED_NAMES].add(unique)
-                world = self._server.world(unique)
+                world = self._server._world(unique)
                 try:
-                    world.begin(lambda world: self._set_up(world, options, bool(forbidden)))
+                    world.begin(lambda world: self._set_up(world, options, gate))
                 except BaseException:
-                    self._end(world, keep=False)
+                    self._end(name, world, keep=False)
                     raise
             except (MockError, OSError, ValueError) as error:
                 fail(error)
@@ -114,7 +97,7 @@ class WorldsOfTest:
             attempt += 1
         return name
 
-    def _set_up(self, world: World, options: Dict[str, Any], is_strict: bool) -> None:
+    def _set_up(self, world: World, options: Dict[str, Any], gate: Gate) -> None:
         """One control call, and one more for a seed and for each fault."""
         config = self._item.config
         own = members({name: options[name] for name in SETTINGS if name in options})
@@ -123,9 +106,10 @@ class WorldsOfTest:
         counted = options.get("audit", True)
         set_up = self._last_set_up = {
             "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
-            "report": counted and (self._collects_reports or is_strict),
+            "report": counted and (self._collects_reports or bool(gate.forbidden)),
             "defaults": {"apiLevel": self._server._api_level or sdk_level()},
             "settings": [*config.stash[RUN_SETTINGS], own],
+            **({"acceptDifferences": gate.accepted} if gate.accepted else {}),
         }
         try:
             begun = (self._overlap and self._overlap.take(world, set_up)) or world.call("PUT", "test", set_up)
@@ -157,44 +141,36 @@ class WorldsOfTest:
         mode, now = options.get("clock", "frozen"), options.get("now", None if is_set else START)
         return {"mode": mode} if mode == "real" or now is None else {"mode": mode, "now": rfc3339(now)}
 
-    def _forbidden(self, options: Dict[str, Any]) -> Dict[str, str]:
-        """The kinds of findings that fail the test, each with the option that says so."""
-        config, kinds = self._item.config, {}
-        if is_switched_on("strict", options, config):
-            kinds = dict.fromkeys(["difference", "request", "response"], "strict")
-        if is_on(option(config, "fail_on_ignored")):
-            kinds["ignored"] = "fail-on-ignored"
-        return kinds if options.get("audit", True) else {}
+    def _has_report(self, name: str) -> bool:
+        return name in self._strict or (self._collects_reports and self._options[name].get("audit", True))
+
+    def _save_reports(self, server: Server) -> None:
+        for name, world in self.worlds.items() if server is self._server else ():
+            if self._has_report(name) and name not in self._saved:
+                with suppress(MockError):  # Noted when the test ends.
+                    self._saved[name] = world.call("GET", "test")
 
     def check(self) -> None:
         """Fails the test if it has met something that its options forbid."""
         self.has_passed = True
         strict = [name for name in self.worlds if name in self._strict]
         try:
-            reports = {name: self.worlds[name].call("GET", "test") for name in strict}
+            reports = {name: self._saved.get(name) or self.worlds[name].call("GET", "test") for name in strict}
         except MockError as error:
             fail(error)
         self._fail_on_new_findings(reports)
 
     def _fail_on_new_findings(self, reports: Dict[str, Any]) -> None:
-        if not self.has_passed:
-            return
-        by_option: Dict[str, List[str]] = {}
-        for name, report in reports.items():
-            forbidden = self._strict.get(name, {})
-            for finding in report["findings"]:
-                if finding["kind"] in forbidden and finding["cause"] not in self._reported:
-                    self._reported.add(finding["cause"])
-                    words = finding["cause" if finding["kind"] == "difference" else "sentence"]
-                    by_option.setdefault(forbidden[finding["kind"]], []).append(words)
-        lines = [
-            f"{', '.join(met)}: the test passed, but --scheduler0-mock-{name} is on" for name, met in by_option.items()
-        ]
-        if lines:
-            raise pytest.fail.Exception("\n".join(lines), pytrace=False)
+        gates = [(gate, reports[name]) for name, gate in self._strict.items() if name in reports]
+        met = [each for gate, report in gates for each in gate.violations(report)]
+        new = [(option, finding) for option, finding in met if finding["cause"] not in self._reported]
+        self._reported.update(finding["cause"] for _, finding in new)
+        if self.has_passed:
+            fail_on(new)
 
     def finish(self) -> None:
         item = self._item
+        self._servers.before_end = lambda server: None
         # A failed test's worlds can be inspected on a server that outlives the run.
         keep = self.failed and not self._server._is_ours and not item.config.stash[EXEC]
         try:
@@ -203,7 +179,7 @@ class WorldsOfTest:
         finally:
             self._prepare_next()
             reports = {
-                name: self._end(world, keep and self._options[name].get("audit", True))
+                name: self._end(name, world, keep and self._options[name].get("audit", True))
                 for name, world in self.worlds.items()
             }
         # Fixtures make requests in their teardown too.
@@ -217,19 +193,26 @@ class WorldsOfTest:
             and "scheduler0_mock" in getattr(following, "fixturenames", ()) and self._server.url
             and following.get_closest_marker("scheduler0_mock") is self._item.get_closest_marker("scheduler0_mock")
         ):
-            world = self._server.world(self._unused_name(following, ""))
+            world = self._server._world(self._unused_name(following, ""))
             self._overlap.prepare(world, {**set_up, "name": following.nodeid})
 
-    def _end(self, world: World, keep: bool) -> Any:
+    def _note_quota(self, name: str, headers: Set[str]) -> None:
+        if "x-mock-quota" in headers and self._options[name].get("audit", True):
+            run_report.note_quota(self._item.config, self._item.nodeid)
+
+    def _end(self, name: str, world: World, keep: bool) -> Any:
         """Returns the world's report, if it has one."""
+        close_receiver(world.url)
+        url = f"{world.url}/__admin/test" + ("?keep=true" if keep else "")
+        start = partial(control.start, url, "DELETE", token=world._token, on_headers=partial(self._note_quota, name))
         try:
             if self._overlap and not self._strict:
-                self._overlap.delete(world)
+                self._overlap.delete(start)
                 return None
-            report = world.call("DELETE", "test?keep=true" if keep else "test")
+            report = self._saved.get(name) or start()()
         except MockError:
-            if self._collects_reports:
-                _note_lost_report(self._item.config)
+            if name in self.worlds and self._has_report(name):
+                run_report.note_loss(self._item.config)
             return None
         if report and self._collects_reports:
             run_report.add_part(self._item.config, report)

@@ -8,12 +8,15 @@ from typing import Any, Dict, List, NoReturn, Optional, Tuple
 
 import pytest
 
+from .printing import printable
+from .pytest_internals import ini_text
+
 #: The instant at which a test's world begins.
 START = "2026-01-01T00:00:00Z"
 
 #: The marker's keywords; the second list has those of `World.settings`.
-MARKER = ["now", "clock", "seed", "faults", "strict", "sync_time", "variant", "accept"]
-SETTINGS = ["api_level", "profile", "quirks", "deliveries"]
+MARKER = ["now", "clock", "seed", "faults", "strict", "sync_time", "variant", "accept", "accept_difference"]
+SETTINGS = ["api_level", "profile", "quirks", "deliveries", "execution_quota"]
 CLOCKS = ["frozen", "ticking", "real"]
 
 OPTIONS = {
@@ -22,7 +25,9 @@ OPTIONS = {
     "binary": "the server executable to use instead of the bundled one",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
+    "accept_difference": "do not fail on this difference from the real server; repeatable",
     "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
+    "execution_quota": "the runs that an account may make in a month: a number, or unlimited",
     "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
     "sync_time": "make datetime.now() and time.time() return the time of the test's world; needs time-machine",
     "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
@@ -33,8 +38,11 @@ _KINDS: Dict[str, Dict[str, Any]] = {
     "strict": {"action": "store_true", "default": None},
     "fail_on_ignored": {"action": "store_true", "default": None},
     "sync_time": {"action": "store_true", "default": None},
+    "accept_difference": {"action": "append", "metavar": "NAME"},
     "report": {"action": "append", "metavar": "FORMAT=FILE"},
 }
+
+ENVIRONMENT = "scheduler0_mock_environment"
 
 #: What `scheduler0-mock exec` says of its server: `url`, `command`, its `settings`, and whether it set the `clock`.
 EXEC = pytest.StashKey[Dict[str, Any]]()
@@ -48,19 +56,22 @@ def add_options(parser: pytest.Parser) -> None:
         kind = _KINDS.get(name, {"metavar": name.upper()})
         group.addoption(f"--scheduler0-mock-{name.replace('_', '-')}", help=words, **kind)
         parser.addini(f"scheduler0_mock_{name}", words)
+    parser.addini(
+        ENVIRONMENT, "set the connection's variables before conftest.py is imported: true, or lines of NAME=$VARIABLE"
+    )
 
 
 def detect_exec(config: pytest.Config) -> None:
     """Reads the environment before any test can change it."""
     found = config.stash[EXEC] = json.loads(os.environ.get("SCHEDULER0_EXEC") or "{}")
-    given = config.getoption("scheduler0_mock_url")
+    given = command_line(config, "scheduler0_mock_url")
     if found and given and given.rstrip("/") != found["url"]:
         raise pytest.UsageError(
             f"--scheduler0-mock-url={given} would bypass the server that scheduler0-mock exec checks; use one of them")
 
 
 def read_run_settings(config: pytest.Config) -> None:
-    """Profile files, then `profile`. What was given to `exec` ranks below pytest's command line and above the rest."""
+    """Profile files, then options. What was given to `exec` ranks below pytest's command line and above the rest."""
     from_command_line: List[Dict[str, Any]] = []
     others: List[Dict[str, Any]] = []
     path, profile = option(config, "profile_file"), option(config, "profile")
@@ -72,6 +83,9 @@ def read_run_settings(config: pytest.Config) -> None:
         (from_command_line if is_given else others).append(_profile_file(os.path.join(folder, path)))
     if profile:
         (from_command_line if config.getoption("scheduler0_mock_profile") else others).append({"profile": profile})
+    if quota := option(config, "execution_quota"):
+        layers = from_command_line if config.getoption("scheduler0_mock_execution_quota") else others
+        layers.append({"executionQuota": int(quota) if quota.isdecimal() else quota})
     config.stash[RUN_SETTINGS] = list(filter(None, [*others, config.stash[EXEC].get("settings"), *from_command_line]))
 
 
@@ -107,7 +121,36 @@ def _profile_file(path: str) -> Dict[str, Any]:
 def option(config: pytest.Config, name: str) -> Optional[str]:
     """From the command line, else the ini file, else the environment."""
     key = f"scheduler0_mock_{name}"
-    return config.getoption(key) or config.getini(key) or os.environ.get(key.upper()) or None
+    return command_line(config, key) or ini_text(config, key) or os.environ.get(key.upper()) or None
+
+
+def command_line(config: pytest.Config, key: str) -> Any:
+    """Also before conftest.py is imported, when pytest has read the command line only provisionally."""
+    return getattr(config.option, key, None) or getattr(getattr(config, "known_args_namespace", None), key, None)
+
+
+def as_list(value: Any) -> List[str]:
+    """A repeated option, a marker's list, or names separated by commas or lines."""
+    values = value if isinstance(value, (list, tuple, set)) else [value or ""]
+    return [name.strip() for each in values for name in re.split("[,\n]", str(each)) if name.strip()]
+
+
+def accepted_differences(config: pytest.Config, options: Dict[str, Any]) -> List[str]:
+    """Those of `exec`, of the run, and in the options of a test."""
+    of_exec = config.stash[EXEC].get("acceptDifferences")
+    sources = [of_exec, option(config, "accept_difference"), options.get("accept_difference")]
+    return sorted({name for each in sources for name in as_list(each)})
+
+
+def environment_lines(config: pytest.Config) -> List[str]:
+    """Empty if the option is off."""
+    lines = [line.strip() for line in ini_text(config, ENVIRONMENT).splitlines() if line.strip()]
+    return [line for line in lines if line.lower() not in _OFF]
+
+
+def has_gate(config: pytest.Config) -> bool:
+    """Whether findings fail the tests of this run."""
+    return is_on(option(config, "strict")) or is_on(option(config, "fail_on_ignored"))
 
 
 def is_on(value: object) -> bool:
@@ -151,13 +194,15 @@ def is_switched_on(name: str, options: Dict[str, Any], config: pytest.Config) ->
 
 
 def marked(item: pytest.Item) -> Dict[str, Any]:
-    """What the markers of a test say; the nearest wins."""
+    """What the markers of a test say; the nearest wins, and accepted differences add up."""
     values: Dict[str, Any] = {}
     for marker in item.iter_markers("scheduler0_mock"):
         if marker.args:
             fail(f"the marker scheduler0_mock takes only keyword arguments, such as now={START!r}")
         for name, value in marker.kwargs.items():
             choose(name, MARKER + SETTINGS, f"the marker scheduler0_mock has no option {name}")
+            if name == "accept_difference":
+                values[name] = values.get(name, []) + as_list(value)
             values.setdefault(name, value)
     choose(values.get("clock", "frozen"), CLOCKS, f"clock={values.get('clock')!r}")
     return values
@@ -172,4 +217,4 @@ def choose(word: str, known: List[str], wrong: str) -> None:
 
 def fail(words: object) -> NoReturn:
     """One clear sentence: where in this package it was noticed helps nobody."""
-    raise pytest.fail.Exception(f"scheduler0-mock: {words}", pytrace=False) from None
+    raise pytest.fail.Exception(printable(f"scheduler0-mock: {words}"), pytrace=False) from None

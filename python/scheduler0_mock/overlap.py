@@ -39,10 +39,11 @@ class Overlap:
         self._discard()
         return None
 
-    def delete(self, world: World) -> None:
+    def delete(self, start: Callable[[], Callable[[], Any]]) -> None:
+        """`start` sends the request, and returns the function that waits for its response."""
         self._await_deletions()
         with suppress(MockError):
-            self._deletions.append(_start(world, "DELETE"))
+            self._deletions.append(start())
 
     def finish(self) -> None:
         self._discard()

@@ -7,6 +7,15 @@ from typing import Any, Optional
 import pytest
 
 
+def ini_text(config: pytest.Config, key: str) -> str:
+    """A list gives a line for each element. In `[tool.pytest]`, pytest 9 would reject a list or `true` for a string."""
+    try:
+        value = config.getini(key)
+    except (TypeError, pytest.UsageError):
+        value = config._inicfg[key].value
+    return "\n".join(map(str, value)) if isinstance(value, list) else str(value)
+
+
 def fixture_definitions(item: pytest.Item) -> dict[str, list[Any]]:
     """The fixtures of a test by name, overridden ones first. Each definition has `scope` and `func`."""
     return getattr(getattr(item, "_fixtureinfo", None), "name2fixturedefs", {})

@@ -14,6 +14,7 @@ import pytest
 
 from .errors import MockError
 from .files import real_files
+from .printing import printable
 from .sweep_options import RUN
 
 
@@ -60,7 +61,7 @@ class _Saver:
                     text += f"\nThe recording is incomplete, because {recording['incomplete']}."
             except (MockError, OSError) as error:
                 text = f"cannot save the recording: {error}"
-            outcome.get_result().sections.append(("scheduler0-mock recording", text))
+            outcome.get_result().sections.append(("scheduler0-mock recording", printable(text)))
         if failed or call.when == "teardown":
             self._worlds, self._last = {}, {}
 

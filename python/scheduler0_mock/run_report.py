@@ -6,21 +6,37 @@ Servers audit the requests. This module only collects their partial reports, fro
 
 import json
 import os
+import re
 from typing import Any, Dict, List, Optional, Tuple
 
 import pytest
 
 from .files import real_files
-from .options import EXEC, is_on, option, unread_variables
+from .options import EXEC, accepted_differences, has_gate, is_on, option, unread_variables
+from .printing import printable
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
 _SUMMARY = pytest.StashKey[str]()
+#: The tests in which the execution quota has stopped jobs.
+_STOPPED = pytest.StashKey[List[str]]()
+_STOPPED_KEY = "scheduler0_mock_stopped"
 _WORKER_KEY = "scheduler0_mock_reports"
+_LOSS = "a server or world ended before its findings were read, so requests are missing from this run's checks"
+_LOST_PART = {"kind": "tests", "findings": [], "notes": [_LOSS]}
 
 
 def add_part(config: pytest.Config, part: Dict[str, Any]) -> None:
     """Adds the report of a server or of one world."""
     config.stash.setdefault(_PARTS, []).append(part)
+
+
+def note_loss(config: pytest.Config) -> None:
+    if _LOST_PART not in config.stash.get(_PARTS, []):
+        add_part(config, _LOST_PART)
+
+
+def note_quota(config: pytest.Config, test: str) -> None:
+    config.stash.setdefault(_STOPPED, []).append(test)
 
 
 def add_finding(
@@ -52,6 +68,10 @@ def _arguments(config: pytest.Config) -> List[str]:
     return arguments
 
 
+def _accepting(config: pytest.Config) -> List[str]:
+    return [f"--accept-difference={name}" for name in accepted_differences(config, {})]
+
+
 def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str]) -> Tuple[int, str]:
     """Returns the exit code and output of `scheduler0-mock report`."""
     with real_files():
@@ -73,17 +93,34 @@ def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str
 
 def pytest_sessionstart(session: pytest.Session) -> None:
     """Rejects a report that cannot be written before the tests run, not after."""
-    arguments = _arguments(session.config)
-    if arguments and not hasattr(session.config, "workerinput"):
-        code, text = _run(session.config, [], [*arguments, "--dry-run"])
+    config = session.config
+    if has_gate(config) or _arguments(config):
+        _observe_all_servers(config)
+    arguments = _arguments(config) + _accepting(config)
+    if arguments and not hasattr(config, "workerinput"):
+        code, text = _run(config, [], [*arguments, "--dry-run"])
         if code:
-            raise pytest.UsageError(text.replace("--report", "--scheduler0-mock-report"))
+            raise pytest.UsageError(re.sub("--(?=report|accept-difference)", "--scheduler0-mock-", text))
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    marked = (item for item in session.items if "scheduler0_mock" in item.keywords)
+    if any(marker.kwargs.get("strict") for item in marked for marker in item.iter_markers("scheduler0_mock")):
+        _observe_all_servers(session.config)
+
+
+def _observe_all_servers(config: pytest.Config) -> None:
+    from .run_servers import servers_of
+
+    servers_of(config).observe_all()
 
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_testnodedown(node: Any) -> None:
     for part in json.loads(getattr(node, "workeroutput", {}).pop(_WORKER_KEY, "[]")):
         add_part(node.config, part)
+    for test in getattr(node, "workeroutput", {}).pop(_STOPPED_KEY, []):
+        note_quota(node.config, test)
 
 
 @pytest.hookimpl(trylast=True)
@@ -92,14 +129,17 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
     parts = config.stash.get(_PARTS, [])
     if hasattr(config, "workeroutput"):
         config.workeroutput[_WORKER_KEY] = json.dumps(parts)
+        config.workeroutput[_STOPPED_KEY] = config.stash.get(_STOPPED, [])
         return
     arguments = _arguments(config)
-    if config.getoption("collectonly") or not (arguments or _is_remarkable(parts)):
+    if _LOST_PART in parts and (has_gate(config) or option(config, "min_coverage")):
+        session.exitstatus = session.exitstatus or pytest.ExitCode.TESTS_FAILED
+    if config.getoption("collectonly") or not is_wanted(config) or not (arguments or _is_remarkable(parts)):
         return
     if session.exitstatus:
         check = {"story": "pytest", "name": f"exited with code {int(session.exitstatus)}", "outcome": "failed"}
         parts = [*parts, {"kind": "tests", "findings": [], "checks": [check]}]
-    code, config.stash[_SUMMARY] = _run(config, parts, arguments)
+    code, config.stash[_SUMMARY] = _run(config, parts, arguments + _accepting(config))
     # A summary that nobody asked for must not fail the run just because it could not be made.
     if not session.exitstatus and (code == 1 or (code and arguments)):
         session.exitstatus = pytest.ExitCode.TESTS_FAILED
@@ -109,14 +149,24 @@ def _is_remarkable(parts: List[Dict[str, Any]]) -> bool:
     """Whether anything was found, or the mock was started and never called."""
     if any(part["findings"] for part in parts):
         return True
+    if _LOST_PART in parts:
+        return False
     return bool(parts) and not any(part.get("counts", {}).get("exchanges") for part in parts)
 
 
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
     lines = [config.stash[_SUMMARY]] if _SUMMARY in config.stash else []
+    if _LOST_PART in config.stash.get(_PARTS, []):
+        is_failure = has_gate(config) or option(config, "min_coverage")
+        lines.append(f"scheduler0-mock: {'the run fails' if is_failure else 'warning'}: {_LOSS}")
+    if _STOPPED in config.stash:
+        stopped = list(dict.fromkeys(config.stash[_STOPPED]))
+        tests = stopped[0] if len(stopped) == 1 else f"{len(stopped)} tests, first in {stopped[0]}"
+        lines.append(f"scheduler0-mock: the execution quota stopped jobs in {tests}")
+        lines.append("  lift it with scheduler0_mock_execution_quota = unlimited, or execution_quota= in the marker")
     # `exec` reads more variables, and rejects unknown ones itself.
     if _PARTS in config.stash and not config.stash[EXEC]:
         lines += unread_variables()
     if lines:
         terminalreporter.write_sep("=", "scheduler0-mock")
-        terminalreporter.write_line("\n".join(lines))
+        terminalreporter.write_line(printable("\n".join(lines)))

@@ -6,7 +6,10 @@ from typing import Any, Optional
 import pytest
 
 from . import story
+from .files import real_files
 from .fixtures import TITLE, WORLDS
+from .forwarding import RECEIVERS
+from .printing import printable
 from .sweep_options import RUN
 from .world import World
 
@@ -39,7 +42,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     if RUN in item.stash and item.stash[RUN].is_rerun:
         return  # The sweep prints its own findings, not this report.
     for world in item.stash[WORLDS].worlds.values():
-        section = (f"{TITLE}{world.url}", _describe(world))
+        section = (f"{TITLE}{world.url}", printable(_describe(world)))
         if item.config.getoption("xmlpath", None) and hasattr(report.longrepr, "addsection"):
             report.longrepr.addsection(*section)  # --junitxml leaves out a report's own sections.
         else:
@@ -48,9 +51,18 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
 
 def _describe(world: World) -> str:
     try:
-        return story.tell(world)
+        return "\n".join([story.tell(world), *_handler_errors(world.url)])
     except (Exception, pytest.fail.Exception) as error:  # The test's patches are active; raising would end the run.
         return f"the world cannot be described: {error!r}"
+
+
+def _handler_errors(url: str) -> list[str]:
+    if url not in RECEIVERS:
+        return []
+    with real_files():
+        from . import handler_errors
+
+    return handler_errors.describe(RECEIVERS[url])
 
 
 @pytest.hookimpl(tryfirst=True)

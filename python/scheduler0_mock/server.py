@@ -7,13 +7,14 @@ import signal
 import subprocess
 import tempfile
 from datetime import date, timedelta
-from typing import IO, Any, Dict, List, Optional
+from typing import IO, Any, Dict, List, Optional, Protocol
 from urllib.parse import quote
 
 from .binary import find_program
 from .control import as_json
 from .errors import ServerError
 from .files import real_files
+from .forwarding import close_receiver, close_receivers_of_server
 from .version import __version__
 from .world import World, sdk_level
 
@@ -23,12 +24,22 @@ START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
 
 
+class _Observer(Protocol):
+    """The pytest plugin, which reads a server's findings before it ends."""
+
+    def started(self, server: "Server") -> None: ...
+    def used(self, server: "Server", world: str) -> None: ...
+    def ending(self, server: "Server") -> None: ...
+
+
 class Server:
     """`scheduler0-mock serve` on a free port, or a server that runs already.
 
     Options are those of `serve`: `Server(seed_file="seed.json", strict_contract=True)`. The API level is that of the
     installed SDK by default.
     """
+
+    _observer: Optional[_Observer] = None
 
     def __init__(
         self, *, url: Optional[str] = None, token: Optional[str] = None, binary: Optional[str] = None, port: int = 0,
@@ -50,6 +61,16 @@ class Server:
 
     def world(self, name: Optional[str] = None) -> World:
         """The world of that name, which is made at its first use; without a name, the default world."""
+        world = self._world(name)
+        if self._observer:
+            self._observer.used(self, name or "default")
+        return world
+
+    def _control(self, method: str, path: str, body: Any = None) -> Any:
+        """A call about the server, not about a world."""
+        return self._world(None).call(method, path, body)
+
+    def _world(self, name: Optional[str]) -> World:
         if not self.url:
             raise ServerError("the server is not started: use it in a `with`, or call start()")
         path = f"/worlds/{quote(name, safe='')}" if name else ""
@@ -57,7 +78,8 @@ class Server:
 
     def drop(self, name: str) -> None:
         """Forgets a world."""
-        self.world().call("DELETE", f"worlds/{quote(name, safe='')}", taken=(404,))
+        self._world(None).call("DELETE", f"worlds/{quote(name, safe='')}", taken=(404,))
+        close_receiver(self._world(name).url)
 
     @property
     def is_running(self) -> bool:
@@ -90,7 +112,9 @@ class Server:
             return self
         self._check_version()
         if self._options.get("profile_file"):
-            self._api_level = self._api_level or self.world().settings()["apiLevel"]
+            self._api_level = self._api_level or self._control("GET", "settings")["apiLevel"]
+        if self._observer:
+            self._observer.started(self)
         return self
 
     def stop(self) -> Optional[int]:
@@ -102,6 +126,8 @@ class Server:
         self._end(signal.SIGKILL)
 
     def _end(self, number: int) -> Optional[int]:
+        if self._observer:
+            self._observer.ending(self)
         process, self._process = self._process, None
         if not process or not process.stdout or self._starter != os.getpid():
             return None
@@ -111,6 +137,7 @@ class Server:
             process.kill()
         code = process.wait()
         self._close(process)
+        close_receivers_of_server(self.url)
         self.url = ""
         return code
 
@@ -145,7 +172,7 @@ class Server:
         self.url = line.split()[-1]
 
     def _check_version(self) -> None:
-        version = self.world().call("GET", "health")["version"]
+        version = self._control("GET", "health")["version"]
         if __version__ != "0" and version.split(".")[:2] != __version__.split(".")[:2]:
             server = find_program(self._binary) if self._is_ours else self.url
             self.stop()

@@ -12,7 +12,7 @@ import os
 import re
 import socket
 from http.client import HTTPResponse
-from typing import Any, Callable, List, Mapping, Tuple
+from typing import Any, Callable, List, Mapping, Set, Tuple
 from urllib.parse import SplitResult, quote
 
 #: The connections of the last calls, with their process ID and address. A caller takes one out, so none is shared.
@@ -38,8 +38,10 @@ class _Reader(io.RawIOBase):
         return io.BufferedReader(self)
 
 
-def send(address: SplitResult, method: str, headers: Mapping[str, str], body: bytes) -> Callable[[], Tuple[int, bytes]]:
-    """Sends a request. The returned function waits for the status and body of the response."""
+def send(
+    address: SplitResult, method: str, headers: Mapping[str, str], body: bytes
+) -> Callable[[], Tuple[int, Set[str], bytes]]:
+    """Sends a request. The returned function waits for the response's status, lower-case header names and body."""
     target = quote(address.path + ("?" + address.query if address.query else ""), safe="%/?&=+:@,;*!$'()[]")
     fields = {"Host": address.netloc.rpartition("@")[2], "Content-Length": str(len(body)), **headers}
     lines = [f"{method} {target} HTTP/1.1", *(f"{name}: {value}" for name, value in fields.items())]
@@ -54,11 +56,11 @@ def send(address: SplitResult, method: str, headers: Mapping[str, str], body: by
         connection.close()
         raise
 
-    def receive() -> Tuple[int, bytes]:
+    def receive() -> Tuple[int, Set[str], bytes]:
         is_reusable = False
         try:
-            status, content, is_reusable = _read_response(connection, method)
-            return status, content
+            status, names, content, is_reusable = _read_response(connection, method)
+            return status, names, content
         finally:
             is_plain = type(connection) is _socket.socket and connection.gettimeout() is None
             if is_reusable and is_plain and len(_idle) < _MOST_IDLE:
@@ -69,18 +71,19 @@ def send(address: SplitResult, method: str, headers: Mapping[str, str], body: by
     return receive
 
 
-def _read_response(connection: Any, method: str) -> Tuple[int, bytes, bool]:
-    """The status, the body, and whether the connection stays open."""
+def _read_response(connection: Any, method: str) -> Tuple[int, Set[str], bytes, bool]:
+    """The status, the names of the headers, the body, and whether the connection stays open."""
     first = connection.recv(65536)
     head, is_whole, body = first.partition(b"\r\n\r\n")
     status, fields = _STATUS.match(head), head.lower().split(b"\r\n")
     # Nearly every response arrives in one piece, and parsing its headers would cost more than the call itself.
     if status and is_whole and (status[1] == b"204" or b"content-length: %d" % len(body) in fields):
-        return int(status[1]), body, b"connection: close" not in fields
+        names = {each.partition(b":")[0].decode("latin-1") for each in fields[1:]}
+        return int(status[1]), names, body, b"connection: close" not in fields
     reader: Any = _Reader(connection, first)
     with HTTPResponse(reader, method=method) as response:
         response.begin()
-        return response.status, response.read(), False
+        return response.status, set(map(str.lower, response.headers)), response.read(), False
 
 
 def _take_idle(key: object) -> Any:

@@ -4,7 +4,7 @@ import os
 import re
 import sys
 from datetime import datetime, timedelta
-from functools import lru_cache
+from functools import lru_cache, partial
 from importlib import import_module, metadata
 from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Union
 from urllib.parse import quote
@@ -13,6 +13,8 @@ from . import control
 from .control import Duration, Instant, iso8601, members, query, rfc3339
 from .errors import MockError, ServerError
 from .files import read_bytes, real_files
+from .forwarding import RECEIVERS, forward
+from .printing import warn
 from .rows import (
     Advance, Clock, Delivery, Difference, Fault, Job, JobID, Received, Request, Run, RunNow, Schedule, read,
 )
@@ -65,8 +67,10 @@ class World:
         """Any call of the control API by its path, such as `clock/advance`; answers its JSON."""
         if method != "GET" and path.lstrip("/").startswith(("state", "reset", "snapshots")):
             self._login = None
+        send = partial(control.call, f"{self.url}/__admin/{path.lstrip('/')}", method, body, self._token, taken)
+        receiver = RECEIVERS.get(self.url)
         try:
-            return control.call(f"{self.url}/__admin/{path.lstrip('/')}", method, body, self._token, taken)
+            return receiver.wait(send) if receiver and (method != "GET" or "atLeast=" in path) else send()
         except ServerError:
             if self._explain:
                 self._explain()
@@ -78,7 +82,7 @@ class World:
         self, api_key: Optional[str] = _FromSeed("api-key"), api_secret: Optional[str] = _FromSeed("api-secret"),
         account_id: Optional[str] = _FromSeed("123"), username: Optional[str] = None, password: Optional[str] = None,
     ) -> Any:
-        """A client of the official SDK, by default with the seed's first credential.
+        """A client of the official SDK, by default with the seed's first usable credential.
 
         The world uses the API level of the installed SDK unless another was chosen.
         """
@@ -87,7 +91,7 @@ class World:
             raise MockError("client() needs the official SDK: pip install scheduler0")
         if not self._has_api_level:
             self.settings(api_level=self._api_level or level)
-        login = self._seed_login()
+        login = self._seed_login(None if isinstance(api_key, _FromSeed) else api_key)
         api_key, api_secret, account_id = (
             login[name] if isinstance(given, _FromSeed) else given
             for name, given in [("apiKey", api_key), ("apiSecret", api_secret), ("accountId", account_id)])
@@ -111,10 +115,10 @@ class World:
             "SCHEDULER0_USERNAME": login["username"], "SCHEDULER0_PASSWORD": login["password"],
         }
 
-    def _seed_login(self) -> Dict[str, str]:
+    def _seed_login(self, api_key: Optional[str] = None) -> Dict[str, str]:
         """The quickstart values stand in where the seed has no credential, or the control API is off."""
         try:
-            login = self._login or self.call("GET", "login")
+            login = self.call("GET", "login" + query(api_key=api_key)) if api_key else self._login or self.call("GET", "login")
         except MockError:
             login = {}
         return {name: str(login.get(name) or default) for name, default in _QUICKSTART.items()}
@@ -152,7 +156,7 @@ class World:
         How far: `days=7, hours=1` (as `timedelta` has them, or one), `"7d"`, `to=` an instant, or `next=3`: to the third instant
         from now at which a job runs. A dry run moves nothing and tells what would run.
         """
-        if isinstance(to, str) and not re.match(r"\s*\d{4}-", to) and not by:
+        if isinstance(to, str) and not re.match(r"\s*\d{4}-", rfc3339(to)) and not by:
             to, by = None, {"by": to}
         if (to is not None) + (next is not None) + bool(by) != 1:
             raise TypeError("advance() takes one of: a duration such as days=7, to=, next=")
@@ -161,10 +165,23 @@ class World:
         body = members({"by": duration, "to": instant, "next": next, "dry_run": dry_run})
         return read(Advance, self.call("POST", "clock/advance", body))
 
+    async def advance_async(
+        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False, **by: Any
+    ) -> Advance:
+        """`advance` for asyncio tests: the event loop keeps running, and handles the webhooks."""
+        import asyncio
+
+        advance = partial(self.advance, to, next=next, dry_run=dry_run, **by)
+        receiver = RECEIVERS.get(self.url)
+        return await (receiver.wait_async(advance) if receiver else asyncio.to_thread(advance))
+
     # Jobs
 
     def jobs(self) -> List[Job]:
-        return [read(Job, row) for row in self.call("GET", "jobs")["jobs"]]
+        page = self.call("GET", "jobs" + query(limit=ALL))
+        if page["total"] > len(page["jobs"]):
+            raise ValueError(f"the world has {page['total']:,} jobs and jobs() lists {ALL:,} at most; state() has them all")
+        return [read(Job, row) for row in page["jobs"]]
 
     def upcoming(self, **within: float) -> List[Run]:
         """The runs to come: `upcoming(days=1)`."""
@@ -195,7 +212,7 @@ class World:
         filters = query(
             method=method, path=path, operation=operation, status=status, limit=limit, since=since, at_least=at_least,
             within=_wait(at_least, within))
-        return [read(Request, row) for row in self.call("GET", "requests" + filters, taken=(408,))["requests"]]
+        return [read(Request, row) for row in _log(self.call("GET", "requests" + filters, taken=(408,)), "requests", limit)]
 
     def deliveries(
         self, *, job: Any = None, executor: Any = None, outcome: Optional[str] = None, limit: int = ALL,
@@ -205,7 +222,7 @@ class World:
         filters = query(
             job=None if job is None else _id(job), executor=None if executor is None else _id(executor),
             outcome=outcome, limit=limit, since=since, at_least=at_least, within=_wait(at_least, within))
-        return [read(Delivery, row) for row in self.call("GET", "deliveries" + filters, taken=(408,))["deliveries"]]
+        return [read(Delivery, row) for row in _log(self.call("GET", "deliveries" + filters, taken=(408,)), "deliveries", limit)]
 
     def request(self, request: Any) -> Request:
         """One request with its messages, by its row or its id."""
@@ -224,6 +241,14 @@ class World:
         return Sink(self, name)
 
     # What is to happen
+
+    def deliver_to(self, target: Any, path: Optional[str] = None, secret: Optional[str] = None) -> None:
+        """Sends this world's webhooks to an ASGI or WSGI application, a function or a base URL; None ends that.
+
+        Executors keep their path and query, whatever their host. With `path`, executor 456 calls that path, and with
+        `secret` it sends that secret. A function gets the webhook's JSON, and its `headers` if it has that parameter.
+        """
+        forward(self, target, path, secret)
 
     def fault(self, name: str, **parameters: Any) -> Fault:
         """Switches a fault of the catalogue on: `fault("status", status=503, times=1, where={"path": "/jobs"})`."""
@@ -252,7 +277,7 @@ class World:
     # The whole
 
     def settings(self, **changes: Any) -> Dict[str, Any]:
-        """`api_level`, `profile`, `quirks`, `deliveries`: changes those given, answers all."""
+        """`api_level`, `profile`, `quirks`, `deliveries`, `execution_quota`: changes those given, answers all."""
         if changes.get("api_level") is not None:
             self._api_level = changes["api_level"] = str(changes["api_level"])
         body = members(changes) or None
@@ -313,12 +338,12 @@ class Sink:
 
     def received(self, limit: int = ALL) -> List[Received]:
         """What has arrived, oldest first; with `limit`, only the newest."""
-        return [read(Received, row) for row in self._world.call("GET", self._path + query(limit=limit))["received"]]
+        return [read(Received, row) for row in _log(self._world.call("GET", self._path + query(limit=limit)), "received", limit)]
 
     def wait(self, count: int = 1, timeout: Duration = 5) -> List[Received]:
         """Waits until that many have arrived and answers what has; a TimeoutError says how many came in time."""
         filters = query(at_least=count, within=iso8601(timeout), limit=ALL)
-        rows = self._world.call("GET", self._path + filters, taken=(408,))["received"]
+        rows = _log(self._world.call("GET", self._path + filters, taken=(408,)), "received", ALL)
         if len(rows) < count:
             raise TimeoutError(f"the sink {self.name!r} got {len(rows)} of {count} requests in time")
         return [read(Received, row) for row in rows]
@@ -330,6 +355,18 @@ class Sink:
 
     def forget(self) -> None:
         self._world.call("DELETE", self._path)
+
+
+def _log(page: Dict[str, Any], name: str, limit: int) -> List[Any]:
+    """The rows of a log. Warns if there were more than it returns, unless the caller's limit is the reason."""
+    rows: List[Any] = page[name]
+    if page.get("warning"):
+        warn(page["warning"], stacklevel=3)
+    if page.get("evicted") and len(rows) < limit:
+        warn(f"this list is incomplete: the server has evicted the {page['evicted']:,} oldest entries of its log", stacklevel=3)
+    elif page["total"] > len(rows) and limit == ALL:
+        warn(f"this list has {len(rows):,} of {page['total']:,} entries", stacklevel=3)
+    return rows
 
 
 def _segment(name: str) -> str:

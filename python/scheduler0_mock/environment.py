@@ -1,0 +1,104 @@
+"""The ini option `scheduler0_mock_environment`: variables that lead to the running test's world.
+
+They name one world for the whole run. While a test runs, the server treats that name as an alias of the test's world.
+"""
+
+import os
+import re
+from contextlib import suppress
+from string import Template
+from typing import Any, Optional
+from urllib.parse import urlsplit
+
+import pytest
+
+from .errors import MockError
+from .options import ENVIRONMENT, EXEC, RUN_SETTINGS, START, fail, is_on
+from .run_servers import servers_of
+from .world import World
+
+
+class Environment:
+    """A plugin. Creating it starts the run's server and sets the variables."""
+
+    def __init__(self, config: pytest.Config, lines: list[str]) -> None:
+        self._name = f"pytest-{os.urandom(6).hex()}"
+        self._is_aliased = False
+        self._last_request = 0
+        self._state: Optional[dict[str, Any]] = None
+        templates = dict(_assignment(line) for line in lines if not is_on(line))
+        try:
+            self._server = servers_of(config).start_own()
+            config.add_cleanup(self._stop)
+            # A test may restart it.
+            self._server._options["port"] = urlsplit(self._server.url).port
+            self._world = self._server.world(self._name)
+            if not config.stash[EXEC].get("clock"):
+                self._world.freeze(START)
+            variables = self._world.environment
+        except MockError as error:
+            raise pytest.UsageError(f"{ENVIRONMENT}: {error}") from None
+        patch = pytest.MonkeyPatch()
+        config.add_cleanup(patch.undo)
+        for name, value in {**variables, **_expanded(templates, variables)}.items():
+            patch.setenv(name, value)
+
+    def _stop(self) -> None:
+        with suppress(MockError):
+            self._server.drop(self._name)
+        self._server.stop()
+
+    def pytest_sessionstart(self, session: pytest.Session) -> None:
+        with suppress(MockError):  # Each test reports wrong settings.
+            for settings in session.config.stash[RUN_SETTINGS]:
+                self._world.call("PUT", "settings", settings)
+
+    def pytest_scheduler0_mock_configure(self, options: dict[str, Any]) -> None:
+        """What the application has created outside tests, such as its executor, is in each test's world."""
+        if not self._is_aliased:
+            with suppress(MockError):
+                self._read_state()
+        if self._state:
+            options.setdefault("seed", self._state)
+
+    def _read_state(self) -> None:
+        requests = self._world.call("GET", f"requests?since={self._last_request}&limit=100000")["requests"]
+        self._last_request = max([self._last_request, *(each["id"] for each in requests)])
+        if any(each["method"] != "GET" for each in requests):
+            self._state = {key: value for key, value in self._world.state().items() if key not in ("clock", "settings")}
+
+    def pytest_scheduler0_mock_world_ready(self, name: str, world: World) -> None:
+        if name:
+            return
+        if not world.url.startswith(self._server.url + "/"):
+            fail(
+                f"{ENVIRONMENT} leads to a server that starts before conftest.py is read, so the fixture "
+                "scheduler0_mock_server cannot replace it; give the options to `scheduler0-mock exec -- pytest`"
+            )
+        world.call("PUT", f"aliases/{self._name}")
+        self._is_aliased = True
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_scheduler0_mock_world_finished(self, name: str, world: World) -> None:
+        if not name:
+            self._is_aliased = False
+            with suppress(MockError):
+                world.call("DELETE", f"aliases/{self._name}")
+
+
+def _assignment(line: str) -> tuple[str, str]:
+    found = re.fullmatch(r"(\w+)\s*=\s*(.*)", line)
+    if not found:
+        raise pytest.UsageError(f"{ENVIRONMENT}: {line!r}: expected true, or lines such as MY_URL=$SCHEDULER0_BASE_URL")
+    return found[1], found[2]
+
+
+def _expanded(templates: dict[str, str], variables: dict[str, str]) -> dict[str, str]:
+    values = {}
+    for name, text in templates.items():
+        try:
+            values[name] = Template(text).substitute(variables)
+        except (KeyError, ValueError):
+            known = ", ".join(f"${each}" for each in variables)
+            raise pytest.UsageError(f"{ENVIRONMENT}: {name}={text}: expected {known}, or $$ for a $") from None
+    return values

@@ -1,0 +1,57 @@
+"""`World.deliver_to`: tells the server where a world's webhooks go, and keeps the receivers of this process."""
+
+from typing import TYPE_CHECKING, Any, Optional
+
+from .control import members
+from .errors import Refused
+from .files import real_files
+
+if TYPE_CHECKING:
+    from .receiver import Receiver
+    from .world import World
+
+__tracebackhide__ = True
+
+#: By the URL of their world, which several `World` objects may stand for.
+RECEIVERS: "dict[str, Receiver]" = {}
+
+
+def forward(world: "World", target: Any, path: Optional[str], secret: Optional[str]) -> None:
+    if target is None:
+        world.call("DELETE", "forwarding")
+        return close_receiver(world.url)
+    if isinstance(target, str):
+        world.call("PUT", "forwarding", members({"to": target, "path": path, "webhook_secret": secret}))
+        return close_receiver(world.url)
+    with real_files():
+        from .receiver import Receiver
+
+    receiver = Receiver(target)
+    body = members({"to": receiver.url, "path": path, "webhook_secret": secret, "in_process": True})
+    try:
+        if not (path is None and receiver.target.is_function and _has_forwarded_executor(world, body)):
+            world.call("PUT", "forwarding", body)
+    except BaseException:
+        receiver.close()
+        raise
+    close_receiver(world.url)
+    RECEIVERS[world.url] = receiver
+
+
+def _has_forwarded_executor(world: "World", body: dict[str, Any]) -> bool:
+    """A function has no routes, so it gets the webhooks of executor 456 too, if the seed has that one."""
+    try:
+        world.call("PUT", "forwarding", {**body, "path": "/"})
+    except Refused:
+        return False
+    return True
+
+
+def close_receiver(url: str) -> None:
+    if receiver := RECEIVERS.pop(url, None):
+        receiver.close()
+
+
+def close_receivers_of_server(url: str) -> None:
+    for each in [each for each in RECEIVERS if each == url or each.startswith(url + "/")]:
+        close_receiver(each)

@@ -1,0 +1,185 @@
+"""Collects the findings of every server that a run uses, before the server ends.
+
+A test's own worlds report through `lifecycle`. This covers the others, such as a module's or the default world.
+"""
+
+import os
+import threading
+from collections.abc import Callable
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import Any, Optional
+
+import pytest
+
+from . import run_report
+from .errors import MockError
+from .options import EXEC, has_gate, marked, option
+from .overlap import Overlap
+from .server import Server
+from .strict import Gate, fail_on
+from .sweep_options import RUN
+
+_SERVERS = pytest.StashKey["RunServers"]()
+#: How long a server that is about to be ended may take to hand over its findings.
+_HANDOVER_SECONDS = 10
+
+
+@dataclass
+class _Watch:
+    """`names` is None where all worlds of the server belong to this process's run."""
+
+    names: Optional[set[str]] = None
+    #: Whether the server keeps one report over all its worlds, those of tests included.
+    has_report: bool = False
+
+
+def servers_of(config: pytest.Config) -> "RunServers":
+    if _SERVERS not in config.stash:
+        config.stash[_SERVERS] = RunServers(config)
+        config.pluginmanager.register(config.stash[_SERVERS])
+    return config.stash[_SERVERS]
+
+
+class RunServers:
+    """The observer of `Server` objects, and a plugin."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        #: The server that the plugin has started or was given, as opposed to one of the user's.
+        self.own: Optional[Server] = None
+        self.overlap = Overlap()
+        #: Lets the running test save the reports of its worlds.
+        self.before_end: Callable[[Server], None] = lambda server: None
+        self._config = config
+        self._process = os.getpid()
+        self._watches: dict[Server, _Watch] = {}
+        #: Reports that no test has been checked against yet.
+        self._unchecked: list[Any] = []
+        self._gate: Optional[Gate] = None
+        self._is_rerun = False
+
+    def start_own(self) -> Server:
+        """That of `scheduler0-mock exec`, the one given by URL, or a new one."""
+        given = self._config.stash[EXEC]
+        url, token, binary = (option(self._config, name) for name in ("url", "token", "binary"))
+        more = {"api_level": given["apiLevel"]} if given.get("apiLevel") else {}
+        # Tests run one at a time, and waking a second thread costs more than a request.
+        server = self.own = Server(url=given.get("url") or url, token=token, binary=binary, threads=1, **more)
+        server._observer = self
+        try:
+            return server.start()
+        except MockError:
+            self.own = None
+            server.stop()
+            raise
+
+    def observe_all(self) -> None:
+        """Also the servers that fixtures and tests create themselves."""
+        patch = pytest.MonkeyPatch()
+        patch.setattr(Server, "_observer", self)
+        self._config.add_cleanup(patch.undo)
+
+    # What a server tells
+
+    def started(self, server: Server) -> None:
+        if server in self._watches or self._process != os.getpid() or server._options.get("no_admin"):
+            return
+        server._observer = self
+        is_of_exec = server.url == self._config.stash[EXEC].get("url")
+        is_shared = "PYTEST_XDIST_WORKER" in os.environ if is_of_exec else not server._is_ours
+        watch = self._watches[server] = _Watch(({"default"} if is_of_exec else set()) if is_shared else None)
+        if server is self.own and server._is_ours:
+            server._control("PUT", "report")
+            watch.has_report = True
+        self._take(server, watch)
+
+    def used(self, server: Server, world: str) -> None:
+        self.started(server)
+        watch = self._watches.get(server)
+        if watch and watch.names is not None and world not in watch.names:
+            watch.names.add(world)
+            self._take(server, _Watch({world}))
+
+    def ending(self, server: Server) -> None:
+        """In a thread, because a test may end a server that it has suspended."""
+        watch = self._watches.pop(server, None)
+        if watch and self._process == os.getpid():
+            thread = threading.Thread(target=self._hand_over, args=[server, watch], daemon=True)
+            thread.start()
+            thread.join(_HANDOVER_SECONDS)
+            if thread.is_alive():
+                run_report.note_loss(self._config)
+
+    def _hand_over(self, server: Server, watch: _Watch) -> None:
+        self.before_end(server)
+        self._take(server, watch)
+        if watch.has_report:
+            self.overlap.finish()
+            with suppress(MockError):  # Then `_take` has failed too.
+                run_report.add_part(self._config, server._control("GET", "report"))
+
+    def _take(self, server: Server, watch: _Watch) -> None:
+        """The findings since the last call. The first call for a world starts to collect them."""
+        if watch.names == set():
+            return
+        try:
+            body = {} if watch.names is None else {"worlds": sorted(watch.names)}
+            reports = server._control("POST", "report/take", body)["reports"]
+        except MockError:
+            return run_report.note_loss(self._config)
+        if self._is_rerun:
+            return
+        self._unchecked += reports
+        for report in reports if not watch.has_report and run_report.is_wanted(self._config) else ():
+            run_report.add_part(self._config, report)
+
+    # Each test answers for what happens in those worlds while it and its fixtures run.
+
+    def _take_all(self) -> list[Any]:
+        for server, watch in list(self._watches.items()):
+            self._take(server, watch)
+        reports, self._unchecked = self._unchecked, []
+        return reports
+
+    def _check(self) -> None:
+        if self._gate:
+            violations = [each for report in self._take_all() for each in self._gate.violations(report)]
+            fail_on(violations, explains=True)
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_setup(self, item: pytest.Item) -> None:
+        is_rerun = RUN in item.stash and item.stash[RUN].is_rerun
+        if is_rerun and not self._is_rerun:
+            self._take_all()
+        self._is_rerun, self._gate = is_rerun, None
+        if is_rerun or not (has_gate(self._config) or item.get_closest_marker("scheduler0_mock")):
+            return
+        with suppress(pytest.fail.Exception):  # The fixture reports a wrong marker.
+            gate = Gate(self._config, marked(item))
+            if has_gate(self._config):
+                self._gate = gate
+            elif gate.forbidden:
+                self._take_all()  # Of earlier tests, which were not strict.
+                self._gate = gate
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_runtest_call(self) -> None:
+        self._check()
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_runtest_teardown(self) -> None:
+        self._check()
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        """What a test has met on its way to failing is not held against it, or the next one."""
+        if self._gate and not report.passed:
+            self._take_all()
+
+    def pytest_sessionfinish(self) -> None:
+        for server in list(self._watches):
+            self.ending(server)
+
+
+def start_for_run(config: pytest.Config) -> Server:
+    servers = servers_of(config)
+    return servers.own.start() if servers.own else servers.start_own()

@@ -1,0 +1,90 @@
+"""The ini option `scheduler0_mock_environment`, for applications that read their settings when they are imported."""
+
+import sys
+
+import pytest
+
+from scheduler0_mock import Server
+from scheduler0_mock.binary import find_program
+
+INI = """
+[pytest]
+scheduler0_mock_environment =
+    SHOP_API=${SCHEDULER0_BASE_URL}/api/v1
+    SHOP_PROJECT=123
+"""
+SHOP = """
+import os, requests
+
+API, PROJECT = os.environ["SHOP_API"], int(os.environ["SHOP_PROJECT"])
+session = requests.Session()
+session.headers.update({
+    "X-API-Key": os.environ["SCHEDULER0_API_KEY"], "X-Secret-Key": os.environ["SCHEDULER0_API_SECRET"],
+    "X-Account-ID": os.environ["SCHEDULER0_ACCOUNT_ID"]})
+
+def create_executor():
+    body = {"name": "shop", "type": "webhook_url", "webhookUrl": "https://127.0.0.1:1/due", "webhookMethod": "POST"}
+    return session.post(f"{API}/executors", json={**body, "createdBy": "shop"}).json()["data"]["id"]
+
+def subscribe(executor=456):
+    job = {"projectId": PROJECT, "executorId": executor, "timezone": "UTC", "createdBy": "shop", "spec": "0 0 9 * * *"}
+    session.post(f"{API}/jobs", json=[{**job, "startDate": "2026-06-01T09:00:00Z"}]).raise_for_status()
+    return session.get(f"{API}/jobs").json()["data"]["total"]
+"""
+TESTS = """
+import subprocess, sys, pytest, shop
+from conftest import EXECUTOR
+
+@pytest.mark.parametrize("number", range(2))
+def test_without_the_fixture(number):
+    assert shop.subscribe() == 1
+
+@pytest.mark.scheduler0_mock(now="2026-06-01")
+def test_with_a_subprocess(scheduler0_mock):
+    seen = []
+    scheduler0_mock.deliver_to(seen.append)
+    shop.subscribe(EXECUTOR)
+    subprocess.run([sys.executable, "-c", "import shop; shop.subscribe()"], check=True)
+    assert scheduler0_mock.advance(days=1).fired == len(seen) == 2
+"""
+
+
+@pytest.fixture
+def project(pytester):
+    pytester.makeini(INI)
+    pytester.makeconftest("import shop\nEXECUTOR = shop.create_executor()")
+    pytester.makepyfile(shop=SHOP, test_shop=TESTS)
+    return pytester
+
+
+@pytest.mark.parametrize("workers", ["0", "2"])
+def test_one_url_leads_to_each_tests_world(project, workers):
+    result = project.runpytest_subprocess("-n", workers, "--scheduler0-mock-strict")
+    result.assert_outcomes(passed=3)
+    assert result.ret == 0
+
+
+def test_under_exec_and_on_a_running_server(project):
+    assert project.run(find_program(), "exec", "--", sys.executable, "-m", "pytest").ret == 0
+    with Server() as server:
+        project.runpytest_subprocess("--scheduler0-mock-url", server.url).assert_outcomes(passed=3)
+        assert [each["name"] for each in server.world().call("GET", "worlds")["worlds"]] == ["default"]
+
+
+def test_the_url_outlasts_a_restart(project):
+    project.makepyfile(test_crash="def test_crash(scheduler0_mock_server): scheduler0_mock_server.kill()")
+    project.runpytest_subprocess().assert_outcomes(passed=4)
+
+
+@pytest.mark.parametrize("line, words", [("URL=$BASE", "expected $SCHEDULER0_BASE_URL"), ("ture", "expected true")])
+def test_a_wrong_line_is_named(pytester, line, words):
+    pytester.makeini(f"[pytest]\nscheduler0_mock_environment = {line}")
+    result = pytester.runpytest_subprocess()
+    assert (result.ret, words in result.stderr.str()) == (4, True)
+
+
+@pytest.mark.parametrize("table", ["pytest.ini_options", *(["pytest"] if pytest.version_tuple >= (9,) else [])])
+def test_lists_and_booleans_in_pyproject_toml(pytester, passes, table):
+    settings = 'scheduler0_mock_environment = ["KEY=$SCHEDULER0_API_KEY"]\nscheduler0_mock_sync_time = true'
+    pytester.makepyprojecttoml(f"[tool.{table}]\n{settings}")
+    passes("import os, time\ndef test_it(): assert (os.environ['KEY'], time.time()) == ('api-key', 1767225600)")
