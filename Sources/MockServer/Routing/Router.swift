@@ -79,16 +79,23 @@ struct Router: Sendable {
 
     /// A request outside all prefixes. If it resembles one of the API, a client has a wrong base URL, and it is logged.
     private func notFound(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
+        var response = slashInName(call.path, world: name) ?? .pageNotFound
         guard let nearest = document.contract.lookalikes(method: call.method, path: call.path).first,
             let world = try? await worlds.open(name)
-        else { return .pageNotFound }
-        var response = HTTPResponse.pageNotFound
+        else { return response }
         response.notes = Notes(
             at: await world.withTurn { $0.now }, hint: "the API is at /api/v1: did you mean \(nearest)")
         logProblems(of: response, to: call, world: name)
         response.encode()
         await world.log(RequestRow(call, response, took: .zero))
         return response
+    }
+
+    /// `/worlds/TestA/sub/__admin/reset` comes from a test name with a slash, as Go's subtests have.
+    private func slashInName(_ path: String, world name: WorldName) -> HTTPResponse? {
+        let prefixes = ["/__admin", "/__sink/", "/api/v1"].compactMap { path.firstRange(of: $0)?.lowerBound }
+        guard name != .default, let end = prefixes.min(), end > path.startIndex else { return nil }
+        return AdminProblem.badWorldName(name.text + PercentEncoding.decoded(path[..<end])).response
     }
 
     private func logProblems(of response: HTTPResponse, to call: HTTPRequest, world name: WorldName) {
