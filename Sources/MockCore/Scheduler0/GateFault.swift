@@ -97,7 +97,7 @@ extension Scheduler0 {
         }
         guard let met, let response = met.effect.response(to: route, call, number: met.number) else { return nil }
         // The redirect's handler goes on all the same. Read in source: server-behaviour 2.6, row 4f.
-        guard response.status == 302, quirks.contains(.followersAnswerTwice) else { return response }
+        guard response.status == 302, meets(.followersAnswerTwice) else { return response }
         return response.followed(by: GateFault.notLeader)
     }
 }

@@ -10,6 +10,10 @@ public struct Difference: Hashable, Sendable {
     public let sentence: String
     /// What to write so that both do the same.
     public let instead: String
+
+    /// The name of the only difference that is not a quirk: a route of level 1.2 was called at level 1.0.
+    static let apiLevel = "api-level"
+    package static let names = Quirk.allCases.map(\.name) + [apiLevel]
 }
 
 /// The differences of a world, reported and counted by themselves: a rule only says when one would matter.
@@ -49,6 +53,9 @@ public final class Differences {
 
     /// Quirks by name. One that is set to false is absent from the user's server, so it is not a difference.
     var switches: [String: Bool] = [:]
+
+    /// The quirks that are on and have changed a response or a run, in the order met.
+    private(set) var metQuirks: [Quirk] = []
 
     init() {}
 
@@ -101,7 +108,7 @@ public final class Differences {
         }
     }
 
-    func forgetAll() { (entries, known) = ([], []) }
+    func forgetAll() { (entries, known, metQuirks) = ([], [], []) }
 
     // MARK: Asking
 
@@ -140,11 +147,19 @@ extension Differences {
     func follows(
         _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "", _ there: () -> String
     ) -> Bool {
-        if quirks.contains(quirk) { return true }
+        if meets(quirk, of: quirks) { return true }
         note(quirk.name, condition) {
             Difference(name: quirk.name, pointer: pointer, sentence: there(), instead: quirk.facts.instead)
         }
         return false
+    }
+
+    /// Whether the quirk is on; if so, it counts as met. Ask only where it changes something.
+    @discardableResult
+    func meets(_ quirk: Quirk, of quirks: Set<Quirk>) -> Bool {
+        guard quirks.contains(quirk) else { return false }
+        if !metQuirks.contains(quirk) { metQuirks.append(quirk) }
+        return true
     }
 
     /// The response with what its request has met.

@@ -32,8 +32,8 @@ final class WorldReports: WorldObserver {
 
     /// For the rest of the test these differences fail no run.
     func accept(_ differences: [String]) throws(ControlError) {
-        for difference in differences where Quirk(name: difference) == nil {
-            let guess = Spelling.nearest(to: difference, among: Quirk.allCases.map(\.name))
+        for difference in differences where !Difference.names.contains(difference) {
+            let guess = Spelling.nearest(to: difference, among: Difference.names)
             throw ControlError(
                 status: 400, error: "cannot accept the unknown difference \"\(difference)\"",
                 hint: guess.map { "did you mean \($0)?" } ?? "scheduler0-mock differences lists them")

@@ -15,6 +15,7 @@ enum ControlTable {
         // Test runners
         "beginTest": .init(.server(TestControl.begin)),
         "getTestReport": .init(.server(TestControl.testReport)),
+        "getTestSummary": .init(.server(TestSummary.respond)),
         "endTest": .init(.server(TestControl.end)),
         "startReport": .init(.server(TestControl.startReport)),
         "getReport": .init(.server(TestControl.serverReport)),

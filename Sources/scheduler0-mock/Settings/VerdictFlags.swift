@@ -37,8 +37,8 @@ struct VerdictFlags: ParsableArguments {
         let listed: String = try environment.value(nil, "accept-difference") ?? ""
         let given = acceptDifference.isEmpty ? [listed] : acceptDifference
         let names = given.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(String.init)
-        for name in names where Quirk(name: name) == nil {
-            let guess = Spelling.nearest(to: name, among: Quirk.allCases.map(\.name)).map { "did you mean \($0)? " }
+        for name in names where !Difference.names.contains(name) {
+            let guess = Spelling.nearest(to: name, among: Difference.names).map { "did you mean \($0)? " }
             throw .cannotStart(
                 "--accept-difference: unknown difference \(name); \(guess ?? "")scheduler0-mock differences lists them")
         }

@@ -98,6 +98,7 @@ final class JobRuns: JobSource {
         let real = RealRetries(run.job, retryMax: retryMax)
         let made = run.attempt + 1
         if api.quirks.contains(.retriesOfRetries) {
+            if retryMax > 0 { api.meets(.retriesOfRetries) }
             guard made < real.calls else { return nil }
             if real.isLastOfRound(made) { try chargeRetry(account: run.job.accountID) }
             return real.isLastOfRound(made) ? .zero : Self.retryPause
@@ -110,7 +111,7 @@ final class JobRuns: JobSource {
     }
 
     private func chargeRetry(account: Int64) throws {
-        if api.quirks.contains(.attemptsArePaid) {
+        if api.meets(.attemptsArePaid) {
             _ = try ledger.take(account: account)
         } else {
             api.quirkState.fewerExecutions.add(1, account: account, because: .attemptsArePaid)
@@ -148,6 +149,7 @@ final class JobRuns: JobSource {
                 executor, account: runs[0].job.accountID, in: db,
                 evenDeleted: api.quirks.contains(.deletedExecutorsWork))
         else { throw Problem.executorUnknown(runs[0].job.executorID ?? 0) }
+        if stored.deletedBy != nil { api.meets(.deletedExecutorsWork) }
         let body = try Payload(api: api, db: db).body(of: runs)
         return WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
     }

@@ -65,15 +65,21 @@ struct Planner {
         try schedules.add(job: job.id, next: next)
         guard let next else { return try endIfOver(job) }
         try note(job, next: next, version: 1, evenLocal: api.quirks.contains(.localJobsLogFirstRun))
+        if api.quirks.contains(.localJobsLogFirstRun), try isLocal(executor: job.executorID) {
+            api.meets(.localJobsLogFirstRun)
+        }
         return job
     }
 
     /// Reports how the real server would schedule a new or changed job differently.
     private func reportDifferences(of job: StoredJob, next: Instant?) {
         guard job.status == .active else { return }
-        if let (quirk, there) = firstRunThere(of: job), there != next {
-            var here: String { next.map { "it first runs at \($0)" } ?? "it never runs" }
-            _ = api.follows(quirk, "the real server runs the job first at \(there), here \(here)")
+        if let (quirk, there) = firstRunThere(of: job) {
+            let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
+            var here: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
+            if there != documented {
+                _ = api.follows(quirk, "the real server runs the job first at \(there), here \(here)")
+            }
         }
         ScheduleWarnings(api: api).report(timetable(of: job), now: now)
     }
@@ -93,7 +99,11 @@ struct Planner {
     /// The run from now on that the job has, or would have if it were active.
     func possibleRun(of job: StoredJob) -> Instant? {
         if let (quirk, there) = firstRunThere(of: job), api.quirks.contains(quirk) { return there }
-        return timetable(of: job).first(from: now, created: job.dateCreated, lastRun: job.lastRun)
+        return documentedRun(of: job)
+    }
+
+    private func documentedRun(of job: StoredJob) -> Instant? {
+        timetable(of: job).first(from: now, created: job.dateCreated, lastRun: job.lastRun)
     }
 
     /// Where the real server has a first run of its own idea, and why.

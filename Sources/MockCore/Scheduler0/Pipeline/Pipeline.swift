@@ -33,12 +33,12 @@ extension Scheduler0 {
             response.notes.hint = similar.first.map { "did you mean \($0)" }
             return .response(response)
         case .methodNotAllowed(let allowed):
-            return .response(Problem.methodNotAllowed(allowed: allowed).response(under: quirks))
+            return .response(self.response(to: .methodNotAllowed(allowed: allowed)))
         case .operation(let operation, let parameters):
             guard var route = document.routes.byID[operation.id] else { return .response(.pageNotFound) }
             if let handlers {
                 guard let handler = handlers[method] else {
-                    return .response(Problem.methodNotAllowed(allowed: handlers.keys.sorted()).response(under: quirks))
+                    return .response(self.response(to: .methodNotAllowed(allowed: handlers.keys.sorted())))
                 }
                 route.handler = handler
             }
@@ -65,7 +65,7 @@ extension Scheduler0 {
                 let words = "the real server returns \(there.status): \(there.words)"
                 _ = follows(there.quirk, when: .status(there.status), words)
             }
-            var response = problem.response(under: quirks)
+            var response = self.response(to: problem)
             response.notes.hint = problem.advice.flatMap { hint($0, call) }
             return .response(response)
         } catch {

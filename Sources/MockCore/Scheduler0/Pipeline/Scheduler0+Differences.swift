@@ -8,6 +8,18 @@ extension Scheduler0 {
         differences.follows(quirk, of: quirks, when: condition, at: pointer, there)
     }
 
+    /// Whether the quirk is on, at a place where it changes something. Unlike `follows`, it reports no difference.
+    @discardableResult
+    func meets(_ quirk: Quirk) -> Bool { differences.meets(quirk, of: quirks) }
+
+    /// The error response, with the quirks of its format counted as met.
+    func response(to problem: Problem) -> HTTPResponse {
+        if problem.allowed != nil { meets(.noAllowHeader) }
+        if problem.objectThere != nil { meets(.errorObjects) }
+        if problem.second != nil { meets(.doubleBody) }
+        return problem.response(under: quirks)
+    }
+
     /// Answers nothing, as the real server does where its handler breaks off. Without the quirk the request goes on.
     func breakOff(_ quirk: Quirk, at pointer: String = "") throws {
         if follows(quirk, when: .always, at: pointer, "the real server closes the connection without a response") {

@@ -15,7 +15,7 @@ enum AISettings {
         let stored = try StoredAISettings.find(account, request.db)
         var members = ObjectBuilder(request.api.quirks)
         members.add("account_id", account)
-        if !request.has(.settingsWithoutModel) {
+        if !request.api.meets(.settingsWithoutModel) {
             members.add("provider", stored?.provider ?? stored?.activeModels.first?["provider"]?.stringValue ?? "")
             members.add("model", stored?.model ?? stored?.activeModels.first?["model"]?.stringValue ?? "")
         }

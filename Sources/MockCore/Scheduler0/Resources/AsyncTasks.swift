@@ -19,6 +19,7 @@ enum AsyncTasks {
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
         if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil
+            request.api.meets(.taskEventsFirst)
             return HTTPResponse.success(task.event(state))
         }
         let response = HTTPResponse.success(task.json)

@@ -22,7 +22,8 @@ enum Executions {
             WHERE \(condition) ORDER BY \(query.orderClause) LIMIT ? OFFSET ?
             """, SQLArguments(query.arguments + [query.limit, query.offset]), StoredExecution.init)
         let items: JSON =
-            total == 0 && request.has(.emptyPageIsNull) ? .null : .array(rows.map { $0.json(request.api.quirks) })
+            total == 0 && request.api.meets(.emptyPageIsNull)
+            ? .null : .array(rows.map { $0.json(request.api.quirks) })
         return .success(
             .object([
                 "total": .int(total), "offset": .int(query.offset), "limit": .int(query.limit), "executions": items,

@@ -16,7 +16,7 @@ enum Executors {
     private static func list(_ request: Request) throws -> HTTPResponse {
         let total = try request.liveCount("executors")
         let page = try page(request, total: total)
-        if total == 0, request.has(.emptyExecutorListIsShort) {
+        if total == 0, request.api.meets(.emptyExecutorListIsShort) {
             let offset: JSONObject = page.offset == 0 ? [:] : ["offset": .int(page.offset)]
             return .success(.object(JSONObject([(key: "limit", value: .int(page.limit))] + offset.members)))
         }

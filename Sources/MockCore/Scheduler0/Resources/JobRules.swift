@@ -83,15 +83,25 @@ struct JobRules {
         } else if isSent || said.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
             // For an inactive job it only matters whether the spec is accepted.
             if isActive || spec == nil || secondsFirst == nil { try compare(text, spec, secondsFirst, at: place) }
+        } else if isSent {
+            noteSecondsFirst(text)
         }
+        let isDocumentedSyntax = (try? api.quirks.subtracting([.cronLibrarySyntax]).cronSpec(text)) != nil
+        if isSent, isDocumentedSyntax != (spec != nil) { api.meets(.cronLibrarySyntax) }
         if spec == nil { throw Problem.jobSpecInvalid(text) }
     }
 
     /// Reports a spec in a seed that the real server reads differently.
     func report(seededSpec text: String) throws {
-        guard !api.quirks.contains(.cronSecondsFirst) else { return }
+        guard !api.quirks.contains(.cronSecondsFirst) else { return noteSecondsFirst(text) }
         let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).storedCronSpec(text)
         try compare(text, try? api.quirks.storedCronSpec(text), secondsFirst, at: "")
+    }
+
+    /// With the quirk on, it is met by a spec that the API documentation reads differently.
+    private func noteSecondsFirst(_ text: String) {
+        let documented = try? api.quirks.subtracting([.cronSecondsFirst]).storedCronSpec(text)
+        if documented != (try? api.quirks.storedCronSpec(text)) { api.meets(.cronSecondsFirst) }
     }
 
     private func compare(_ text: String, _ spec: CronSpec?, _ there: CronSpec?, at place: String) throws {
@@ -162,7 +172,7 @@ struct JobRules {
             "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
             + "or sync_time=True in pytest."
         api.shared.hints.append("\(cause). \(advice)")
-        if api.quirks.contains(quirk) { throw problem }
+        if api.meets(quirk) { throw problem }
         api.differences.note(quirk.name, .status(problem.status)) {
             Difference(
                 name: quirk.name, pointer: pointer,

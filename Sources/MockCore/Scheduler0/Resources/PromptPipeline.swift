@@ -1,4 +1,5 @@
 import CivilTime
+import OpenAPIContract
 import WireJSON
 
 /// What every prompt goes through: sizes, monthly quota, balance, classifier and generator, one token.
@@ -39,10 +40,10 @@ struct PromptPipeline {
         }
         let costs = !request.has(.promptsCostNoToken)
         if request.fault(.credits) != nil { throw Problem.creditsExhausted }
-        if costs, try tokens() <= 0 {
+        if try tokens() <= 0 {
             let words = "a prompt costs no token on the real server"
             _ = isBroke || request.api.follows(.promptsCostNoToken, when: .status(200), words)
-            throw Problem.creditsExhausted
+            if costs { throw Problem.creditsExhausted }
         }
         if let problem { throw problem }
         // Without a classifier a prompt passes. Read in source: server-behaviour 10.1, row 8.
@@ -59,6 +60,7 @@ struct PromptPipeline {
                     error: "intent=\(classified.decision)"), request)
             return .refused(skipped(classified))
         case .jobs(let jobs, let classified):
+            if classifies, scripted == nil { reportSkippedClassifier(body) }
             if costs { try takeToken() }
             if let errorResponse = try failure(body) { return .refused(errorResponse) }
             let texts = jobs.map(\.text)
@@ -107,12 +109,24 @@ struct PromptPipeline {
 
     /// Whether quota and balance are looked at first.
     private func comesLast(_ problem: Problem) -> Bool {
-        if request.has(.promptSizesLast) { return true }
         if quota.remaining == 0 {
             let words = "the real server checks the quota first and returns 429"
             _ = request.api.follows(.promptSizesLast, when: .status(429), words)
         }
-        return false
+        return request.has(.promptSizesLast)
+    }
+
+    /// Only clients of level 1.2 know the routes under `/ai`, and at that level the classifier decides first.
+    private func reportSkippedClassifier(_ body: PromptBody) {
+        guard request.apiLevel == .v1_0, request.operation.id != Prompts.oldOperation else { return }
+        let classified = PromptEngine.classified(body.prompt)
+        guard classified.decision != "allow" else { return }
+        request.api.differences.note(Difference.apiLevel, .status(422)) {
+            Difference(
+                name: Difference.apiLevel, pointer: "/prompt",
+                sentence: "the real server classifies the prompt first and returns 422: \(classified.reason)",
+                instead: "Use --api-level 1.2, which every client of this route needs.")
+        }
     }
 
     /// The world's clock, or `X-Mock-Now` for this one request.

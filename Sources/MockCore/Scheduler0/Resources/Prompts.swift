@@ -4,8 +4,11 @@ import WireJSON
 /// `/prompt`, `/ai/prompt` and their `classify`. Documented: README, AI-Powered Job Creation; product decisions, Prompt.
 /// Read in source: server-behaviour 10.1, 10.2.
 enum Prompts {
+    /// `POST /prompt`, the only one of them that clients of level 1.0 call.
+    static let oldOperation = "createJobConfigurations"
+
     static let handlers: [String: Handler] = [
-        "createJobConfigurations": { try answer($0, isOldPath: true) },
+        oldOperation: { try answer($0, isOldPath: true) },
         "createJobsFromPrompt": { try answer($0, isOldPath: false) }, "classifyPrompt": classify,
     ]
 

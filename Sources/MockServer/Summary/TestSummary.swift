@@ -1,0 +1,84 @@
+import CivilTime
+import ContractReport
+import MockCore
+import WireJSON
+
+/// `GET test/summary`: what a test runner prints for a failed test, and what fails a strict one.
+enum TestSummary {
+    static func respond(_ context: ServerCall) async -> HTTPResponse {
+        guard let world = context.worlds.find(context.name) else {
+            return AdminProblem.unknownWorld(context.name.text).response
+        }
+        let parameters = context.call.parameters
+        return await LongWork.run {
+            let facts = await world.withTurn { WorldFacts($0) }
+            let report = FailureReport(
+                facts: facts, requests: world.requests.rows.all, deliveries: world.deliveries.rows.all,
+                applicationTime: parameters.instant("applicationTime"), clockAdvice: parameters.text("clockAdvice"))
+            let failures = world.reports.own.report.map(strictFailures) ?? []
+            return ControlResponse.json([
+                "text": .string(printable(report.lines)),
+                "strictFailures": .array(failures.map { .string(printable([$0])) }),
+            ])
+        }
+    }
+
+    private static func strictFailures(in report: Report) -> [String] {
+        let forbidden = [Finding.Kind.difference, .request, .response].map(\.rawValue)
+        return (JSONReport(report).partial["findings"]?.arrayValue ?? []).compactMap { finding in
+            guard forbidden.contains(finding.shown("kind")),
+                finding.shown("severity") != Finding.Severity.accepted.rawValue
+            else { return nil }
+            let isDifference = finding.shown("kind") == Finding.Kind.difference.rawValue
+            return (isDifference ? "\(finding.shown("cause")): " : "") + finding.shown("sentence")
+        }
+    }
+
+    /// Users' text can neither start a line nor give a command to a terminal or a CI system.
+    private static func printable(_ lines: [String]) -> String {
+        PlainText.printable(lines.map { $0.replacing("\n", with: " ") }.joined(separator: "\n"))
+    }
+}
+
+/// What the failure report needs from the core, read in one turn.
+struct WorldFacts: Sendable {
+    let url: String
+    let now: Instant
+    let wall: Instant
+    let clock: JSON
+    let jobs: [JSON]
+    let faults: [JSON]
+    let differences: [JSON]
+    let quotaNotice: String?
+    let metQuirks: [Quirk]
+    /// Those that are on, of the quirks that show in nearly every response.
+    let dateQuirks: [Quirk]
+
+    init(_ turn: WorldTurn) {
+        func list(_ name: String, query: [(name: String, value: String)] = []) -> [JSON] {
+            let request = HTTPRequest(method: "GET", path: "/\(name)", query: query)
+            guard let call = try? ControlDocument.builtIn.read(request),
+                case .response(let response) = turn.world.control(call, wall: turn.wall),
+                case .json(let json) = response.body
+            else { return [] }
+            return json[name]?.arrayValue ?? []
+        }
+        jobs = list("jobs", query: [("limit", "\(FailureReport.shortList)")])
+        faults = list("faults")
+        differences = list("differences")
+        url = turn.world.baseURL
+        now = turn.now
+        wall = turn.wall
+        clock = turn.world.clockOverview
+        quotaNotice = turn.world.quotaNotice
+        metQuirks = turn.world.metQuirks
+        dateQuirks = [Quirk.zeroDates, .lastExecutionUnset].filter { turn.world.isOn($0) }
+    }
+}
+
+extension JSON {
+    /// A field as a report shows it: a string without quotes, and nothing for null or a missing field.
+    func shown(_ field: String) -> String { self[field]?.shown ?? "" }
+
+    var shown: String { stringValue ?? (isNull ? "" : text) }
+}
