@@ -8,7 +8,6 @@ from urllib.parse import urlsplit
 
 import pytest
 
-pytestmark = pytest.mark.scheduler0_mock(audit=False)
 HEADERS = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "test", "spec": "0 0 9 * * *"}
 
