@@ -1,55 +1,51 @@
-// A service that mails each team a monthly digest. Its tests pass, and it has three bugs that a sweep finds.
-import { createServer } from "node:http";
+// A service that mails each team a monthly digest. Its test passes, and it has three bugs that a sweep finds.
+import { json } from "node:stream/consumers";
+import { setTimeout as sleep } from "node:timers/promises";
 
 export class Digests {
-  constructor({ baseUrl, now, sendEmail }) {
-    Object.assign(this, { baseUrl, now, sendEmail });
-    this.server = createServer(async (request, response) => {
-      let body = "";
-      for await (const chunk of request) body += chunk;
-      this.handleWebhook(JSON.parse(body));
-      response.writeHead(204, { Connection: "close" }).end();
-    });
-  }
-
-  async start() {
-    await new Promise((resolve) => this.server.listen(0, "127.0.0.1", resolve));
-    this.executor = await this.call("POST", "/executors", {
-      name: "digests", type: "webhook_url", createdBy: "digests", webhookMethod: "POST",
-      webhookUrl: `http://127.0.0.1:${this.server.address().port}/due`,
-    });
-  }
-
-  stop() {
-    this.server.close();
+  constructor({ url, apiKey, apiSecret, accountId }, { now, sendEmail }) {
+    Object.assign(this, { url, now, sendEmail });
+    this.headers = { "X-API-Key": apiKey, "X-Secret-Key": apiSecret, "X-Account-ID": accountId };
   }
 
   /** Sends the digest at noon UTC, on the day of the month on which the team subscribed. */
   async subscribe(team) {
-    const day = (await this.now()).getUTCDate();
+    const now = await this.now();
+    const day = now.getUTCDate();
     const job = {
-      projectId: 123, executorId: this.executor.id, createdBy: "digests", data: team,
-      spec: `0 0 12 ${day} * *`, timezone: "UTC",
+      projectId: 123, executorId: 456, createdBy: "digests", data: team, retryMax: 1,
+      spec: `0 0 12 ${day} * *`, timezone: "UTC", startDate: nextNoon(now, day),
     };
-    await this.call("POST", "/jobs", [job]).catch(() => this.call("POST", "/jobs", [job]));
+    await this.awaitTask(await this.call("POST", "/jobs", [job]).catch(() => this.call("POST", "/jobs", [job])));
   }
 
-  handleWebhook(payload) {
+  handleWebhook = async (request, response) => {
+    const payload = await json(request);
     this.sendEmail(payload.job.data);
+    response.writeHead(204).end();
+  };
+
+  async awaitTask(id) {
+    for (let read = 0; read < 20; read++) {
+      const { state, output } = await this.call("GET", `/async-tasks/${id}`);
+      if (state === 2) return;
+      if (state === 3) throw new Error(`the job was not created: ${output}`);
+      await sleep(50);
+    }
+    throw new Error("the job was not created in time");
   }
 
   async call(method, path, body) {
-    const response = await fetch(`${this.baseUrl}/api/v1${path}`, {
-      method,
-      body: JSON.stringify(body),
-      headers: {
-        "Content-Type": "application/json",
-        "X-API-Key": process.env.SCHEDULER0_API_KEY,
-        "X-Secret-Key": process.env.SCHEDULER0_API_SECRET,
-        "X-Account-ID": process.env.SCHEDULER0_ACCOUNT_ID,
-      },
-    });
+    const headers = { "Content-Type": "application/json", ...this.headers };
+    const response = await fetch(`${this.url}/api/v1${path}`, { method, headers, body: JSON.stringify(body) });
     if (!response.ok) throw new Error(`${method} ${path} returned ${response.status}`);
     return response.status === 204 ? null : (await response.json()).data;
   }
+}
+
+function nextNoon(now, day) {
+  const noon = new Date(now);
+  noon.setUTCHours(12, 0, 0, 0);
+  while (noon <= now || noon.getUTCDate() !== day) noon.setUTCDate(noon.getUTCDate() + 1);
+  return noon;
 }

@@ -36,27 +36,6 @@ def test_shell_samples_print_what_their_comments_say(page, tmp_path):
         assert expected in output, command
 
 
-@pytest.mark.extra
-def test_the_javascript_sample(cli, tmp_path):
-    (tmp_path / "report.mjs").write_text(blocks("docs/ci.md", "js")[0] + """
-function makeDailyReport() { return admin("POST", "jobs", { spec: "0 0 9 * * *", timezone: "UTC" }) }
-test("a misspelt fault throws", () => assert.rejects(admin("PUT", "faults/no-leeder", {}), /no-leader/))
-""")
-    done = cli("exec", "--", "node", "report.mjs")
-    assert done.returncode == 0 and "pass 2" in done.stdout, done.stdout + done.stderr
-
-
-@pytest.mark.extra
-def test_the_go_sample(cli, tmp_path):
-    (tmp_path / "report_test.go").write_text(blocks("docs/ci.md", "go")[0] + """
-func makeDailyReport(t *testing.T, world string) {
-    admin(t, "POST", world+"/__admin/jobs", `{"spec":"0 0 9 * * *","timezone":"UTC"}`, nil)
-}
-""")
-    done = cli("exec", "--", "go", "test", "-v", "-vet=off", "-count=2", "report_test.go", timeout=600)
-    assert done.returncode == 0 and done.stdout.count("PASS: TestDailyReport") == 2, done.stdout + done.stderr
-
-
 def test_the_shell_sample_starts_and_stops_a_server(tmp_path):
     tests = tmp_path / "run-my-tests"
     tests.write_text('#!/bin/sh\nscheduler0-mock healthcheck --url "$SCHEDULER0_BASE_URL" && exit 7\n')

@@ -1,0 +1,125 @@
+"""The Go package, as a module outside the checkout uses it."""
+
+import re
+import shutil
+
+import pytest
+from client_packages import ROOT, assert_stops, run, samples, servers, succeed
+
+pytestmark = pytest.mark.extra
+TESTS = """package app
+
+import (
+    "testing"
+
+    "scheduler0mock"
+)
+
+func TestFails(t *testing.T) {
+    world := scheduler0mock.New(t)
+    world.API("GET", "/projects", nil, nil)
+    t.Error("on purpose")
+}
+
+func TestSettings(t *testing.T) {
+    for _, options := range []scheduler0mock.Options{{}, {APILevel: "1.2", Profile: "documented"}} {
+        world := scheduler0mock.New(t, options)
+        var settings struct{ APILevel, Profile string }
+        world.Call("GET", "settings", nil, &settings)
+        t.Log(settings, world.Now().Year(), world.URL)
+    }
+}
+
+func TestPanics(t *testing.T) {
+    _ = scheduler0mock.New(t).Jobs()[0]
+}
+"""
+# One subtest ignores a failed request. The build tag keeps both from a plain `go test`.
+SWEPT = """//go:build integration
+
+package app
+
+import (
+    "net/http"
+    "testing"
+
+    "scheduler0mock"
+)
+
+func TestProjects(t *testing.T) {
+    t.Run("own calls", func(t *testing.T) {
+        t.Parallel()
+        scheduler0mock.New(t).API("GET", "/projects", nil, nil)
+    })
+    t.Run("it's (a/b)", func(t *testing.T) {
+        t.Parallel()
+        world := scheduler0mock.New(t)
+        request, _ := http.NewRequest("GET", world.URL+"/api/v1/projects", nil)
+        request.Header = http.Header{"X-Api-Key": {"api-key"}, "X-Secret-Key": {"api-secret"}, "X-Account-Id": {"123"}}
+        response, err := http.DefaultClient.Do(request)
+        if world.Jobs(); err != nil || response.StatusCode != 200 {
+            t.Error("no projects")
+        }
+    })
+}
+"""
+
+
+@pytest.fixture
+def module(tmp_path):
+    """Set up with the manual's commands."""
+    (tmp_path / "app_test.go").write_text(TESTS)
+    succeed(tmp_path, "go", "mod", "init", "example.com/app")
+    (install,) = [sample for sample in samples("sh") if "go mod" in sample]
+    succeed(tmp_path, "sh", "-ec", install.replace("../scheduler0-mock", str(ROOT)))
+    return tmp_path
+
+
+@pytest.fixture
+def example(tmp_path):
+    shutil.copytree(ROOT / "Examples/go-reports", tmp_path, dirs_exist_ok=True)
+    succeed(tmp_path, "go", "mod", "edit", f"-replace=scheduler0mock={ROOT}/go")
+    return tmp_path
+
+
+def test_the_packages_own_tests():
+    assert "--- PASS: TestStrictMode" in succeed(ROOT / "go", "go", "test", "-count=1", "-v")
+
+
+def test_a_failed_test_prints_its_world_and_saves_a_recording(module):
+    code, output = run(module, "go", "test", SCHEDULER0_MOCK_SAVE="it's saved")
+    assert code == 1
+    assert re.search(r"app_test\.go:\d+: scheduler0-mock: http\S+/worlds/TestFails-1\n +clock: frozen", output), output
+    assert "200 GET /projects" in output
+    assert "/worlds/TestPanics-1" in output
+    replay = re.search(r"recording: (.*) --serve", output)[1]
+    succeed(module, "sh", "-c", replay)
+    (server,) = servers(output)
+    assert_stops(server)
+
+
+def test_exec_provides_the_server_and_the_defaults(module):
+    options = ["--api-level", "1.0", "--profile", "server", "--now", "2031-01-01"]
+    command = ["go", "test", "-v", "-count=2", "-run=Settings"]
+    output = succeed(module, "scheduler0-mock", "exec", *options, "--", *command, SCHEDULER0_MOCK_BINARY="/missing")
+    assert (output.count("{1.0 server} 2031"), output.count("{1.2 documented} 2031")) == (2, 2), output
+    assert "{1.2 documented} 2026" in succeed(module, "scheduler0-mock", "exec", "--", *command)
+
+
+@pytest.mark.parametrize(("program", "message"), [("/missing", "Install it with"), ("false", "failed to start")])
+def test_a_server_that_cannot_start(module, program, message):
+    code, output = run(module, "go", "test", SCHEDULER0_MOCK_BINARY=program)
+    assert (code, output.count(message)) == (1, 3), output
+
+
+def test_the_manuals_sample(module):
+    (module / "app_test.go").write_text(
+        'package app\nimport ("net/http"; "strings"; "testing"; "time"; "scheduler0mock")\n' + samples("go")[0] + """
+type application struct{}
+var app application
+func (application) Handler() http.Handler { return http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}) }
+func (application) Schedule(url, key, secret, account string) {
+    http.Post(url+"/__admin/jobs", "application/json", strings.NewReader(`{"spec":"0 0 9 * * *"}`))
+}
+""")
+    assert "PASS: TestDailyReport" in succeed(module, "go", "test", "-v")

@@ -1,0 +1,157 @@
+package scheduler0mock
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"runtime/debug"
+	"time"
+)
+
+// The most rows that the server returns at once.
+const all = "?limit=100000"
+
+// Now returns the world's time. Give the application this method in place of time.Now.
+func (w *World) Now() time.Time {
+	w.t.Helper()
+	var clock struct{ Now time.Time }
+	w.Call("GET", "clock", nil, &clock)
+	return clock.Now
+}
+
+// Freeze sets the clock. An overdue job then runs once; use AdvanceTo to get every run.
+func (w *World) Freeze(at time.Time) {
+	w.t.Helper()
+	w.Call("PUT", "clock", object{"mode": "frozen", "now": at}, nil)
+}
+
+// Advance moves the clock, runs every job that becomes due, and returns when all webhooks have completed.
+func (w *World) Advance(by time.Duration) (result Advance) {
+	w.t.Helper()
+	w.Call("POST", "clock/advance", object{"by": duration(by)}, &result)
+	return result
+}
+
+// AdvanceTo is Advance up to a date.
+func (w *World) AdvanceTo(to time.Time) (result Advance) {
+	w.t.Helper()
+	w.Call("POST", "clock/advance", object{"to": to}, &result)
+	return result
+}
+
+// Jobs returns the jobs of all accounts.
+func (w *World) Jobs() []Job {
+	w.t.Helper()
+	var list struct{ Jobs []Job }
+	w.Call("GET", "jobs"+all, nil, &list)
+	return list.Jobs
+}
+
+// Run runs a job now, without changing its schedule.
+func (w *World) Run(job JobID) (result Run) {
+	w.t.Helper()
+	w.Call("POST", "jobs/"+url.PathEscape(string(job))+"/run", nil, &result)
+	return result
+}
+
+// Requests returns what clients sent to the API, oldest first.
+func (w *World) Requests() []Request {
+	w.t.Helper()
+	var list struct{ Requests []Request }
+	w.Call("GET", "requests"+all, nil, &list)
+	return list.Requests
+}
+
+// Deliveries returns the webhooks that were sent, oldest first.
+func (w *World) Deliveries() []Delivery {
+	w.t.Helper()
+	var list struct{ Deliveries []Delivery }
+	w.Call("GET", "deliveries"+all, nil, &list)
+	return list.Deliveries
+}
+
+// Fault switches on a fault of `scheduler0-mock faults`, such as Fault("status", Fault{Status: 503, Times: 1}).
+func (w *World) Fault(name string, fault Fault) {
+	w.t.Helper()
+	body := struct {
+		Fault
+		Delay string `json:"delay,omitempty"`
+		For   string `json:"for,omitempty"`
+	}{Fault: fault}
+	if fault.Delay != 0 {
+		body.Delay = duration(fault.Delay)
+	}
+	if fault.For != 0 {
+		body.For = duration(fault.For)
+	}
+	w.Call("PUT", "faults/"+url.PathEscape(name), body, nil)
+}
+
+// EndFaults switches all faults off.
+func (w *World) EndFaults() {
+	w.t.Helper()
+	w.Call("DELETE", "faults", nil, nil)
+}
+
+// DeliverTo sends the world's webhooks to handler, one at a time. Executors keep their path and query, whatever
+// their host. Unless path is empty, the seed's executor 456 calls it. A panic is logged and becomes a 500.
+func (w *World) DeliverTo(handler http.Handler, path string) {
+	w.t.Helper()
+	w.DeliverWithSecret(handler, path, "")
+}
+
+// DeliverWithSecret is DeliverTo, with a webhook secret for executor 456.
+func (w *World) DeliverWithSecret(handler http.Handler, path, secret string) {
+	w.t.Helper()
+	receiver := httptest.NewServer(http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
+		defer func() {
+			if problem := recover(); problem != nil {
+				w.t.Logf("scheduler0mock: the handler of %s panicked: %v\n%s", request.URL.Path, problem, debug.Stack())
+				http.Error(response, fmt.Sprint("panic: ", problem), http.StatusInternalServerError)
+			}
+		}()
+		handler.ServeHTTP(response, request)
+	}))
+	w.t.Cleanup(receiver.Close)
+	w.Call("PUT", "forwarding", struct {
+		To        string `json:"to"`
+		Path      string `json:"path,omitempty"`
+		Secret    string `json:"webhookSecret,omitempty"`
+		InProcess bool   `json:"inProcess"`
+	}{receiver.URL, path, secret, true}, nil)
+}
+
+// Sink is a built-in webhook receiver that keeps what it receives.
+type Sink struct {
+	// URL is the address for an executor.
+	URL string
+
+	world *World
+	path  string
+}
+
+// Sink returns the sink of that name. The default seed's executor 456 calls "quickstart".
+func (w *World) Sink(name string) Sink {
+	return Sink{w.URL + "/__sink/" + url.PathEscape(name), w, "sinks/" + url.PathEscape(name)}
+}
+
+// Received returns what has arrived, oldest first.
+func (s Sink) Received() []Received {
+	s.world.t.Helper()
+	var list struct{ Received []Received }
+	s.world.Call("GET", s.path+all, nil, &list)
+	return list.Received
+}
+
+// Respond sets the statuses of the next responses. The last one repeats.
+func (s Sink) Respond(statuses ...int) {
+	s.world.t.Helper()
+	answers := []object{}
+	for _, status := range statuses {
+		answers = append(answers, object{"status": status})
+	}
+	s.world.Call("PUT", s.path, object{"answers": answers}, nil)
+}
+
+func duration(d time.Duration) string { return fmt.Sprintf("%dms", d.Milliseconds()) }

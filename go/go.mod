@@ -1,0 +1,3 @@
+module scheduler0mock
+
+go 1.19

@@ -1,0 +1,64 @@
+package scheduler0mock
+
+import (
+	"crypto/rand"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"sync"
+	"testing"
+)
+
+// `go test` starts in the package's folder, which a test may leave.
+var packageFolder, _ = os.Getwd()
+
+var (
+	unsafeInURL = regexp.MustCompile(`\W+`)
+	usesLock    sync.Mutex
+	uses        = map[string]int{}
+)
+
+// describe adds to setUp the test's name and how to run it alone, and returns that name.
+func describe(t testing.TB, setUp object) string {
+	name := t.Name()
+	if folder := folderInModule(); folder != "." {
+		name = folder + "::" + name
+	}
+	setUp["name"] = name
+	if _, isTest := t.(*testing.T); isTest {
+		arguments := []string{"-count=1", "-run=^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"}
+		setUp["arguments"] = arguments
+		setUp["command"] = append([]string{"go", "test", packageFolder}, arguments...)
+	}
+	return name
+}
+
+// folderInModule tells tests of the same name in different packages apart.
+func folderInModule() string {
+	for root := packageFolder; root != filepath.Dir(root); root = filepath.Dir(root) {
+		if _, err := os.Stat(filepath.Join(root, "go.mod")); err == nil {
+			folder, _ := filepath.Rel(root, packageFolder)
+			return filepath.ToSlash(folder)
+		}
+	}
+	return "."
+}
+
+// worldName never repeats. A name seeds its world's IDs, so it is random only if other processes share the server.
+func worldName(test string, server server) string {
+	name := unsafeInURL.ReplaceAllString(test, "-")
+	if len(name) > 100 {
+		name = name[len(name)-100:]
+	}
+	if !server.isOurs {
+		suffix := make([]byte, 6)
+		_, _ = rand.Read(suffix)
+		return fmt.Sprintf("%s-%x", name, suffix)
+	}
+	usesLock.Lock()
+	defer usesLock.Unlock()
+	uses[name]++
+	return fmt.Sprintf("%s-%d", name, uses[name])
+}

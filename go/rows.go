@@ -1,0 +1,98 @@
+package scheduler0mock
+
+import (
+	"encoding/json"
+	"time"
+)
+
+// JobID is a Scheduler0 job's number, such as "7", or a Flask-APScheduler job's name, such as "flask:tick".
+type JobID string
+
+// UnmarshalJSON accepts both.
+func (id *JobID) UnmarshalJSON(text []byte) error {
+	if text[0] == '"' {
+		return json.Unmarshal(text, (*string)(id))
+	}
+	*id = JobID(text)
+	return nil
+}
+
+// Advance counts the runs of an advance.
+type Advance struct {
+	From, To                 time.Time
+	Fired, Succeeded, Failed int
+}
+
+// Job is a job with its next run. A date that it does not have is the zero time.
+type Job struct {
+	ID                           JobID
+	Spec, Data, Timezone, Status string
+	// Words is the schedule in English.
+	Words                 string
+	ProjectID, ExecutorID int64
+	RetryMax              int
+	StartDate, EndDate    time.Time
+	Next                  time.Time
+	// Reason says why there is no next run.
+	Reason string
+}
+
+// Run is the result of running a job now.
+type Run struct {
+	// State is "success" or "failed".
+	State  string
+	Reason string
+}
+
+// Request is a row of the request log.
+type Request struct {
+	ID                             int64
+	At                             time.Time
+	Method, Path, Query, Operation string
+	// Status is 0 if no response was sent.
+	Status int
+	Fault  string
+}
+
+// Delivery is a row of the delivery log.
+type Delivery struct {
+	ID, ExecutorID int64
+	At             time.Time
+	JobIDs         []JobID
+	Attempt        int
+	URL            string
+	// Status is 0 if the receiver did not respond.
+	Status int
+	// Outcome is "success" or "failed".
+	Outcome       string
+	Reason, Fault string
+}
+
+// Received is a request that a sink received. The names of its headers are in lower case.
+type Received struct {
+	At                 time.Time
+	Method, Path, Body string
+	Headers            map[string]string
+}
+
+// Fault has the common parameters of faults, which docs/faults.md explains. Use World.Call for the others.
+type Fault struct {
+	Status int `json:"status,omitempty"`
+	// RetryAfter is in seconds.
+	RetryAfter int           `json:"retryAfter,omitempty"`
+	Delay      time.Duration `json:"-"`
+	Times      int           `json:"times,omitempty"`
+	After      int           `json:"after,omitempty"`
+	Every      int           `json:"every,omitempty"`
+	For        time.Duration `json:"-"`
+	Where      *Where        `json:"where,omitempty"`
+}
+
+// Where limits a fault to some requests or runs.
+type Where struct {
+	Method    string `json:"method,omitempty"`
+	Path      string `json:"path,omitempty"`
+	Operation string `json:"operation,omitempty"`
+	Job       int64  `json:"job,omitempty"`
+	Executor  int64  `json:"executor,omitempty"`
+}

@@ -1,0 +1,122 @@
+import assert from "node:assert/strict";
+import { createServer } from "node:http";
+import { text } from "node:stream/consumers";
+import { describe, test } from "node:test";
+import { MockError, newWorld, withWorld } from "../index.js";
+
+function dailyJob(world, spec = "0 0 9 * * *") {
+  const job = { projectId: 123, executorId: 456, timezone: "UTC", createdBy: "test", data: "tea", spec };
+  return world.api("POST", "/jobs", [{ ...job, startDate: "2026-01-01T09:00:00Z" }]);
+}
+
+test("defaults", async (t) => {
+  const world = await newWorld(t);
+  const { apiLevel, profile } = await world.call("GET", "settings");
+  assert.deepEqual([apiLevel, profile], ["1.2", "documented"]);
+  assert.deepEqual([world.apiKey, world.apiSecret, world.accountId], ["api-key", "api-secret", "123"]);
+  assert.deepEqual(await world.now(), new Date("2026-01-01"));
+});
+
+test("options", async (t) => {
+  const now = new Date("2030-05-06T07:00:00Z"), seed = { accounts: [{ id: 7, name: "Seven" }] };
+  const world = await newWorld(t, { seed, now, profile: "server", apiLevel: "1.0" });
+  const { apiLevel, profile } = await world.call("GET", "settings");
+  assert.deepEqual([apiLevel, profile, world.apiKey, await world.now()], ["1.0", "server", "", now]);
+});
+
+describe("concurrent tests with any name have their own world", { concurrency: true }, () => {
+  for (const name of ["a/b", "a/b", "a b", "..", "%2F?#", "日本", "中国", "\n", "long".repeat(99)]) {
+    test(name, async (t) => {
+      const [world, other] = [await newWorld(t), await newWorld(t)];
+      await dailyJob(world);
+      assert.equal((await world.advance("7d")).fired, 7);
+      assert.deepEqual(await other.jobs(), []);
+    });
+  }
+});
+
+test("the world is deleted after the test's own hooks", async (t) => {
+  let world, jobs;
+  await t.test("inner", async (t) => {
+    world = await newWorld(t);
+    t.after(async () => jobs = await world.jobs());
+  });
+  assert.deepEqual(jobs, []);
+  await assert.rejects(world.now(), { status: 410 });
+});
+
+test("clock, jobs and logs", async (t) => {
+  const world = await newWorld(t), sink = world.sink("quickstart");
+  await dailyJob(world);
+  const [job] = await world.jobs();
+  assert.equal(job.next, "2026-01-01T09:00:00Z");
+  await sink.respond(500, 200);
+  assert.equal((await world.advanceTo(new Date("2026-01-03"))).failed, 1);
+  assert.equal((await world.run(job.id)).state, "success");
+  assert.deepEqual((await world.deliveries({ outcome: "failed" })).map((each) => each.url), [sink.url]);
+  await world.advance(150 * 86_400_000);
+  assert.equal((await sink.received()).length, 153);
+  await world.api("DELETE", `/jobs/${job.id}`, { deletedBy: "test" });
+  assert.equal((await world.api("GET", "/jobs")).total, 0);
+  assert.deepEqual((await world.requests({ method: "POST" })).map((each) => each.operation), ["createJobs"]);
+  await world.freeze("2027-01-01");
+  assert.deepEqual(await world.now(), new Date("2027-01-01"));
+});
+
+test("faults", async (t) => {
+  const world = await newWorld(t), status = async () => (await fetch(`${world.url}/api/v1/healthcheck`)).status;
+  await world.fault("status", { status: 503 });
+  assert.equal(await status(), 503);
+  await world.endFaults();
+  assert.equal(await status(), 200);
+});
+
+test("delivery to a handler, under mocked timers and fetch", async (t) => {
+  t.mock.timers.enable();
+  t.mock.method(globalThis, "fetch", () => assert.fail());
+  const world = await newWorld(t), got = [];
+  async function handler(request, response) {
+    got.push([request.url, request.headers["x-webhook-secret"], JSON.parse(await text(request)).job.data]);
+    if ((await world.now()).getUTCDate() === 2) throw new Error("no tea");
+    response.end();
+  }
+  await world.deliverTo(handler, "/hooks/report", "s3");
+  await dailyJob(world);
+  await world.advance("2d");
+  assert.deepEqual(got, Array(2).fill(["/hooks/report", "s3", "tea"]));
+  assert.deepEqual((await world.deliveries()).map((each) => each.status), [200, 500]);
+});
+
+test("delivery to a URL", async (t) => {
+  const server = createServer((_, response) => response.writeHead(202).end());
+  await new Promise((resolve) => server.listen(0, "127.0.0.1", resolve));
+  t.after(() => server.close().closeAllConnections());
+  const world = await newWorld(t);
+  await world.deliverTo(`http://127.0.0.1:${server.address().port}`, "/hook");
+  await dailyJob(world);
+  await world.advance("1d");
+  assert.equal((await world.deliveries())[0].status, 202);
+});
+
+test("errors reject", async (t) => {
+  const world = await newWorld(t);
+  await assert.rejects(world.fault("no-leeder"), MockError);
+  await assert.rejects(world.fault("no-leeder"), /no-leader/);
+  await assert.rejects(world.api("GET", "/jobs/9"), { status: 404 });
+  await assert.rejects(world.advance("a week"), { status: 400 });
+  await assert.rejects(newWorld(t, { profile: "real" }), /documented/);
+  await assert.rejects(newWorld(t, { seed: "missing.json" }), /missing\.json/);
+  await assert.rejects(newWorld(t, { seed: new URL(import.meta.url) }), /PUT state: 400/);
+  await assert.rejects(newWorld(t, { now: new Date("never") }), RangeError);
+  await assert.rejects(newWorld(t, { date: "2026-02-01" }), /options seed, now.*; not date/);
+});
+
+test("strict mode", async (t) => {
+  t.mock.method(console, "error", () => {});
+  const fiveFields = (world) => dailyJob(world, "0 9 * * *");
+  await withWorld(fiveFields);
+  await withWorld(fiveFields, { strict: true, acceptDifferences: ["cron-seconds-first"] });
+  assert.equal(console.error.mock.callCount(), 0);
+  await assert.rejects(withWorld(fiveFields, { strict: true }), /strict mode is on:\ncron-seconds-first/);
+  assert.match(console.error.mock.calls[0].arguments[0], /Write six fields/);
+});
