@@ -9,6 +9,8 @@ public final class Statistics: Sendable {
     package let liveReport = LiveReport()
     let unclaimed = UnclaimedReports()
     private let reported = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
+    /// The worlds that ended with jobs stopped by the execution quota.
+    let quotaStops = Atomic<Int>(0)
 
     init() {}
 
@@ -17,6 +19,8 @@ public final class Statistics: Sendable {
 
     /// Contract violations of the OpenAPI document in answers of the API.
     public var contractViolations: Int { violations.load(ordering: .relaxed) }
+
+    package var worldsStoppedByQuota: Int { quotaStops.load(ordering: .relaxed) }
 
     /// Where the real server would have done otherwise, over all worlds, in the order in which they were met.
     public var differences: [Differences.Entry] { reported.withLock(\.differences).filter { $0.count > 0 } }

@@ -1,8 +1,4 @@
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
-#else
-    import Foundation
-#endif
+import HTTPSyntax
 
 /// A server's base URL, written with or without `/api/v1` and a trailing slash.
 package struct BaseURL: Hashable, Sendable {
@@ -16,17 +12,19 @@ package struct BaseURL: Hashable, Sendable {
     package init(_ text: String) throws(InputError) {
         // What precedes an @ may be a password, and a query may hold a token.
         let shown = (text.lastIndex(of: "@").map { "***" + text[$0...] } ?? text).prefix { $0 != "?" }
-        guard var url = URLComponents(string: text), let scheme = url.scheme?.lowercased(),
-            ["http", "https"].contains(scheme), url.host?.isEmpty == false, (1...65_535).contains(url.port ?? 80)
+        var url = URLParts(text)
+        let isPlain = url.hostAndPort?.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7F } == true
+        let port = url.port.flatMap { $0.isEmpty ? nil : $0 } ?? "80"
+        guard isPlain, url.isHTTP, url.host?.isEmpty == false, UInt16(port) ?? 0 > 0
         else { throw InputError("'\(shown)' is not an http or https URL such as http://127.0.0.1:7070") }
         guard url.query == nil, url.fragment == nil else {
             throw InputError("'\(shown)' has a query or fragment; expected a base URL such as http://127.0.0.1:7070")
         }
-        var path = url.percentEncodedPath
+        var path = url.target
         while path.hasSuffix("/") { path.removeLast() }
         self.path = path
-        (url.user, url.password, url.path) = (nil, nil, "")
-        origin = (url.string ?? "").lowercased()
+        url.authority = url.hostAndPort
+        origin = url.origin.lowercased()
     }
 
     /// The URL without `/api/v1`: `http://127.0.0.1:7070/worlds/a`.

@@ -13,6 +13,9 @@ package struct InputText {
             guard let first = bytes.first(where: { !isBlank($0) }) else {
                 throw InputError("empty; expected \(kind.name)")
             }
+            guard first != UInt8(ascii: "`") else {
+                throw InputError("it starts with a Markdown fence; remove the ``` lines")
+            }
             let text = InputText(bytes: bytes, isYAML: kind.allowsYAML && !"{[/".utf8.contains(first))
             do { return try body(text) } catch let error as JSONError { throw text.explained(error) }
         }

@@ -7,8 +7,8 @@ import WireJSON
 @Suite struct ControlDocumentTests {
     /// Health, worlds and record are the server's own; they are tested there.
     private static let tagsOfTheServer: [JSON] = ["Server", "Logs", "Sweep"]
-    /// Takes a second caller, and with it a server.
-    private static let endOfAnAdvance = "endAdvance"
+    /// These need a server: for a second caller, or to read a file.
+    private static let operationsOfTheServer = ["endAdvance", "reloadSeed"]
 
     @Test func nothingInItGoesUnchecked() throws {
         let document = try OpenAPIDocument(parsing: ControlDocument.builtIn.bytes)
@@ -23,7 +23,9 @@ import WireJSON
         for (path, item) in try #require(json["paths"]?.objectValue) {
             for (method, operation) in item.objectValue ?? [:] {
                 let id = operation["operationId"]?.stringValue ?? ""
-                guard !Self.tagsOfTheServer.contains(operation["tags"]?[0] ?? ""), id != Self.endOfAnAdvance else {
+                guard !Self.tagsOfTheServer.contains(operation["tags"]?[0] ?? ""),
+                    !Self.operationsOfTheServer.contains(id)
+                else {
                     continue
                 }
                 let content = operation["requestBody"]?["content"]?["application/json"]

@@ -40,8 +40,11 @@ struct EventStream: Sendable {
         for await _ in bell.rings {
             let news = take(after: &last)
             try await write(news.isEmpty ? Array(": still here\n\n".utf8) : news)
-            try await Task.sleep(for: Self.pause)
+            try? await Task.sleep(for: Self.pause)
         }
+        // A stopping server cancels the stream, possibly during the pause.
+        let rest = take(after: &last)
+        if !rest.isEmpty { try await write(rest) }
     }
 
     private func take(after last: inout Int64) -> [UInt8] {

@@ -1,6 +1,7 @@
 import ContractReport
 import Logging
 import MockCore
+import Synchronization
 
 /// Writes one world's webhooks, differences, hints and failures to the server's log.
 struct ServerLog: WorldObserver {
@@ -35,6 +36,10 @@ struct ServerLog: WorldObserver {
                 "differs from the real server (\(difference.name)): \(difference.sentence). \(difference.instead)",
                 metadata: metadata)
         }
+    }
+
+    func willStop(isDeleted: Bool, in turn: WorldTurn) {
+        if turn.world.quotaNotice != nil { statistics.quotaStops.add(1, ordering: .relaxed) }
     }
 
     func didChange(in turn: WorldTurn) {

@@ -18,6 +18,9 @@ struct ControlClient: Sendable {
             "\(SecretMask.shown(url: url)) has no control API: it is not a scheduler0-mock, or it runs with --no-admin")
     }
 
+    /// Whether the server is of a release without `GET quota`, `POST seed/reload` and rows in events.
+    var isOlderServer: Bool { (try? call("GET", "quota"))?.objectValue == nil }
+
     @discardableResult
     func call(_ method: String, _ path: String, _ body: JSON? = .none) throws -> JSON {
         try waitFor { try await send(method, path, body) }

@@ -24,7 +24,7 @@ struct EventReader {
     mutating func follow(
         _ client: ControlClient, whenConnected: () -> Void, each: (Kind, JSON) throws -> Void
     ) throws {
-        let path = "events?rows=true&since=\(lastEvent)"
+        let path = "events?since=\(lastEvent)" + (client.isOlderServer ? "" : "&rows=true")
         let (chunks, sender) = AsyncThrowingStream<[UInt8], any Error>.makeStream()
         let request = Task {
             do {
@@ -37,8 +37,6 @@ struct EventReader {
         defer { request.cancel() }
         var pending: [UInt8] = [], fields: [String: String] = [:], isConnected = false
         while let chunk = try waitFor({ try await chunks.first { _ in true } }) {
-            if !isConnected { whenConnected() }
-            isConnected = true
             var lines = (pending + chunk).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             pending = Array(lines.removeLast())
             for line in lines.map({ String(decoding: $0, as: UTF8.self) }) {
@@ -50,6 +48,8 @@ struct EventReader {
                 for (kind, row) in try entries(ofEvent: fields, client) { try each(kind, row) }
                 fields = [:]
             }
+            if !isConnected { whenConnected() }
+            isConnected = true
         }
     }
 
@@ -62,7 +62,8 @@ struct EventReader {
             return entries
         }
         lastEvent = id
-        guard let kind = Self.kinds[fields["event"] ?? ""], let row = data["row"] else { return [] }
+        guard let kind = Self.kinds[fields["event"] ?? ""] else { return [] }
+        guard let row = data["row"] else { return try catchUp(client) }
         newestRows[kind] = max(row.number("id"), newestRows[kind, default: 0])
         return row.number("id") > readFromLogs[kind, default: -1] ? [(kind, row)] : []
     }

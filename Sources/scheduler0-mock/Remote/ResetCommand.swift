@@ -12,13 +12,14 @@ struct ResetCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let result = try client.call("POST", "seed/reload")
+        let result = try client.call("POST", client.isOlderServer ? "reset" : "seed/reload")
         for warning in result.rows("warnings") { client.note("Warning: \(warning.stringValue ?? "")") }
         let clock = try client.call("GET", "clock")
-        // Scripts may compare the piped line, so it says more only if the file could not be read.
         let isSkipped = result["reloaded"] == false && !result.shown("seedFile").isEmpty
         if isSkipped { client.note(result.shown("message")) }
-        let line = Terminal.current == nil || isSkipped ? "Reset to the seed." : result.shown("message")
+        // Scripts may compare the piped line.
+        let namesFile = Terminal.current != nil && result["reloaded"] == true
+        let line = namesFile ? result.shown("message") : "Reset to the seed."
         client.print(["clock": clock], or: [line, ClockCommand.line(clock)])
     }
 }

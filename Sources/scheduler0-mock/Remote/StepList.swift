@@ -1,10 +1,9 @@
-import CivilTime
 import ContractReport
 import WireJSON
 
 /// The steps of a recording file, as `replay --list` prints them.
 enum StepList {
-    static func lines(_ steps: some Sequence<JSON>) -> [String] {
+    static func lines(_ steps: [JSON]) -> [String] {
         var table = Table(header: ["STEP", "TIME (UTC)", "KIND", "REQUEST", "RESULT"])
         table.rows += steps.enumerated().map { index, step in
             let response = step["response"] ?? .null
@@ -23,7 +22,9 @@ enum StepList {
         let query = request.rows("query").flatMap { pair in
             (pair.objectValue?.keys ?? []).map { "\(PlainText.oneLine($0))=\(pair.shown($0))" }
         }
-        let target = request.shown("path") + (query.isEmpty ? "" : "?" + query.joined(separator: "&"))
+        let target =
+            (step["kind"] == "control" ? "/__admin" : "") + request.shown("path")
+            + (query.isEmpty ? "" : "?" + query.joined(separator: "&"))
         return "\(request.shown("method")) \(target)"
     }
 }

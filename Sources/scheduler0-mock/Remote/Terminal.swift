@@ -41,14 +41,14 @@ struct Terminal {
         return start + "…"
     }
 
-    /// `in 2h 30m`, `now` or `3d 4h ago`: the two largest units of the distance, rounded down.
+    /// `in 2h 30m`, `just now` or `3d 4h ago`: the two largest units of the distance, rounded down.
     static func distance(to instant: Instant, from now: Instant) -> String {
         let seconds = abs((instant - now).milliseconds) / 1000
         let units = [
             (seconds / 86_400, "d"), (seconds / 3600 % 24, "h"), (seconds / 60 % 60, "m"), (seconds % 60, "s"),
         ]
         let parts = units.drop { $0.0 == 0 }.prefix(2).filter { $0.0 > 0 }.map { "\($0.0)\($0.1)" }
-        guard !parts.isEmpty else { return "now" }
+        guard !parts.isEmpty else { return instant > now ? "now" : "just now" }
         return instant > now ? "in \(parts.joined(separator: " "))" : "\(parts.joined(separator: " ")) ago"
     }
 

@@ -11,10 +11,14 @@ struct ConnectionFlags: ParsableArguments {
             valueName: "name: value"))
     var header: [String] = []
 
-    @Option(help: ArgumentHelp("Client certificate (PEM) for a server that requires mutual TLS.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp("Client certificate (PEM) for a server that requires mutual TLS.", valueName: "file"),
+        completion: .file())
     var cert: String?
 
-    @Option(help: ArgumentHelp("Private key (PEM) of --cert, if it is in a separate file.", valueName: "file"))
+    @Option(
+        help: ArgumentHelp("Private key (PEM) of --cert, if it is in a separate file.", valueName: "file"),
+        completion: .file())
     var key: String?
 
     /// Connects to the server at `url` with these options and the proxy variables.

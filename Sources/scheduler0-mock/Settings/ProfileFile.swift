@@ -8,7 +8,8 @@ struct ProfileFileFlags: ParsableArguments {
     @Option(
         name: .customLong("profile-file"),
         help: ArgumentHelp(
-            "Read the profile, API level and quirks from a file written by calibrate.", valueName: "file"))
+            "Read the profile, API level and quirks from a file written by calibrate.", valueName: "file"),
+        completion: .file())
     var path: String?
 
     func read(_ environment: Environment) throws(CommandFailure) -> ProfileFile? {

@@ -6,7 +6,7 @@ struct TrustFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             "Also trust the certificate authorities in this PEM file. SSL_CERT_FILE and SSL_CERT_DIR also work.",
-            valueName: "file"))
+            valueName: "file"), completion: .file())
     var caFile: String?
 
     /// The file, once it is known to contain certificates.

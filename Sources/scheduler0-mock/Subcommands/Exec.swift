@@ -79,6 +79,11 @@ struct Exec: ParsableCommand {
             RunSummary(report).text(
                 prefix: "scheduler0-mock exec: ", requests: server.statistics.requestsServed,
                 showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
+        if case let worlds = server.statistics.worldsStoppedByQuota, worlds > 0 {
+            Standard.error.write(
+                "scheduler0-mock exec: the execution quota stopped jobs in \(PlainText.count(worlds, "world", "worlds")); "
+                    + "--execution-quota unlimited lifts it\n")
+        }
         let written = Result { try ReportFlags.write(report, to: destinations, environment) }
         let saved = Result {
             if report.hasFailed, let archive = options.instruments.archive { try folder?.save(archive) }

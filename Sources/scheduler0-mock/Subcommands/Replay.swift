@@ -5,6 +5,7 @@ import MockCore
 import MockServer
 import SweepPlanner
 import UserInput
+import WireJSON
 
 /// `replay`: rebuilds a world from its recording.
 struct Replay: ParsableCommand {
@@ -17,11 +18,14 @@ struct Replay: ParsableCommand {
             Exit codes: 0 every response matches, 1 one differs, 2 the recording is damaged or incomplete.
             """)
 
-    @Argument(help: "A file from --save, --scheduler0-mock-save or GET /__admin/recording.")
+    @Argument(help: "A file from save, --save, --scheduler0-mock-save or GET /__admin/recording.", completion: .file())
     var file: String
 
     @Option(help: ArgumentHelp("Stop before this step; steps are numbered from 1.", valueName: "step"))
     var until: Count?
+
+    @Flag(help: "Print the numbered steps instead of replaying them.")
+    var list = false
 
     @Flag(help: "Keep the world open in the web UI until interrupted.")
     var serve = false
@@ -34,7 +38,12 @@ struct Replay: ParsableCommand {
 
     func run() throws {
         let environment = Environment.ofProcess
-        let recording = try read()
+        let (recording, json) = try read()
+        if try environment.isSet(list, "list") {
+            Standard.output.write(StepList.lines(json.rows("steps")).map { $0 + "\n" }.joined())
+            if let reason = recording.incomplete { Standard.error.write("It is incomplete, because \(reason).\n") }
+            return
+        }
         let count = try stepCount(of: recording, until: environment.value(until, "until")?.number)
         let serves = try environment.isSet(serve, "serve")
         var options = ServerOptions(world: WorldOptions(), logger: try log.logger(environment, default: .error))
@@ -47,9 +56,10 @@ struct Replay: ParsableCommand {
         if !matches { throw CommandFailure.exit(1) }
     }
 
-    private func read() throws(CommandFailure) -> Recording {
+    private func read() throws(CommandFailure) -> (Recording, JSON) {
         do {
-            return try Recording(InputFile(path: file, kind: .recording).json())
+            let json = try InputFile(path: file, kind: .recording).json()
+            return (try Recording(json), json)
         } catch {
             throw .cannotStart(error is RecordingError ? "cannot replay \(file): \(error)" : "\(error)")
         }

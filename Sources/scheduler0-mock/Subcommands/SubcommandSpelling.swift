@@ -13,7 +13,7 @@ extension ParsableCommand {
         // Its words may be the arguments of a default subcommand, as in `cron '@daily'`.
         guard words.isEmpty || configuration.defaultSubcommand == nil else { return }
         let names = subcommands.compactMap { $0.configuration.commandName }
-        let guess = Spelling.nearest(to: word, among: names) ?? names.first { $0.hasPrefix(word) }
+        let guess = names.first { $0.hasPrefix(word) } ?? Spelling.nearest(to: word, among: names)
         let advice = guess.map { "did you mean '\(words)\($0)'?" } ?? "'scheduler0-mock \(words)--help' lists them"
         throw .cannotStart("unknown subcommand '\(words)\(word)'; \(advice)")
     }
