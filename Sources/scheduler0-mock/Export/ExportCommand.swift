@@ -13,11 +13,16 @@ struct ExportCommand: ParsableCommand {
 
     @OptionGroup var source: ContractTargetFlags
 
+    @Flag(help: "Copy the data of jobs and the commands of executors with the secrets in them.")
+    var keepData = false
+
     func run() throws {
+        let keepsData = try Environment.ofProcess.isSet(keepData, "keep-data")
         let reader = try AccountReader(source.target(.ofProcess))
         let seed = try waitFor {
             let (projects, executors, jobs) = try await reader.read()
-            return ExportedSeed(account: reader.account, projects: projects, executors: executors, jobs: jobs)
+            return ExportedSeed(
+                account: reader.account, projects: projects, executors: executors, jobs: jobs, keepsData: keepsData)
         }
         for note in seed.notes { Standard.error.write("note: \(PlainText.oneLine(note))\n") }
         guard Standard.output.write(seed.json.prettyPrinted() + "\n") else {

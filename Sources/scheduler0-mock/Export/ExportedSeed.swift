@@ -16,13 +16,16 @@ struct ExportedSeed: Sendable {
     private(set) var notes: [String] = []
     private let account: JSON
     private let keepsData: Bool
+    /// They are also removed where the source repeats them under another name.
+    private let known: KnownSecrets
     private var needsLibrarySyntax = false
     private var jobsWithSecrets: [Int64] = []
 
     /// - Parameter keepsData: Copies the data of jobs and the commands of executors with their secrets.
-    init(account id: Int64, projects: [JSON], executors: [JSON], jobs: [JSON], keepsData: Bool = false) {
+    init(account id: Int64, projects: [JSON], executors: [JSON], jobs: [JSON], keepsData: Bool) {
         account = .int(id)
         self.keepsData = keepsData
+        known = Self.secrets(in: executors + jobs)
         var projects = projects.map { JSON.object(copy($0, "name description")) }
         var executors = executors.map { JSON.object(executor($0)) }
         let jobs = jobs.map { JSON.object(job($0)) }
@@ -76,7 +79,7 @@ struct ExportedSeed: Sendable {
             copy["cloudResourceUrl"] = .string(SecretMask.shown(url: String(url.prefix { $0 != "?" })))
         }
         guard copy["type"] == "webhook_url" else { return copy }
-        let target = HTTPAddress(row["webhookUrl"]?.stringValue ?? "")?.target ?? "/", masked = Self.removing(target)
+        let target = HTTPAddress(row["webhookUrl"]?.stringValue ?? "")?.target ?? "/", masked = removing(target)
         if masked != target { notes.append("\(name): secrets in the query of its URL were replaced: \(masked)") }
         let kept = URLParts(masked).queryItems.filter { $0.value != Self.removed }.map(\.name)
         if !kept.isEmpty {
@@ -86,13 +89,23 @@ struct ExportedSeed: Sendable {
         return copy
     }
 
-    private static func removing(_ text: String) -> String {
-        SecretWalk { $0.form == .number ? "0" : removed }.rewrite(text)
+    private func removing(_ text: String) -> String {
+        SecretWalk(known: known) { $0.form == .number ? "0" : Self.removed }.rewrite(text)
+    }
+
+    private static func secrets(in rows: [JSON]) -> KnownSecrets {
+        var known = KnownSecrets()
+        let collector = SecretWalk { secret in
+            known.add(secret.value, replacement: Double(secret.value) == nil ? removed : "0")
+            return nil
+        }
+        for row in rows { _ = collector.rewrite(row.serialized()) }
+        return known
     }
 
     /// Returns whether the field had a secret.
     private func removeSecrets(from field: String, of copy: inout JSONObject) -> Bool {
-        guard !keepsData, let text = copy[field]?.stringValue, case let masked = Self.removing(text), masked != text
+        guard !keepsData, let text = copy[field]?.stringValue, case let masked = removing(text), masked != text
         else { return false }
         copy[field] = .string(masked)
         return true
