@@ -70,7 +70,7 @@ package struct ActiveDeliveries {
     /// Those whose outcome is not known.
     private var unsettled = 0
     private var outbox: [Delivery] = []
-    private var lastID: Delivery.ID = 0
+    package private(set) var lastID: Delivery.ID = 0
 
     package mutating func nextID() -> Delivery.ID {
         lastID += 1

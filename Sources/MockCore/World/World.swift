@@ -159,6 +159,8 @@ public final class World {
     /// Whether the outcome of the delivery still matters: a world that was reset has forgotten it.
     public func awaits(_ id: Delivery.ID) -> Bool { engine.deliveries.awaits(id) }
 
+    package var lastWebhookID: Delivery.ID { engine.deliveries.lastID }
+
     package var isClockFrozen: Bool { engine.clock.isFrozen }
 
     /// Whether the clock stands still until deliveries have completed.

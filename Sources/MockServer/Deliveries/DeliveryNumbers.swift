@@ -3,9 +3,11 @@ import MockCore
 /// The IDs of the delivery log. They follow the order in which the world launches its webhooks: the order in which
 /// receivers respond is chance.
 struct DeliveryNumbers {
-    private var last: Int64 = 0
+    private(set) var last: Int64
     private var launched: [Delivery.ID: Int64] = [:]
     private var open: Set<Int64> = []
+
+    init(after last: Int64 = 0) { self.last = last }
 
     /// The lowest number whose delivery is still under way.
     var firstOpen: Int64? { open.min() }

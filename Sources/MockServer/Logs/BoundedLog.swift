@@ -24,6 +24,17 @@ final class BoundedLog<Row: LogRow>: Clearable {
         /// The number of rows that were evicted since the log was last cleared, and the ID of the newest.
         var evicted: (count: Int, lastID: Int64) = (0, 0)
 
+        mutating func insert(_ row: Row) {
+            lastID = max(lastID, row.id)
+            rows.append(row)
+            var place = rows.count - 1
+            while place > 0, rows[offset: place - 1].id > row.id {
+                rows[offset: place] = rows[offset: place - 1]
+                place -= 1
+                rows[offset: place] = row
+            }
+        }
+
         mutating func evictOldest() {
             let row = rows.removeFirst()
             bytes -= row.bytes
@@ -41,14 +52,13 @@ final class BoundedLog<Row: LogRow>: Clearable {
 
     /// Writes a row; returns its ID, and whether somebody waits for it.
     ///
-    /// - Parameter id: Greater than all before; by default the next number.
+    /// - Parameter id: By default the next number. Rows stay in the order of their IDs.
     func append(_ row: @autoclosure () -> Row, id: Int64? = nil) -> (id: Int64, isAwaited: Bool) {
         guard budget.mostRows > 0 else { return (0, false) }
         var row = row()
         let (number, isAwaited, bytes) = contents.withLock { contents in
-            contents.lastID = id ?? contents.lastID + 1
-            row.id = contents.lastID
-            contents.rows.append(row)
+            row.id = id ?? contents.lastID + 1
+            contents.insert(row)
             contents.bytes += row.bytes
             while contents.rows.count > budget.mostRows || contents.bytes > Self.mostBytes && contents.rows.count > 1 {
                 contents.evictOldest()

@@ -13,6 +13,10 @@ final class Recorder: Clearable, WorldObserver {
         var bytes = 0
         /// The steps that have no response yet, by the ID of their input.
         var open: [Int: Int] = [:]
+        /// Webhooks are recorded with the IDs that a new world gives them, so this is subtracted.
+        var earlierWebhooks: Delivery.ID = 0
+        /// The world's counters when its last reset began.
+        var beforeReset: (webhooks: Delivery.ID, deliveries: Int64) = (0, 0)
     }
 
     private let contents: Mutex<Contents>
@@ -50,9 +54,15 @@ final class Recorder: Clearable, WorldObserver {
     // MARK: Observing
 
     func willHandle(_ input: WorldInput, in turn: WorldTurn) {
-        guard isRecording, let action = Recording.Action(input.kind), let step = append(action, in: turn) else {
-            return
+        if case .control(_, let properties) = input.kind, properties.effect == .resets {
+            let counters = (turn.world.lastWebhookID, turn.deliveryNumbers.last)
+            contents.withLock { $0.beforeReset = counters }
         }
+        guard isRecording, var action = Recording.Action(input.kind) else { return }
+        if case .webhook(let id, let url, let body) = action {
+            action = .webhook(id: id - contents.withLock(\.earlierWebhooks), url: url, body: body)
+        }
+        guard let step = append(action, in: turn) else { return }
         if case .tick = action { return }
         contents.withLock { $0.open[input.id] = step }
     }
@@ -135,7 +145,10 @@ final class Recorder: Clearable, WorldObserver {
         guard budget.mostRows > 0 else { return }
         let options = turn.world.options, wall = turn.wall
         contents.withLock { contents in
-            contents = Contents(recording: Recording(world: contents.recording.world, options: options, began: wall))
+            var recording = Recording(world: contents.recording.world, options: options, began: wall)
+            let before = contents.beforeReset
+            recording.lastDeliveryID = before.deliveries
+            contents = Contents(recording: recording, earlierWebhooks: before.webhooks, beforeReset: before)
         }
     }
 

@@ -20,6 +20,9 @@ extension Recording {
         self.init(world: try file.text("world"), options: try Self.options(start), began: try start.instant("wall"))
         revision = json["revision"] == .none ? 0 : try file.number("revision")
         awaitsSeed = start.json["awaitsSeed"] == true
+        if start.json["lastDeliveryId"] != .none {
+            lastDeliveryID = Int64(min(try start.number("lastDeliveryId"), 1 << 53))
+        }
         incomplete = json["incomplete"]?.stringValue
         for (index, step) in try file.read("steps", { $0.arrayValue }).enumerated() {
             steps.append(try Self.step(Fields(json: step, place: "/steps/\(index)")))

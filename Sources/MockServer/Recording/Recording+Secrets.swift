@@ -4,7 +4,9 @@ import WireJSON
 
 extension Recording {
     /// Fields of `start` that the mock has set. A secret that happens to occur in one is no secret there.
-    private static let ownFields = ["wall", "frozenAt", "address", "baseUrl", "randomSeed", "leaseTtl", "maxEvents"]
+    private static let ownFields = [
+        "wall", "frozenAt", "address", "baseUrl", "randomSeed", "leaseTtl", "maxEvents", "lastDeliveryId",
+    ]
 
     /// The start and the steps with stand-ins for the user's secrets.
     func withoutSecrets(start: JSONObject) -> (start: JSONObject, steps: [Step]) {

@@ -23,6 +23,7 @@ extension Recording {
         object["wall"] = .string(began.rfc3339())
         if case .frozen(let instant) = options.clock { object["frozenAt"] = .string(instant.rfc3339()) }
         if awaitsSeed { object["awaitsSeed"] = true }
+        if lastDeliveryID > 0 { object["lastDeliveryId"] = .int(lastDeliveryID) }
         object["settings"] = options.recordedSettings
         object["chosenSettings"] = options.chosenSettings
         for (name, path) in WorldOptions.recordedTexts { object[name] = .string(options[keyPath: path]) }

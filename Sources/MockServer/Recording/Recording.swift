@@ -44,6 +44,8 @@ package struct Recording: Sendable {
     var began: Instant
     /// Whether it was made for a test, and loaded its seed after the first settings.
     var awaitsSeed = false
+    /// The delivery log's last ID before the start. IDs go on after a reset, at which a recording may begin.
+    var lastDeliveryID: Int64 = 0
     var steps: [Step] = []
     /// Why steps are missing at the end.
     package internal(set) var incomplete: String?

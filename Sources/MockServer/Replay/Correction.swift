@@ -9,10 +9,14 @@ struct Correction {
         case laterSteps
     }
 
+    private static let quotaReason = "the reason stays quota after the renewal"
     private static let renumbered = "deliveries are numbered in the order in which they start"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
     static let all = [
+        Correction(revision: 1, "POST /__admin/jobs/*/run", .status, "paused and completed jobs can be run"),
+        Correction(revision: 1, "GET /__admin/jobs", .body("/jobs/*/reason"), quotaReason),
+        Correction(revision: 1, "GET /__admin/jobs/*/schedule", .body("/reason"), quotaReason),
         Correction(revision: 1, "POST /__admin/sentence", .body("/jobs/*/spec"), "the jobs have six fields"),
         Correction(revision: 1, "POST /__admin/jobs/*/run", .body("/deliveries"), renumbered),
         Correction(revision: 1, "POST /__admin/deliveries/*/send", .laterSteps, renumbered),
