@@ -1,37 +1,18 @@
 """The sweep in pytest: planted bugs are found, correct twins are quiet, and reproductions fail."""
 
 import json
-import os
 import re
 import shutil
 import subprocess
 import sys
 import textwrap
 from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
+from sweeping import SWEEP, causes, findings, paste, reproductions, risks, run_pytest, summary
 
 ROOT = Path(__file__).parents[2]
-SWEEP = "--scheduler0-mock-sweep"
-
-
-def run_pytest(folder, *arguments, **variables):
-    command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *arguments]
-    return subprocess.run(
-        command, cwd=folder, env={**os.environ, **variables}, capture_output=True, text=True, check=False
-    )
-
-
-def findings(output):
-    """The pairs of cause and test name in a summary."""
-    blocks = re.findall(r"^\d+\. .*\[(\S+)\]\n((?:   .*\n)+)", output, re.MULTILINE)
-    return {
-        (cause, test) for cause, block in blocks for test in re.findall(r"(?:Test|Also in): .*?::(test_\w+)", block)
-    }
-
-
-def summary(output):
-    return re.search(r"= scheduler0-mock sweep =+\n(.*^Sweep: .*?\n)", output, re.DOTALL | re.MULTILINE)[1]
 
 
 @pytest.fixture
@@ -52,19 +33,19 @@ def test_planted_bugs_are_found_and_reproduce(applications, cli):
         ("daylight-saving", "test_standup"),
         ("daylight-saving", "test_backup"),
         ("response-lost:createJobs", "test_enable"),
-        ("task-repeated:createJobs", "test_enable"),
         ("response-lost:deleteJob", "test_disable"),
         ("transient-503:createJobs", "test_trial"),
+        ("task-fails:createJobs", "test_trial"),
         ("webhook-twice", "test_campaign"),
         ("response-lost:createProject", "test_tenant"),
     }, result.stdout
     assert result.returncode == 1
     assert "9 passed" in result.stdout
     assert "2 jobs instead of 1" in result.stdout
-    commands = re.findall(r"Reproduce: (.*)", result.stdout)
+    commands = reproductions(result.stdout)
     assert len(commands) == 10
     for command in commands:
-        pasted = subprocess.run(command, shell=True, cwd=applications, capture_output=True, text=True, check=False)
+        pasted = paste(command, applications)
         assert (pasted.returncode, "1 failed" in pasted.stdout) == (1, True), pasted.stdout
     recordings = list((applications / "saved").iterdir())
     assert len(recordings) >= 10
@@ -75,14 +56,13 @@ def test_planted_bugs_are_found_and_reproduce(applications, cli):
 def test_correct_twins_have_no_findings(applications):
     result = run_pytest(applications, "suite.py", SWEEP, CORRECT="1")
     assert re.search(r"Sweep: no findings in \d+ variants of 9 tests", result.stdout), result.stdout
-    assert "Not retried" in result.stdout
+    assert "Reported by the application" in result.stdout
     assert result.returncode == 0
 
 
 def test_the_example_has_the_same_findings_under_xdist_and_in_the_report(example):
     alone = run_pytest(example, SWEEP)
-    causes = {"daylight-saving", "response-lost:createJobs", "task-repeated:createJobs", "webhook-twice"}
-    assert {cause for cause, _ in findings(alone.stdout)} == causes, alone.stdout
+    assert causes(alone.stdout) == {"daylight-saving", "response-lost:createJobs", "webhook-twice"}, alone.stdout
     shared = run_pytest(example, SWEEP, "-n2", "--scheduler0-mock-report", "json=report.json")
     assert (shared.returncode, summary(shared.stdout)) == (1, summary(alone.stdout))
     assert "2 jobs instead of 1" in json.dumps(json.loads((example / "report.json").read_text()))
@@ -100,6 +80,8 @@ HEADER = """
 import itertools
 import pytest
 from scheduler0.types import JobRequestBody
+
+pytestmark = pytest.mark.scheduler0_mock(quirks={"first-run-at-once": False})
 
 def schedule(client, spec="0 0 9 * * *", **fields):
     client.create_job(JobRequestBody(123, "Europe/Berlin", 456, spec=spec, created_by="app", **fields))
@@ -119,9 +101,9 @@ def sweep(tmp_path):
 
 def test_the_first_test_of_the_readme_has_no_findings(sweep):
     result = sweep(re.search(r"```python\n(.*?)```", (ROOT / "README.md").read_text(), re.DOTALL)[1])
-    assert "Sweep: no findings in 6 variants of 1 test" in result.stdout
-    assert "3 variants: the test or a fixture makes the call itself" in result.stdout
-    assert "1 variant: the webhooks go to a built-in sink" in result.stdout
+    assert "Sweep: no findings in 7 variants of 1 test" in result.stdout
+    assert "5 variants: the test or a fixture makes the call itself" in result.stdout
+    assert "2 variants: the webhooks go to a sink" in result.stdout
     assert result.returncode == 0
 
 
@@ -153,10 +135,11 @@ def test_what_is_not_a_finding_is_counted(sweep):
             scheduler0_mock.fault("webhook-status")
             schedule(scheduler0_mock.client())
             assert scheduler0_mock.advance(days=1).failed == 1
-        """
+        """,
+        f"{SWEEP}-accept=task-fails",
     )
     assert result.returncode == 0, result.stdout
-    for reason in ("1 test: flaky", "tied to its dates", "6 variants: the test sets its own clock", "its own faults"):
+    for reason in ("it is flaky", "tied to its dates", "6 variants: the test sets its own clock", "its own faults"):
         assert reason in summary(result.stdout)
 
 
@@ -168,23 +151,109 @@ def test_it(scheduler0_mock):
 
 
 def test_markers_and_options_reproduce_and_accept(sweep):
-    marker = re.search(r"Marker: +(.*)", sweep(COUNTS_JOBS).stdout)[1]
-    assert "assert 2 == 1" in sweep(marker + COUNTS_JOBS).stdout
+    found = sweep(COUNTS_JOBS)
+    assert (causes(found.stdout), risks(found.stdout)) == ({"task-fails:createJobs"}, {"task-repeated:createJobs"})
+    marker = re.search(r"Marker: +(.*)", found.stdout)[1]
+    assert "assert 0 == 1" in sweep(marker + COUNTS_JOBS).stdout
     for result in (
-        sweep('@pytest.mark.scheduler0_mock(accept="task-repeated")' + COUNTS_JOBS),
-        sweep(COUNTS_JOBS, f"{SWEEP}-accept", "task-repeated:createJobs"),
+        sweep('@pytest.mark.scheduler0_mock(accept=["task-fails", "task-repeated"])' + COUNTS_JOBS),
+        sweep(COUNTS_JOBS, f"{SWEEP}-accept", "task-fails:createJobs"),
     ):
         assert (result.returncode, "Accepted findings:" in result.stdout) == (0, True)
     misspelt = sweep(COUNTS_JOBS, f"{SWEEP}-accept", "task-repeted")
     assert (misspelt.returncode, 'cannot accept "task-repeted"' in misspelt.stdout) == (4, True)
+    assert "1 failed, 1 passed" in misspelt.stdout.splitlines()[-1]
 
 
-def test_sweep_all_keeps_its_budget_and_time_limit(sweep):
+def test_sweep_all_keeps_its_budget_and_time_limit_and_fails_on_risks(sweep):
     result = sweep(COUNTS_JOBS, f"{SWEEP}-all", f"{SWEEP}-budget", "20", f"{SWEEP}-timeout", "3")
     assert "over the budget of 20 variants per test" in result.stdout
     assert "in 20 variants of 1 test" in result.stdout
-    assert findings(result.stdout) == {("task-repeated:createJobs", "test_it"), ("stall:createJobs", "test_it")}
-    assert "did not finish in time" in result.stdout
+    assert causes(result.stdout) == {"task-fails:createJobs", "task-repeated:createJobs", "stall:createJobs"}
+    assert "still waiting at the sweep's time limit" in result.stdout
+    assert "Give every request a timeout" in result.stdout
+
+
+def test_findings_are_in_the_reports_and_in_the_last_line(sweep, tmp_path):
+    source = COUNTS_JOBS.replace("== 1", r'== 1, "\x1b[2J<b>"')
+    reports = ["--scheduler0-mock-report", "html=out.html", "--scheduler0-mock-report", "json=out.json"]
+    result = sweep(source, "--junitxml", "out.xml", *reports)
+    assert (result.returncode, "1 failed, 1 passed" in result.stdout.splitlines()[-1]) == (1, True), result.stdout
+    assert "\x1b" not in result.stdout
+    suite = ElementTree.parse(tmp_path / "out.xml").find("testsuite")
+    assert (suite.get("tests"), suite.get("failures")) == ("2", "1")
+    assert "Reproduce: " in suite.find("testcase[@name='test_it[sweep task-fails:createJobs]']/failure").text
+    page = (tmp_path / "out.html").read_text()
+    for words in ("<b>1</b> test swept", "<b>1</b> finding", "RED: 1 finding", "task-fails:createJobs</code></pre>"):
+        assert words in page
+    assert "checks passed" not in page
+    outcomes = {row["variant"]: row["outcome"] for row in json.loads((tmp_path / "out.json").read_text())["sweep"]}
+    assert (outcomes["task-fails:createJobs"], outcomes["transient-503:createJobs"]) == ("finding", "reported")
+
+
+def test_a_sweep_that_can_try_nothing_fails_and_says_what_to_change(sweep):
+    result = sweep(
+        """
+        @pytest.mark.scheduler0_mock(now="2026-05-05T00:00:00Z")
+        def test_own_calls(scheduler0_mock):
+            scheduler0_mock.client().list_jobs(123)
+
+        def test_no_world():
+            pass
+        """
+    )
+    assert result.returncode == 1, result.stdout
+    assert "let the application make them, in a module of its own\n    test_it.py::test_own_calls" in result.stdout
+    assert "or Server.world()\n    test_it.py::test_no_world" in result.stdout
+    assert "1 failed, 2 passed" in result.stdout.splitlines()[-1]
+
+
+def test_a_quirk_that_only_the_test_meets_is_a_risk(sweep):
+    result = sweep(
+        """
+        def test_it(scheduler0_mock):
+            client = scheduler0_mock.client()
+            schedule(client)
+            assert [job["endDate"] for job in client.list_jobs(123)["data"]["jobs"]] == [None]
+        """
+    )
+    assert "real-server:zero-dates" in risks(result.stdout), result.stdout
+    assert "only the test's own calls meet this quirk" in result.stdout
+
+
+@pytest.mark.parametrize("start", ["", "world.reset()"])
+def test_tests_that_share_a_world_are_swept(sweep, tmp_path, start):
+    result = sweep(
+        f"""
+        @pytest.fixture(scope="session")
+        def world(scheduler0_mock_server):
+            return scheduler0_mock_server.world("shared")
+
+        @pytest.mark.parametrize("number", [1, 2])
+        def test_it(world, number):
+            {start}
+            before = len(world.jobs())
+            schedule(world.client())
+            assert (before, len(world.jobs())) == {(0, 1) if start else "(number - 1, number)"}
+        """
+    )
+    assert findings(result.stdout) == {("task-fails:createJobs", "test_it")}, result.stdout
+    assert "variants of 2 tests" in result.stdout
+    assert "assert (0, 0) == (0, 1)" in paste(reproductions(result.stdout)[0], tmp_path).stdout
+
+
+def test_a_neutral_date_has_the_same_utc_offsets(sweep):
+    result = sweep(
+        """
+        def test_it(scheduler0_mock):
+            client = scheduler0_mock.client()
+            client.create_job(JobRequestBody(123, "Europe/Berlin", 456, spec="0 0 9 * * *", created_by="test"))
+            client.create_job(JobRequestBody(123, "America/New_York", 456, spec="0 0 8 * * *", created_by="test"))
+            berlin, new_york = sorted(scheduler0_mock.jobs(), key=lambda job: job.id)
+            assert berlin.next < new_york.next
+        """
+    )
+    assert result.returncode == 0, result.stdout
 
 
 def test_an_application_on_the_synchronised_clock_meets_the_dates(sweep):
@@ -200,7 +269,7 @@ def test_an_application_on_the_synchronised_clock_meets_the_dates(sweep):
                 except OSError:
                     continue
 
-        @pytest.mark.scheduler0_mock(sync_time=True, accept="task-repeated")
+        @pytest.mark.scheduler0_mock(sync_time=True, accept="task-fails")
         def test_it(scheduler0_mock):
             bill(scheduler0_mock)
             assert scheduler0_mock.advance(days=365).fired == 12
@@ -217,5 +286,5 @@ def test_a_finding_under_exec_reproduces_with_its_options(cli, tmp_path):
     result = cli("exec", *options, "--", sys.executable, "-m", "pytest", "-q", SWEEP)
     command = re.search(r"Reproduce: (.*)", result.stdout)[1]
     assert "coverage" not in command and "report" not in command
-    pasted = subprocess.run(command, shell=True, cwd=tmp_path, capture_output=True, text=True, check=False)
-    assert (pasted.returncode, "assert 3 == 2" in pasted.stdout) == (1, True), pasted.stdout
+    pasted = paste(command, tmp_path)
+    assert (pasted.returncode, "assert 1 == 2" in pasted.stdout) == (1, True), pasted.stdout

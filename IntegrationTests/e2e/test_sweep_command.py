@@ -21,7 +21,7 @@ def causes(result):
 
 
 def assert_reproductions_fail(result, folder):
-    commands = re.findall(r"Reproduce: (.*)", result.stdout)
+    commands = re.findall(r"^   Reproduce: (.*)", result.stdout, re.MULTILINE)
     assert len(commands) == len(causes(result))
     for command in commands:
         assert subprocess.run(command, shell=True, cwd=folder, check=False).returncode == 1, command
@@ -34,11 +34,11 @@ def assert_reproductions_fail(result, folder):
 def test_each_use_of_a_world_is_judged_alone(cli, tmp_path, next_test, world):
     tests = ["create -H X-Mock-Caller:test", "create", "create 2>/dev/null || true"]
     (tmp_path / "t.sh").write_text(SHELL + "".join(f"{next_test}\n{test}\none_job\n" for test in tests))
-    result = cli("sweep", "--accept", "task-repeated", "--budget", "4", "--", "sh", "t.sh")
+    result = cli("sweep", "--budget", "2", "--", "sh", "t.sh")
     assert causes(result) == ["transient-503:createJobs"], result.stdout
     assert re.findall(r"(?:Test|Also in): +world (.*)", result.stdout) == [world]
     assert "0 jobs instead of 1" in result.stdout
-    assert "3 variants: the test or a fixture makes the call itself" in result.stdout
+    assert "5 variants: the test or a fixture makes the call itself" in result.stdout
     assert_reproductions_fail(result, tmp_path)
 
 
@@ -65,5 +65,28 @@ def test_an_exception_is_no_finding_when_later_tests_share_the_world(cli, tmp_pa
         exit ${code:-0}
         """
     result = cli("sweep", "--budget", "3", "--report", "text=report.txt", "--", "sh", "-c", SHELL + runner)
-    assert causes(result) == ["task-repeated:createJobs"], result.stdout
-    assert "exists twice: exit code 1 (2 jobs instead of 1)" in (tmp_path / "report.txt").read_text()
+    assert causes(result) == ["task-fails:createJobs"], result.stdout
+    assert "its task failed: exit code 1 (the application never read" in (tmp_path / "report.txt").read_text()
+
+
+def test_a_named_test_gets_date_variants_and_is_reproduced_alone(cli, tmp_path):
+    script = """
+        for name in ${1:-january other}; do
+            W=$SCHEDULER0_BASE_URL/worlds/$name-$$
+            curl -fsS -o /dev/null -X PUT $W/__admin/test -d '{"name":"'$name'","command":["sh","t.sh","'$name'"],
+                "clock":{"mode":"frozen","now":"2026-01-01T00:00:00Z"},"clockIsDefault":true}'
+            create -H X-Mock-Caller:test
+            [ $name = other ] || ! curl -fsS $W/__admin/clock | grep -q 02-29T
+        done
+        """
+    (tmp_path / "t.sh").write_text(SHELL + script)
+    result = cli("sweep", "--", "sh", "t.sh")
+    assert causes(result) == ["leap-day"], result.stdout
+    assert "--test=january -- sh t.sh january\n" in result.stdout
+    assert_reproductions_fail(result, tmp_path)
+
+
+def test_a_command_for_which_nothing_can_be_tried_fails(cli):
+    script = """curl -fsS -o /dev/null -X PUT $W/__admin/clock -d '{"mode":"frozen","now":"2026-05-05T00:00:00Z"}'"""
+    result = cli("sweep", "--", "sh", "-c", f"{SHELL}{script}\ncreate -H X-Mock-Caller:test")
+    assert (result.returncode, "it makes every API call itself" in result.stdout) == (2, True), result.stdout

@@ -74,7 +74,12 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
     }
 
     /// Dates near `start`, with the same weekday and time of day, from which a test of that length misses the event.
-    func neutralDates(around start: Instant, length: Span) -> [Instant] {
+    ///
+    /// - Parameter zones: Those of the test's jobs.
+    func neutralDates(around start: Instant, length: Span, zones: [Zone]) -> [Instant] {
+        func offsets(from date: Instant) -> [Int] {
+            zones.flatMap { [$0.offsetSeconds(at: date), $0.offsetSeconds(at: date + length)] }
+        }
         func weeks(_ count: Int64) -> Instant {
             let date = start + Span.days(7 * count)
             // In some zone, such a day is one that not every month has.
@@ -83,7 +88,10 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
         }
         switch self {
         // A year that begins before 29 February is not neutral: it has 366 days.
-        case .leapDay, .neutral: return [weeks(length < .days(4) ? 3 : 2)]
+        case .leapDay, .neutral:
+            let counts: [Int64] = [length < .days(4) ? 3 : 2] + Array(1...50)
+            let dates = counts.map(weeks)
+            return [dates.first { offsets(from: $0) == offsets(from: start) } ?? dates[0]]
         case .monthEnd: return [weeks(length < .days(6) ? -1 : -2), weeks(2)]
         case .europeSpring, .europeAutumn, .usSpring, .usAutumn:
             return [weeks(-min(16, max(0, length.milliseconds) / (7 * Self.day) + 2)), weeks(2)]

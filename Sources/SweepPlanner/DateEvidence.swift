@@ -13,7 +13,7 @@ struct DateEvidence {
         // For example an advance to a fixed date, which now lies in the past.
         if Self.rejectedControlCalls(trace) > Self.rejectedControlCalls(passing) { return true }
         // The test's own date arithmetic failed.
-        if failure.kind == .test, failure.message.hasPrefix("ValueError: day") { return true }
+        if failure.kind == .test, failure.type == "ValueError" { return true }
         guard let other = neutral.failure else {
             guard passingNeutral == nil else { return false }
             passingNeutral = neutral.trace
@@ -28,7 +28,7 @@ struct DateEvidence {
     }
 
     private static func rejectedControlCalls(_ trace: Trace) -> Int {
-        trace.calls.count { $0.isControl && $0.operation == "advanceClock" && $0.status == 400 }
+        trace.calls.count { $0.effect == .runsJobs && $0.status == 400 }
     }
 
     /// The application made the same schedules, and they are valid on every day. The test's period just contains

@@ -2,37 +2,63 @@
 package struct FaultCatalogue: Sendable {
     package struct Fault: Sendable {
         let name: String
-        let summary: String
         /// The operations that it can affect; nil for a fault of runs or webhooks.
         let operations: Set<String>?
 
-        package init(name: String, summary: String, operations: Set<String>?) {
+        package init(name: String, operations: Set<String>?) {
             self.name = name
-            self.summary = summary
             self.operations = operations
         }
     }
 
-    let faults: [Fault]
+    package struct QuirkEntry: Sendable {
+        let name: String
+        /// What the real server does.
+        let summary: String
+        let remedy: String
+        /// Whether the mock warns when it would have changed an outcome.
+        let isReported: Bool
 
-    package init(_ faults: [Fault]) { self.faults = faults }
+        package init(name: String, summary: String, remedy: String, isReported: Bool) {
+            self.name = name
+            self.summary = summary
+            self.remedy = remedy
+            self.isReported = isReported
+        }
+    }
+
+    let faults: [Fault]
+    let quirks: [QuirkEntry]
+
+    package init(_ faults: [Fault], quirks: [QuirkEntry]) {
+        self.faults = faults
+        self.quirks = quirks
+    }
+
+    func quirk(_ name: String) -> QuirkEntry? { quirks.first { $0.name == name } }
 
     func fault(of variant: Variant) -> Fault? { faults.first { $0.name == variant.fault } }
 
     func allows(_ variant: Variant) -> Bool {
         switch variant {
+        case .request(Variant.taskUnfinished, let operation, _): operation == OperationID.readTask
+        case .request(Variant.webhookEarly, let operation, _): operation == OperationID.createJobs
         case .request(_, let operation, _): fault(of: variant)?.operations?.contains(operation) == true
         case .work: fault(of: variant).map { $0.operations == nil } == true
-        case .webhookTwice, .start: true
+        case .realServer(let names, _): (names ?? []).allSatisfy { quirk($0) != nil }
+        case .test, .start: true
         }
     }
 
     /// Rejects a name for accepted findings that no finding can have.
     package func validate(accepted names: [String]) throws(SweepError) {
-        let defaults = [
-            Variant.responseLost, Variant.transient503, Variant.taskRepeated, Variant.webhookTwice.id,
-            CalendarEvent.europeSpring.cause, CalendarEvent.monthEnd.cause, CalendarEvent.leapDay.cause,
-        ]
+        let defaults =
+            [
+                Variant.responseLost, Variant.transient503, Variant.retryAfter, Variant.taskFails,
+                Variant.taskFailsLate,
+                Variant.taskUnfinished, Variant.taskRepeated, Variant.webhookEarly, Variant.realServerName,
+                CalendarEvent.europeSpring.cause, CalendarEvent.monthEnd.cause, CalendarEvent.leapDay.cause,
+            ] + Variant.TestEvent.allCases.map(\.rawValue)
         let known = defaults + faults.map(\.name)
         for name in names where !known.contains(name) && (try? Variant(id: name, self)) == nil {
             throw SweepError(

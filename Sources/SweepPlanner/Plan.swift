@@ -3,41 +3,55 @@ import CivilTime
 /// The variants to try for one test: a pure function of what its passing run did.
 package struct Plan: Codable, Sendable {
     package static let defaultBudget = 200
+    /// Without a stack, a loop cannot be told from different lines.
+    private static let mostRequestsPerOperation = 5
 
     /// The IDs of the variants, the default ones first.
     package private(set) var variants: [String] = []
     /// How many variants were left out, by reason.
     package private(set) var skipped: [String: Int] = [:]
+    /// Why no variant can reach the application, and what to change.
+    package private(set) var notSwept: String?
+    /// Whether the test used a mocked API or ran a job.
+    package private(set) var usesMock = false
 
     /// - Parameters:
     ///   - all: Also plan every fault of the catalogue at every call and run.
     ///   - budget: The most variants to plan.
     package init(_ passing: TestRun, all: Bool, budget: Int, _ catalogue: FaultCatalogue) {
         let trace = passing.trace
-        let points = passing.worlds.flatMap { Self.points($0.calls.filter(\.isFromApplication)) }
-        var faults = Self.defaults(at: points, catalogue)
-        let ownCalls = Self.points(trace.calls.filter { !$0.isControl && !$0.isFromApplication })
-        skip(Self.defaults(at: ownCalls, catalogue).count, "the test or a fixture makes the call itself")
-        if trace.webhooks > 0 {
-            faults.append(.webhookTwice)
-        } else if trace.sinkWebhooks > 0 {
-            skip(1, "the webhooks go to a built-in sink")
+        usesMock = trace.calls.contains { !$0.isControl } || trace.jobCount > 0 || trace.fired > 0
+        guard usesMock else {
+            notSwept = "it makes no API call and has no job"
+            return
         }
+        let points = passing.worlds.flatMap { Self.points($0.applicationCalls) }
+        let (sites, omitted) = Self.sites(among: points)
+        skip(omitted, "more than \(Self.mostRequestsPerOperation) different requests of one operation")
+        var faults = Self.events(at: sites, catalogue) + Self.events(of: trace)
+        let ownCalls = Self.points(trace.calls.filter { !$0.isControl && !$0.isFromApplication })
+        var seenOperations: Set<String> = []
+        let ownSites = ownCalls.filter { $0.call.succeeded && seenOperations.insert($0.call.operation).inserted }
+        skip(Self.events(at: ownSites, catalogue).count, "the test or a fixture makes the call itself")
+        if trace.webhooks == 0, trace.sinkWebhooks > 0 { skip(2, "the webhooks go to a sink, not to a handler") }
         var extra = all ? Self.everyFault(at: points, trace, catalogue) : []
         if trace.setsFaults {
             skip(Set(faults + extra).count, "the test sets its own faults")
             (faults, extra) = ([], [])
         }
-        var dates: [Variant] = []
-        if !points.isEmpty || trace.jobCount > 0 || trace.fired > 0 {
-            dates = CalendarEvent.allCases.flatMap { event in event.starts(for: trace).map { .start(event, $0) } }
+        var dates = CalendarEvent.allCases.flatMap { event in event.starts(for: trace).map { Variant.start(event, $0) }
         }
+        if points.isEmpty, trace.jobCount == 0, trace.fired == 0 { dates = [] }
         if trace.setsClock {
             skip(dates.count, "the test sets its own clock")
             dates = []
         }
+        let hasQuirksLeft = passing.hasProfileFile != true && (trace.fixedQuirks ?? []).count < catalogue.quirks.count
+        let quirks: [Variant] = hasQuirksLeft ? [.realServer(quirks: nil)] : []
+        let quirksReachApplication = hasQuirksLeft && (!points.isEmpty || trace.webhooks > 0)
+        if (faults + dates + extra).isEmpty, !quirksReachApplication { notSwept = Self.obstacle(in: trace) }
         var seen: Set<Variant> = []
-        let planned = (faults + dates + extra).filter { seen.insert($0).inserted }
+        let planned = (faults + quirks + dates + extra).filter { seen.insert($0).inserted }
         variants = planned.prefix(max(0, budget)).map(\.id)
         skip(planned.count - variants.count, "over the budget of \(budget) variants per test")
         skip(trace.omittedCalls, "the call comes after the first \(Trace.limit) of its test")
@@ -45,10 +59,20 @@ package struct Plan: Codable, Sendable {
 
     private mutating func skip(_ count: Int, _ reason: String) { if count > 0 { skipped[reason] = count } }
 
+    private static func obstacle(in trace: Trace) -> String {
+        if trace.setsFaults { return "it sets its own faults; add a test without any" }
+        return trace.applicationCalls.isEmpty
+            ? "it makes every API call itself; let the application make them, in a module of its own"
+            : "none of the application's calls succeeds; add a test in which they do"
+    }
+
     /// A call, and which one of its operation it is.
     private struct Point {
         let call: Trace.Request
         let number: Int
+
+        /// Equal for the calls of one line of the application; nil when its stack is unknown.
+        var line: String? { call.caller == "application" ? nil : call.caller }
 
         func variant(_ event: String) -> Variant { .request(event: event, operation: call.operation, number: number) }
     }
@@ -61,13 +85,50 @@ package struct Plan: Codable, Sendable {
         }
     }
 
-    /// Events that a correct application survives, at the first successful call of each operation.
-    private static func defaults(at points: [Point], _ catalogue: FaultCatalogue) -> [Variant] {
-        var seen: Set<String> = []
-        return points.filter { $0.call.succeeded && seen.insert($0.call.operation).inserted }.flatMap { point in
-            let events = point.call.isWrite ? [Variant.responseLost] : []
-            return (events + [Variant.transient503, Variant.taskRepeated]).map(point.variant).filter(catalogue.allows)
+    /// The first successful call of each line, and its first with rows or with a due job.
+    private static func sites(among points: [Point]) -> (sites: [Point], omitted: Int) {
+        var seen: Set<[String]> = []
+        var requests: [[String]: Int] = [:]
+        let distinct = points.filter { point in
+            let call = point.call, kind = "\(call.hasRows == true) \(call.createsDueJob == true)"
+            return call.succeeded && seen.insert([call.operation, kind, point.line ?? String(call.digest)]).inserted
         }
+        let sites = distinct.filter { point in
+            guard point.line == nil else { return true }
+            let key = [point.call.operation, "\(point.call.hasRows == true) \(point.call.createsDueJob == true)"]
+            requests[key, default: 0] += 1
+            return requests[key, default: 0] <= mostRequestsPerOperation
+        }
+        return (sites, distinct.count - sites.count)
+    }
+
+    private static func events(at sites: [Point], _ catalogue: FaultCatalogue) -> [Variant] {
+        let readsTasks = sites.contains { $0.call.operation == OperationID.readTask }
+        let ordinary = sites.flatMap { point -> [Variant] in
+            var events = point.call.isWrite ? [Variant.responseLost] : []
+            events += [Variant.transient503, Variant.taskFails, Variant.taskUnfinished]
+            if readsTasks { events.append(Variant.taskFailsLate) }
+            if point.call.createsDueJob == true { events.append(Variant.webhookEarly) }
+            return events.map(point.variant)
+        }
+        // These can only be risks, so once is enough. Reads are the calls most likely to be retried.
+        let retried = sites.first { !$0.call.isWrite } ?? sites.first
+        let creation = sites.first { $0.call.operation == OperationID.createJobs }
+        let rare = [creation?.variant(Variant.taskRepeated), retried?.variant(Variant.retryAfter)].compactMap(\.self)
+        return (ordinary + rare).filter(catalogue.allows)
+    }
+
+    private static func events(of trace: Trace) -> [Variant] {
+        let calls = trace.applicationCalls
+        var events: [Variant.TestEvent] = []
+        if trace.webhooks > 0 { events += [.webhookTwice, .webhookOverlap] }
+        if trace.hasSecret == true { events.append(.wrongSecret) }
+        let createsJobs = calls.contains { $0.operation == OperationID.createJobs }
+        if trace.webhooks > 0 || trace.sinkWebhooks > 0 && createsJobs { events.append(.deliveryFails) }
+        if calls.contains(where: { $0.operation == OperationID.listJobs && $0.hasRows == true }) {
+            events.append(.otherJobs)
+        }
+        return events.map(Variant.test)
     }
 
     /// First calls and runs come first, so that a budget cuts repetitions and not whole operations.

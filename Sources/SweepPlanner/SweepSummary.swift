@@ -9,134 +9,153 @@ package struct SweptTest: Codable, Sendable {
     package var results: [VariantResult] = []
     /// Whether it failed on a plain rerun, before any variant.
     var isFlaky: Bool?
+    /// Why no variant could reach the application.
+    var notSwept: String?
+    var usesMock: Bool?
+    /// How often it was run again.
+    package var reruns: Int?
 
-    package init(name: String, accept: [String], skipped: [String: Int]) {
+    package init(name: String, accept: [String], plan: Plan) {
         self.name = name
         self.accept = accept
-        self.skipped = skipped
+        skipped = plan.skipped
+        notSwept = plan.notSwept
+        usesMock = plan.usesMock
+    }
+
+    fileprivate var isUnsteady: Bool { isFlaky == true || results.contains { $0.outcome == .flaky } }
+
+    fileprivate var obstacle: String? {
+        if isUnsteady { return "it is flaky, or keeps state between runs; set that state up in a fixture" }
+        let nothingOccurred = results.allSatisfy { $0.outcome == .notReached }
+        return notSwept ?? (nothingOccurred ? "no planned event occurred; make it do the same in each run" : nil)
+    }
+
+    fileprivate func accepts(_ result: VariantResult) -> Bool {
+        accept.contains { $0 == result.variant || "\(result.cause):".hasPrefix("\($0):") }
     }
 }
 
 /// The result of a whole sweep, for the terminal and for the shared reports.
 package struct SweepSummary: Encodable, Sendable {
-    /// One cause in one test.
+    /// One cause in one test that fails the run, unless it is accepted.
     package struct Finding: Encodable, Sendable {
         package let cause: String
         package let test: String
         package let message: String
         package let advice: String
         package let isAccepted: Bool
+        /// As on the terminal.
+        let details: String
     }
 
-    private typealias Entry = (test: String, result: VariantResult)
+    /// One variant of one test, or a test that was not swept.
+    package struct Row: Encodable, Sendable {
+        package let test: String
+        package let variant: String
+        /// `finding`, `risk`, `accepted`, `passed`, `reported`, `skipped` or `not swept`.
+        package let outcome: String
+        package let text: String
+        package let command: String?
+    }
+
+    typealias Entry = (test: String, result: VariantResult)
 
     package private(set) var findings: [Finding] = []
+    package private(set) var rows: [Row] = []
+    /// Set when tests used the mock and yet no variant could be tried. The sweep has failed then.
+    package private(set) var problem: String?
     /// The text for the terminal. It contains no durations, so the same sweep prints the same lines.
     package private(set) var lines: [String] = []
 
-    /// - Parameter acceptOption: The front end's option that accepts a finding.
-    package init(_ tests: [SweptTest], acceptOption: String, _ catalogue: FaultCatalogue) {
-        var open: [Entry] = [], accepted: [Entry] = [], others: [Entry] = []
-        var flaky: [String] = []
+    /// - Parameters:
+    ///   - acceptOption: The front end's option that accepts a finding.
+    ///   - all: Risks count as findings.
+    package init(_ tests: [SweptTest], acceptOption: String, all: Bool, _ catalogue: FaultCatalogue) {
+        var open: [Entry] = [], risks: [Entry] = [], accepted: [Entry] = [], tried: [Entry] = []
+        var notSwept: [String: [String]] = [:]
         var skipped: [String: Int] = [:]
         for test in tests.sorted(by: { $0.name < $1.name }) {
-            guard test.isFlaky != true, !test.results.contains(where: { $0.outcome == .flaky }) else {
-                flaky.append(test.name)
-                continue
+            if let obstacle = test.obstacle {
+                notSwept[obstacle, default: []].append(test.name)
+                rows.append(Row(test: test.name, variant: "", outcome: "not swept", text: obstacle, command: nil))
             }
+            guard !test.isUnsteady else { continue }
             skipped.merge(test.skipped, uniquingKeysWith: &+)
-            others += test.results.map { (test.name, $0) }
-            for result in Self.findings(of: test, catalogue) {
-                let isAccepted = test.accept.contains { $0 == result.variant || "\(result.cause):".hasPrefix("\($0):") }
-                if isAccepted { accepted.append((test.name, result)) } else { open.append((test.name, result)) }
+            tried += test.results.map { (test.name, $0) }
+            rows += test.results.map { Self.row($0, of: test) }
+            for result in Self.listed(of: test, catalogue) {
+                let fails = result.outcome == .finding || all && result.isReproducible
+                if test.accepts(result) {
+                    accepted.append((test.name, result))
+                } else if fails {
+                    open.append((test.name, result))
+                } else {
+                    risks.append((test.name, result))
+                }
+                guard fails else { continue }
                 findings.append(
                     Finding(
                         cause: result.cause, test: test.name, message: result.sentence, advice: result.advice,
-                        isAccepted: isAccepted))
+                        isAccepted: test.accepts(result),
+                        details: SummaryText.details((test.name, result), acceptOption).joined(separator: "\n")))
             }
         }
-        let causes = Self.byCause(open)
-        for (index, group) in causes.enumerated() { describe(group, number: index + 1, acceptOption) }
-        list("Accepted findings:", accepted)
-        list("Not retried (the injected error reached the caller):", others.filter { $0.result.outcome == .notRetried })
-        list(
-            "Passed, but left an extra job that no assertion noticed:",
-            others.filter { $0.result.outcome == .unnoticed })
-        for reason in others.compactMap(\.result.outcome.skipReason) { skipped[reason, default: 0] &+= 1 }
-        if !skipped.isEmpty || !flaky.isEmpty { lines.append("Skipped:") }
-        lines += skipped.sorted { $0.key < $1.key }.map { "  \(counted($0.value, "variant")): \($0.key)" }
-        if !flaky.isEmpty {
-            lines.append("  \(counted(flaky.count, "test")): flaky, or keeps state between runs (reruns disagree)")
-            lines += flaky.map { "    \($0)" }
+        for reason in tried.compactMap(\.result.outcome.skipReason) { skipped[reason, default: 0] &+= 1 }
+        var text = SummaryText(acceptOption: acceptOption)
+        let findingCount = text.addFindings(open), riskCount = text.addRisks(risks)
+        text.addList("Accepted findings:", accepted)
+        text.addList("Reported by the application:", tried.filter { $0.result.outcome == .notRetried })
+        text.addSkipped(skipped)
+        text.addNotSwept(notSwept)
+        let swept = tests.count { $0.obstacle == nil }
+        if swept == 0, tests.contains(where: { $0.usesMock == true }) {
+            problem = "no variant could be tried, although the tests use the mock; \"Not swept\" says what to change"
         }
-        let verdict = causes.isEmpty ? "no findings" : counted(causes.count, "finding")
-        lines.append(
-            "Sweep: \(verdict) in \(counted(others.count, "variant")) of \(counted(tests.count - flaky.count, "test"))")
+        let reruns = tests.reduce(0) { $0 &+ ($1.reruns ?? 0) }
+        let verdict = findingCount == 0 ? "no findings" : counted(findingCount, "finding")
+        let figures =
+            "\(verdict) in \(counted(tried.count, "variant")) of \(counted(swept, "test"))"
+            + (riskCount > 0 ? ", \(counted(riskCount, "risk"))" : "") + " (\(counted(reruns, "rerun")))"
+        lines = text.lines + ["Sweep: " + (problem.map { "failed: \($0)" } ?? figures)]
     }
 
-    /// The first finding of each cause. Other dates that lie late in a month repeat a month-end bug.
-    private static func findings(of test: SweptTest, _ catalogue: FaultCatalogue) -> [VariantResult] {
-        let all = test.results.filter { $0.outcome == .finding }
-        let monthEnd = all.first { $0.cause == CalendarEvent.monthEnd.cause }
-        var seen: Set<String> = []
-        return all.filter { result in
-            if let monthEnd, case .start(let event, let start)? = try? Variant(id: result.variant, catalogue),
-                event != .monthEnd, !(2...28).contains(Zone.utc.civil(at: start).date.day),
-                result.failure?.location == monthEnd.failure?.location
-            {
-                return false
+    private static func row(_ result: VariantResult, of test: SweptTest) -> Row {
+        let outcome =
+            switch result.outcome {
+            case .finding: test.accepts(result) ? "accepted" : "finding"
+            case .risk, .unnoticed: test.accepts(result) ? "accepted" : "risk"
+            case .passed: "passed"
+            case .notRetried: "reported"
+            case .flaky, .tiedToDates, .tiedToTiming, .countsRequests, .notReached: "skipped"
             }
-            return seen.insert(result.cause).inserted
+        let remedy = result.isReproducible ? result.remedy.map { "\nRemedy: \($0)" } : nil
+        return Row(
+            test: test.name, variant: result.variant, outcome: outcome,
+            text: result.outcome.skipReason ?? result.sentence + (remedy ?? ""), command: result.command)
+    }
+
+    /// The first finding or risk of each cause and line, without those that only repeat another finding.
+    private static func listed(of test: SweptTest, _ catalogue: FaultCatalogue) -> [VariantResult] {
+        let found = test.results.filter { $0.outcome == .finding }
+        var seen: Set<[String?]> = []
+        return (found + test.results.filter { $0.outcome == .risk || $0.outcome == .unnoticed }).filter { result in
+            !found.contains { repeats(result, $0, catalogue) } && seen.insert([result.cause, result.caller]).inserted
         }
     }
 
-    private static func byCause(_ entries: [Entry]) -> [[Entry]] {
-        Dictionary(grouping: entries, by: \.result.cause).sorted { $0.key < $1.key }.map(\.value)
-    }
-
-    /// The first test in full, the others in brief.
-    private mutating func describe(_ group: [Entry], number: Int, _ acceptOption: String) {
-        let first = group[0].result
-        lines.append("\(number). \(first.event ?? "") [\(first.cause)]")
-        var fields = Self.field("Test", group[0].test) + Self.details(first) + Self.field("Remedy", first.remedy)
-        fields += Self.field("Accept", "\(acceptOption) \(first.cause)")
-        for (test, result) in group.dropFirst() {
-            let reason = result.failure?.message.split(separator: "\n").first ?? ""
-            fields += Self.field("Also in", "\(test): \(reason)")
-            if let command = result.command { fields.append("Reproduce: \(command)") }
-        }
-        lines += fields.map { "   \($0)" } + [""]
-    }
-
-    private static func details(_ result: VariantResult) -> [String] {
-        let differences = (result.differences ?? []).joined(separator: "; ")
-        let fields: [(String, String?)] = [
-            ("Call", result.caller),
-            (
-                "Failure",
-                [result.failure?.location, result.failure?.message].compactMap(\.self).joined(separator: ": ")
-            ),
-            ("World", differences.isEmpty ? "the same jobs and runs as in the passing run" : differences),
-        ]
-        // Indentation would change a command that has a line break in an argument.
-        let command = result.command.map { ["Reproduce: \($0)"] } ?? []
-        let rest = field("Marker", result.marker) + field("Recording", result.recordings?.joined(separator: "\n"))
-        return fields.flatMap { field($0.0, $0.1) } + command + rest
-    }
-
-    private static func field(_ name: String, _ text: String?) -> [String] {
-        (text ?? "").split(separator: "\n").enumerated().map { index, line in
-            let label = index == 0 ? "\(name):" : ""
-            return label + String(repeating: " ", count: 11 - label.count) + line
-        }
-    }
-
-    private mutating func list(_ title: String, _ entries: [Entry]) {
-        if !entries.isEmpty { lines.append(title) }
-        for group in Self.byCause(entries) {
-            let others = Set(group.map(\.test)).count - 1
-            let more = others > 0 ? " and \(others) more" : ""
-            lines.append("  \(group[0].result.event ?? "") [\(group[0].result.cause)]: \(group[0].test)\(more)")
+    private static func repeats(_ result: VariantResult, _ finding: VariantResult, _ catalogue: FaultCatalogue) -> Bool
+    {
+        switch try? Variant(id: result.variant, catalogue) {
+        case .start(let event, let start)?:
+            // Other dates that lie late in a month repeat a month-end bug.
+            return event != .monthEnd && finding.cause == CalendarEvent.monthEnd.cause
+                && !(2...28).contains(Zone.utc.civil(at: start).date.day)
+                && result.failure?.location == finding.failure?.location
+        case .test(.webhookOverlap)?: return finding.cause == Variant.test(.webhookTwice).cause
+        case .request(Variant.taskFailsLate, _, _)?:
+            return [Variant.taskFails, Variant.taskUnfinished].contains { finding.cause.hasPrefix("\($0):") }
+        default: return false
         }
     }
 }
@@ -144,11 +163,11 @@ package struct SweepSummary: Encodable, Sendable {
 /// The shared reports show a finding in two lines.
 extension VariantResult {
     fileprivate var sentence: String {
-        let lines: [Substring] = failure?.message.split(separator: "\n") ?? []
-        let parts: [String?] = [event, failure?.location, lines.joined(separator: " ")]
-        let world: String = (differences ?? []).joined(separator: "; ")
+        let message = failure?.message.split(separator: "\n").joined(separator: " ")
+        let parts: [String?] = [event, failure?.location, message ?? reason]
+        let notes = (message == nil ? [] : [reason].compactMap(\.self)) + (differences ?? [])
         let text: String = parts.compactMap { $0 }.joined(separator: ": ")
-        return world.isEmpty ? text : "\(text) (\(world))"
+        return notes.isEmpty ? text : "\(text) (\(notes.joined(separator: "; ")))"
     }
 
     fileprivate var advice: String { "\(remedy ?? "") Reproduce: \(command ?? variant)" }
@@ -158,9 +177,10 @@ extension VariantResult.Outcome {
     fileprivate var skipReason: String? {
         switch self {
         case .tiedToDates: "the test is tied to its dates (compared with neutral dates)"
+        case .tiedToTiming: "the test depends on when a webhook arrives, which the event changes"
         case .countsRequests: "the test asserts on the request log, which a retry changes"
         case .notReached: "the event did not occur in the rerun"
-        case .passed, .finding, .notRetried, .flaky, .unnoticed: nil
+        case .passed, .finding, .risk, .notRetried, .flaky, .unnoticed: nil
         }
     }
 }

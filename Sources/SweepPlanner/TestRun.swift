@@ -5,6 +5,12 @@ package struct TestRun: Codable, Sendable {
     package let worlds: [Trace]
     /// Nil when the test passed.
     package let failure: TestFailure?
+    /// Nil when the front end has not watched them, or cannot.
+    var steps: [TestStep]?
+    /// Whether two threads of the application got in each other's way in something that only the test shares.
+    var hasThreadConflict: Bool?
+    /// Whether the world has the quirks of the user's own server already.
+    package var hasProfileFile: Bool?
 
     package init(variant: String, worlds: [Trace], failure: TestFailure?) {
         self.variant = variant
@@ -13,6 +19,28 @@ package struct TestRun: Codable, Sendable {
     }
 
     var trace: Trace { Trace(merging: worlds) }
+
+    /// Whether the test, or the sweep's own check, has failed.
+    var hasFailed: Bool { failure != nil || worlds.contains { $0.violation != nil } }
+}
+
+/// One call that a test makes into the application, and what came back.
+struct TestStep: Codable, Sendable {
+    /// The same for the same call in each run.
+    let key: String
+    /// How many API calls the application had made when it returned.
+    let calls: Int
+    /// Whether it ended with an exception.
+    var raised: Bool?
+    /// Whether a subprocess ended with an uncaught programming error.
+    var crashed: Bool?
+    /// Of an HTTP response.
+    var status: Int?
+    var exitCode: Int?
+    /// The result, or its fields, as far as they can tell success from failure: booleans, null, single words.
+    var flags: [String: String]?
+    /// Whether it is a call of the control API, not of the application.
+    var isControl: Bool?
 }
 
 /// Why a test failed, as far as the front end can see.
@@ -33,29 +61,16 @@ package struct TestFailure: Codable, Sendable {
     package let message: String
     /// The file and line.
     let location: String?
-    /// The exceptions that led to this one.
-    let causes: [String]
+    /// The name of the exception's class.
+    var type: String?
+    /// Whether it is a programming error, such as a missing key, that no `raise` of the application made.
+    var isCrash: Bool?
     /// Whether a command's test runner reported an error that is not a failed assertion.
-    var isException: Bool?
+    package var isException: Bool?
 
-    package init(kind: Kind, message: String, location: String? = nil, causes: [String] = []) {
+    package init(kind: Kind, message: String, location: String? = nil) {
         self.kind = kind
         self.message = message
         self.location = location
-        self.causes = causes
-    }
-
-    /// What HTTP clients of common languages say when a connection breaks or the service is unavailable.
-    private static let transportErrors = [
-        "502", "503", "unavailable", "bad gateway", "connection reset", "connection aborted", "connectionerror",
-        "connectionreseterror", "remotedisconnected", "readerror", "econnreset", "fetch failed", "socket hang up",
-        "empty reply", "socketexception",
-    ]
-
-    /// Whether the failure quotes the kind of error that a request fault produces.
-    var namesTransportError: Bool {
-        let words = ([message] + causes).flatMap { $0.lowercased().split { !$0.isLetter && !$0.isNumber } }
-        let text = " \(words.joined(separator: " ")) "
-        return Self.transportErrors.contains { text.contains(" \($0) ") }
     }
 }

@@ -2,16 +2,28 @@
 package struct Trace: Codable, Sendable {
     /// A call of a mocked API or of the control API.
     package struct Request: Codable, Sendable {
+        /// What a control call does.
+        package enum Effect: String, Codable, Sendable { case runsJobs, readsWorld, readsRequests }
+
         package var operation: String
         /// The method and path template, such as `DELETE /jobs/{id}`; nil for a control call.
         package var route: String?
-        /// The header `X-Mock-Caller`: `test`, or a place in the application.
+        /// The header `X-Mock-Caller`: `test`, or the lines of the application that led to the call.
         package var caller: String?
         /// Equal for requests with the same method, target and body.
         package var digest = 0
         /// The status that the server produced, also when the client never received it.
         package var status = 0
         package var isFaulted = false
+        package var effect: Effect?
+        /// Whether it returned a list that was not empty.
+        package var hasRows: Bool?
+        /// Whether it created a job that is due within seconds.
+        package var createsDueJob: Bool?
+        /// Whether it came while a webhook was being handled.
+        package var isInWebhook: Bool?
+        /// The quirks that would have changed its outcome.
+        package var quirks: [String]?
 
         package init(operation: String, route: String? = nil, caller: String? = nil) {
             self.operation = operation
@@ -20,6 +32,8 @@ package struct Trace: Codable, Sendable {
         }
 
         var isControl: Bool { route == nil }
+        /// Whether the test looks at the result of what the application did.
+        var isCheck: Bool { effect == .runsJobs || effect == .readsWorld }
         var succeeded: Bool { (200..<400).contains(status) }
         var isWrite: Bool { route?.hasPrefix("GET ") == false }
         package var isFromApplication: Bool { !isControl && caller != "test" }
@@ -36,6 +50,16 @@ package struct Trace: Codable, Sendable {
             self.timezone = timezone
             self.next = next
         }
+    }
+
+    /// The delivery that a variant made fail, or sent early.
+    package struct ChosenDelivery: Codable, Sendable {
+        package let retryMax: Int64
+        package var wasAccepted = false
+        /// Whether its retry came before the test could look.
+        package var wasRetriedAtOnce = false
+
+        package init(retryMax: Int64) { self.retryMax = retryMax }
     }
 
     /// The most calls, jobs and run times that a trace keeps.
@@ -61,6 +85,13 @@ package struct Trace: Codable, Sendable {
     package var setsFaults = false
     /// Whether the event of the variant took place.
     package var isApplied = false
+    /// Whether a webhook that the application accepted had a secret.
+    package var hasSecret: Bool?
+    /// The quirks that are on already, or that the user has switched off.
+    package var fixedQuirks: [String]?
+    package var chosenDelivery: ChosenDelivery?
+    /// What the application did wrong under the variant, whether or not the test noticed.
+    package var violation: String?
 
     package init() {}
 
@@ -79,10 +110,26 @@ package struct Trace: Codable, Sendable {
             setsClock = setsClock || world.setsClock
             setsFaults = setsFaults || world.setsFaults
             isApplied = isApplied || world.isApplied
+            if world.hasSecret == true { hasSecret = true }
+            chosenDelivery = chosenDelivery ?? world.chosenDelivery
+            violation = violation ?? world.violation
         }
     }
 
     var fired: Int { firedByStop.reduce(0, &+) }
+
+    var applicationCalls: [Request] { calls.filter(\.isFromApplication) }
+
+    /// Whether it ended with the same jobs and runs.
+    func hasSameWorld(as other: Trace) -> Bool { jobCount == other.jobCount && fired == other.fired }
+
+    /// Whether it ends with the application sending one request again and again.
+    func endsInLoop(unlike passing: Trace) -> Bool {
+        let last = applicationCalls.suffix(5)
+        return Set(last.map(\.digest)).count == 1 && calls.suffix(5).allSatisfy { !$0.isCheck }
+            && applicationCalls.count { $0.route == last.last?.route }
+                >= passing.applicationCalls.count { $0.route == last.last?.route } + 4
+    }
 
     /// How often the application's calls of a route were carried out.
     func carriedOut(_ route: String?) -> Int {

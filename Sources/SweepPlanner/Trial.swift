@@ -2,14 +2,23 @@ import CivilTime
 
 /// Decides what the runs of one variant mean, or which run is needed to decide.
 package struct Trial {
-    /// Exactly one of the two fields is set.
+    /// Either `next` or `result` is set.
     package struct Step: Codable, Sendable {
         /// The ID of the variant to run next; empty for a plain run.
         package var next: String?
         package var result: VariantResult?
+        /// Further results: a test can fail under several quirks.
+        package var others: [VariantResult]?
     }
 
+    /// Interrupts the judgement until the front end has made this run.
+    struct MissingRun: Error { let id: String }
+
+    /// How often a race is tried before it counts as passed, and again to see a failure repeat.
+    private static let raceTries = 3
+
     let variant: Variant
+    let passingRun: TestRun
     let passing: Trace
     let runs: [TestRun]
     let catalogue: FaultCatalogue
@@ -17,76 +26,122 @@ package struct Trial {
     /// - Parameter runs: Those that earlier steps of this trial asked for.
     package init(_ variant: Variant, passing: TestRun, runs: [TestRun], _ catalogue: FaultCatalogue) {
         self.variant = variant
+        passingRun = passing
         self.passing = passing.trace
         self.runs = runs
         self.catalogue = catalogue
     }
 
     package var step: Step {
-        let tries = runs.filter { $0.variant == variant.id }
-        guard let run = tries.first else { return Step(next: variant.id) }
+        do {
+            let results = try results()
+            return Step(result: results.first, others: results.count > 1 ? Array(results.dropFirst()) : nil)
+        } catch {
+            return Step(next: error.id)
+        }
+    }
+
+    /// The run of that variant with this index; nil is the plain test.
+    func run(_ variant: Variant?, _ index: Int = 0) throws(MissingRun) -> TestRun {
+        let id = variant?.id ?? ""
+        guard let run = runs.filter({ $0.variant == id }).dropFirst(index).first else { throw MissingRun(id: id) }
+        return run
+    }
+
+    private func results() throws(MissingRun) -> [VariantResult] {
+        var first = try run(variant), index = 0
+        // A front end that watches the test's steps also makes threads take turns, so luck matters less.
+        let tries = variant == .test(.webhookOverlap) ? Self.raceTries - (passingRun.steps == nil ? 0 : 1) : 1
+        while !first.hasFailed, first.trace.isApplied, index + 1 < tries {
+            index += 1
+            first = try run(variant, index)
+        }
+        guard first.hasFailed else {
+            let trace = first.trace, leftJob = variant.fault == "reset" && trace.jobCount > passing.jobCount
+            let unnoticed = Verdict(.unnoticed, "the test passed, but an extra job was left behind")
+            return [result(!trace.isApplied ? Verdict(.notReached) : leftJob ? unnoticed : Verdict(.passed), first)]
+        }
+        if case .realServer(nil, _) = variant { return try quirkResults() }
+        if case .start(let event, let start) = variant { return [try dateResult(first, event, start)] }
+        return [try confirmed(first, at: index)]
+    }
+
+    /// A failure has to repeat, and a finding needs a plain run that passes.
+    private func confirmed(_ first: TestRun, at index: Int) throws(MissingRun) -> VariantResult {
+        // It failed before anything was different.
+        guard first.trace.isApplied else { return result(Verdict(.flaky), first) }
+        let early = try verdict(of: first)
+        // A front end that can watch the test's steps does so in a repeated run.
+        let lacksSteps = passingRun.steps != nil && first.steps == nil && first.failure?.kind == .test
+        let isListed = early.outcome == .finding || early.outcome == .risk && first.failure?.kind != .timeout
+        guard isListed || lacksSteps && early.outcome == .notRetried else { return result(early, first) }
+        // The pause before a retry is measured, so a busy machine can hide that it is missing.
+        if early.outcome == .risk, first.failure == nil { return result(early, first) }
+        var again = try run(variant, index + 1)
+        for extra in 2...Self.raceTries + 1 where variant.isRace && !again.hasFailed {
+            again = try run(variant, index + extra)
+        }
+        guard again.hasFailed else {
+            guard variant.isRace, try !run(nil).hasFailed else { return result(Verdict(.flaky), first) }
+            return result(.risk("it failed in only one of several reruns"), first)
+        }
+        let final = try verdict(of: again)
+        if final.outcome == .finding, try run(nil).hasFailed { return result(Verdict(.flaky), again) }
+        return result(final, again)
+    }
+
+    private func verdict(of run: TestRun) throws(MissingRun) -> Verdict {
         let trace = run.trace
         guard let failure = run.failure else {
-            guard trace.isApplied else { return end(.notReached, run) }
-            return end(variant.fault == "reset" && trace.jobCount > passing.jobCount ? .unnoticed : .passed, run)
+            return Verdict(variant == .test(.wrongSecret) ? .finding : .risk, trace.violation)
         }
-        var reference = passing
         switch variant {
-        case .start(let event, let start):
-            let length =
-                Instant(milliseconds: passing.stops.max() ?? passing.start) - Instant(milliseconds: passing.start)
-            var dates = DateEvidence(event: event, trace: trace, failure: failure, passing: passing)
-            for date in event.neutralDates(around: start, length: length) {
-                let id = Variant.start(.neutral, date).id
-                guard let neutral = runs.first(where: { $0.variant == id }) else { return Step(next: id) }
-                if dates.isTied(adding: neutral) { return end(.tiedToDates, run) }
+        case .request(Variant.webhookEarly, _, _): return earlyVerdict(run, failure)
+        case .request: return RequestEvidence(variant, run, failure, passing: passingRun)?.verdict ?? Verdict(.flaky)
+        case .test(.webhookTwice), .test(.webhookOverlap): return duplicateVerdict(run, failure)
+        case .test(.wrongSecret):
+            return trace.violation.map { Verdict(.finding, $0) }
+                ?? .risk("the handler rejected the webhook, but the test noticed it")
+        case .test(.deliveryFails): return try failedDeliveryVerdict(trace)
+        case .test(.otherJobs):
+            guard try self.run(.test(.oneOtherJob)).failure == nil else {
+                return .risk(trace.violation ?? "the test fails with one such job too, so paging is not the cause")
             }
-            reference = dates.passingNeutral ?? passing
-        case .request, .work, .webhookTwice:
-            // It failed before anything was different.
-            guard trace.isApplied else { return end(.flaky, run) }
-            if let excuse = RequestEvidence(variant, trace, failure, passing: passing)?.excuse {
-                return end(excuse, run)
-            }
+            if failure.kind == .timeout { return .timeout(trace, passing: passing) }
+            return trace.calls.last?.effect == .readsRequests ? Verdict(.countsRequests) : .finding
+        case .work, .test(.oneOtherJob), .realServer, .start: return failure.kind == .timeout ? .slow : .risk(nil)
         }
-        guard tries.count > 1 else { return Step(next: variant.id) }
-        guard tries[1].failure != nil else { return end(.flaky, run) }
-        guard let plain = runs.first(where: \.variant.isEmpty) else { return Step(next: "") }
-        return end(plain.failure == nil ? .finding : .flaky, run, comparedWith: reference)
     }
 
-    private func end(_ outcome: VariantResult.Outcome, _ run: TestRun, comparedWith reference: Trace? = nil) -> Step {
-        let trace = run.trace
+    private func dateResult(
+        _ first: TestRun, _ event: CalendarEvent, _ start: Instant
+    ) throws(MissingRun) -> VariantResult {
+        guard let failure = first.failure else { return result(Verdict(.passed), first) }
+        let length = Instant(milliseconds: passing.stops.max() ?? passing.start) - Instant(milliseconds: passing.start)
+        let zones = Set(passing.jobs.map(\.timezone)).compactMap { Zone(identifier: $0) }
+        var dates = DateEvidence(event: event, trace: first.trace, failure: failure, passing: passing)
+        for date in event.neutralDates(around: start, length: length, zones: zones) {
+            if dates.isTied(adding: try run(.start(.neutral, date))) { return result(Verdict(.tiedToDates), first) }
+        }
+        guard try run(variant, 1).hasFailed, try !run(nil).hasFailed else { return result(Verdict(.flaky), first) }
+        return result(.finding, first, comparedWith: dates.passingNeutral)
+    }
+
+    /// - Parameter found: The variant to name, if it is not the planned one.
+    func result(
+        _ verdict: Verdict, _ run: TestRun, as found: Variant? = nil, comparedWith reference: Trace? = nil
+    ) -> VariantResult {
+        let variant = found ?? variant, trace = run.trace
         let call = trace.calls.first(where: \.isFaulted)
-        var result = VariantResult(variant: variant.id, cause: variant.cause, outcome: outcome)
-        guard [.finding, .notRetried, .unnoticed].contains(outcome) else { return Step(result: result) }
+        var result = VariantResult(variant: variant.id, cause: variant.cause, outcome: verdict.outcome)
+        guard [.finding, .risk, .notRetried, .unnoticed].contains(verdict.outcome) else { return result }
         result.event = variant.words(route: call?.route, catalogue)
-        result.remedy = variant.remedy(route: call?.route)
-        result.caller = call?.caller
+        result.reason = verdict.reason
+        result.remedy = variant.remedy(route: call?.route, catalogue)
+        let caller = call?.caller ?? callMeetingQuirk(of: variant)?.caller
+        result.caller = caller == "application" ? nil : caller
         result.failure = run.failure
         result.differences = WorldComparison(trace, passing: passing, neutral: reference, variant).differences
-        return Step(result: result)
+        return result
     }
-}
-
-/// What became of one variant of one test.
-package struct VariantResult: Codable, Sendable {
-    package enum Outcome: String, Codable, Sendable {
-        case passed, finding, notRetried, flaky, tiedToDates, countsRequests, notReached
-        /// The test passed, although the application left an extra job behind.
-        case unnoticed
-    }
-
-    package let variant: String
-    var cause: String
-    package let outcome: Outcome
-    var event: String?
-    var remedy: String?
-    var caller: String?
-    var failure: TestFailure?
-    var differences: [String]?
-    /// Set by the front end: what to paste, and where recordings were saved.
-    package var command: String?
-    var marker: String?
-    package var recordings: [String]?
 }

@@ -3,33 +3,30 @@ import CivilTime
 extension Variant {
     /// The event in plain words.
     func words(route: String?, _ catalogue: FaultCatalogue) -> String {
-        let call = route ?? "the request", summary = catalogue.fault(of: self)?.summary ?? ""
-        return switch self {
-        case .request(Self.responseLost, _, _): "\(call) was carried out, but its response was lost"
-        case .request(Self.transient503, _, _): "\(call) returned 503 once"
-        case .request(Self.taskRepeated, _, _): "The task behind \(call) was repeated, so each job exists twice"
-        case .request(let fault, _, _): "\(call) met the fault \(fault): \(summary)"
-        case .work(let fault, let number): "Run \(number) met the fault \(fault): \(summary)"
-        case .webhookTwice: "A webhook arrived twice"
-        case .start(let event, let start): "The test started \(event.words) (\(start))"
+        let call = route ?? "the request"
+        switch self {
+        case .request(let event, _, _):
+            return Self.words(of: event).title.replacing("CALL", with: call)
+        case .work(let fault, let number):
+            return Self.words(of: fault).title.replacing("NUMBER", with: String(number))
+        case .test(let event): return Self.words(of: event.rawValue).title
+        case .realServer(let names, _):
+            let facts = (names ?? []).compactMap { catalogue.quirk($0)?.summary }
+            return facts.isEmpty
+                ? "The server had the real server's quirks" : "Real server: " + facts.joined(separator: " ")
+        case .start(let event, let start): return "The test started \(event.words) (\(start))"
         }
     }
 
     /// What usually fixes a failure under this variant.
-    func remedy(route: String?) -> String {
+    func remedy(route: String?, _ catalogue: FaultCatalogue) -> String {
         switch self {
         case .request(Self.responseLost, _, _) where route?.hasPrefix("DELETE ") == true:
             "When a retried DELETE finds nothing (404, or 400 on the real server), treat it as done."
-        case .request(Self.responseLost, _, _):
-            "A connection error does not mean that the write failed. Look for its result (by name, or by a key in the "
-                + "job's data) before you retry or give up."
-        case .request(Self.transient503, _, _):
-            "Retry only the failed request, or report the error. Do not treat a 503 as success or as an empty result."
-        case .request(Self.taskRepeated, _, _):
-            "Put a unique key in each job's data. After creating, list the jobs and delete extra ones with that key."
-        case .webhookTwice, .work("duplicate-run", _):
-            "Make the handler idempotent: ignore a webhook whose job ID and lastExecutionDateTime you have handled."
-        case .request, .work: "Handle this event, or accept the finding if the application need not survive it."
+        case .request(let event, _, _), .work(let event, _): Self.words(of: event).remedy
+        case .test(let event): Self.words(of: event.rawValue).remedy
+        case .realServer(nil, _): "Run the test under the profile `server`, and see `scheduler0-mock differences`."
+        case .realServer(let names?, _): names.compactMap { catalogue.quirk($0)?.remedy }.joined(separator: " ")
         case .start(.monthEnd, _):
             "Not every month has days 29 to 31. Clamp the day, and add days and months with a calendar library."
         case .start(.leapDay, _): "Most years have no 29 February. Use 28 February or 1 March in those years."
@@ -37,6 +34,11 @@ extension Variant {
             "Send the local time and the user's IANA time zone instead of converting to UTC. A local day is not always "
                 + "24 hours, and a time between 01:00 and 03:00 may be skipped."
         }
+    }
+
+    private static func words(of event: String) -> EventWords {
+        let name = ["reset": responseLost, "status": transient503][event] ?? event
+        return EventWords.byEvent[name] ?? EventWords(event, "Report the failure, or accept the finding.")
     }
 }
 

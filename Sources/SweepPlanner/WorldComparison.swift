@@ -6,7 +6,10 @@ struct WorldComparison {
 
     /// - Parameter neutral: A passing run in the same season, for times of day.
     init(_ trace: Trace, passing: Trace, neutral: Trace?, _ variant: Variant) {
-        count("job", trace.jobCount, passing.jobCount)
+        let creations = [trace, passing].map { $0.calls.count { $0.operation == OperationID.createJobs } }
+        if creations[0] >= creations[1] || trace.jobCount > passing.jobCount {
+            count("job", trace.jobCount, passing.jobCount)
+        }
         // A test that failed before it advanced the clock has fewer runs for that reason alone.
         let gotAsFar = trace.stops.count >= passing.stops.count
         if gotAsFar || trace.fired > passing.fired { count("run", trace.fired, passing.fired) }
@@ -15,7 +18,9 @@ struct WorldComparison {
         for route in Set(trace.calls.filter(\.isFromApplication).compactMap(\.route)).sorted() {
             let calls = trace.calls.filter { $0.route == route }
             let (found, usual) = (trace.carriedOut(route), passing.carriedOut(route))
-            if calls[0].isWrite, found > usual || found < usual && calls.contains(where: \.isFaulted) {
+            // A test that has stopped never reached its later calls.
+            let wasDropped = found < usual && gotAsFar && calls.contains { $0.isFaulted && !$0.succeeded }
+            if calls[0].isWrite, found > usual || wasDropped && calls.count >= usual {
                 differences.append("\(route) carried out \(counted(found, "time")) instead of \(usual)")
             }
             let statuses = Set(passing.calls.filter { $0.route == route }.map(\.status))

@@ -106,6 +106,7 @@ class WorldsOfTest:
         counted = options.get("audit", True)
         set_up = self._last_set_up = {
             "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
+            "clockIsDefault": "now" not in options and options.get("clock") != "real",
             "report": counted and (self._collects_reports or bool(gate.forbidden)),
             "defaults": {"apiLevel": self._server._api_level or sdk_level()},
             "settings": [*config.stash[RUN_SETTINGS], own],

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from types import SimpleNamespace
 from typing import Any, Optional
 
 import pytest
@@ -40,11 +41,6 @@ def keeping_session_fixtures(session: pytest.Session) -> Iterator[None]:
         yield
 
 
-def collected_items(session: pytest.Session) -> list[pytest.Item]:
-    """Before pytest 8, the session of xdist's controller has no such attribute."""
-    return getattr(session, "items", [])
-
-
 def prepare_rerun(item: pytest.Item) -> None:
     """Forgets the instance of the test's class and the captured output, which pytest keeps with the item."""
     if getattr(item, "cls", None):
@@ -63,3 +59,47 @@ def raise_from_wrapper(outcome: Any, error: BaseException) -> None:
     if not hasattr(outcome, "force_exception"):  # Before pluggy 1.1.
         raise error
     outcome.force_exception(error)
+
+
+def filter_hooks(manager: Any, takes_part: Callable[[str, Any], bool], patch: pytest.MonkeyPatch) -> None:
+    """Has a pluggy manager call only some implementations of its hooks."""
+    call = manager._inner_hookexec
+
+    def filtered(hook: Any, implementations: Any, *more: Any) -> Any:
+        name = getattr(hook, "name", hook)  # Before pluggy 1.0 it is the hook's caller.
+        return call(hook, [each for each in implementations if takes_part(name, each)], *more)
+
+    patch.setattr(manager, "_inner_hookexec", filtered)
+
+
+def add_failed_case(config: pytest.Config, nodeid: str, title: str, details: str) -> None:
+    """Adds a case to `--junitxml`, and to the terminal's short summary. Other plugins do not hear of it."""
+    path, _, name = nodeid.partition("::")
+    text: Any = _FailureText(f"{title}\n{details}".strip())
+    call, end = (
+        pytest.TestReport(nodeid, (path, None, name), {}, "failed", text, "call"),
+        pytest.TestReport(nodeid, (path, None, name), {}, "passed", None, "teardown"),
+    )
+    for plugin in config.pluginmanager.get_plugins():
+        if type(plugin).__name__ == "LogXML":
+            writer: Any = plugin
+            writer.pytest_runtest_logreport(call)
+            writer.pytest_runtest_logreport(end)
+    config.stash.setdefault(_ADDED_CASES, []).append(call)
+
+
+def count_added_cases(terminal: Any) -> None:
+    """For `pytest_terminal_summary`, which runs after the section FAILURES and before the short summary."""
+    if cases := terminal.config.stash.get(_ADDED_CASES, None):
+        terminal._add_stats("failed", cases)
+
+
+class _FailureText(str):
+    """pytest takes the first line of a failure from `reprcrash`."""
+
+    @property
+    def reprcrash(self) -> SimpleNamespace:
+        return SimpleNamespace(message=self.partition("\n")[0])
+
+
+_ADDED_CASES = pytest.StashKey[list[pytest.TestReport]]()

@@ -2,60 +2,47 @@
 
 import json
 import os
+import re
 import shlex
 import sys
+from datetime import datetime, timezone
 from typing import Any, Optional
 
 import pytest
 
-from .options import EXEC, marked
+from .options import EXEC, marked, option
+from .printing import printable
 from .pytest_internals import fixture_definitions, prepare_rerun, tear_down_until
 from .recordings import folder, save
-from .sweep_options import RUN, SweepOptions
+from .sweep_isolation import isolated, steady_hypothesis
+from .sweep_options import RUN, SHARED, SweepOptions
 from .sweep_run import VariantRun
 from .world import World
 
-#: Hooks that would report a rerun as one more test.
-REPORTING = {
-    "pytest_runtest_logstart",
-    "pytest_runtest_logreport",
-    "pytest_runtest_logfinish",
-    "pytest_exception_interact",
-    "pytest_warning_recorded",
-}
+#: The ID of a variant at one API call.
+AT_CALL = re.compile(r"(?!real-server)[\w-]+:[A-Za-z]\w*(:\d+)?")
+PROBE_DATE = datetime(2026, 1, 15, tzinfo=timezone.utc)
 #: Options with a value that a reproduction needs as well.
 REPEATED = {"-c", "-o", "-p", "--rootdir", "--import-mode", "--asyncio-mode"} | {
     f"--scheduler0-mock-{name}" for name in ("binary", "url", "profile", "profile-file", "sweep-timeout")
 }
 
 
-class _SilentHooks:
-    def __init__(self, hooks: Any) -> None:
-        self._hooks = hooks
-
-    def __getattr__(self, name: str) -> Any:
-        return self if name in REPORTING else getattr(self._hooks, name)
-
-    def __call__(self, *arguments: Any, **named: Any) -> None:
-        """Stands in for a reporting hook."""
-
-    call_historic = __call__
-
-
 def sweep(session: pytest.Session, items: list[pytest.Item], planner: World, options: SweepOptions) -> list[Any]:
     """The result of each test, as `POST sweep/summary` takes it."""
-    hooks_of = session.gethookproxy
     results = []
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(session, "gethookproxy", lambda path: _SilentHooks(hooks_of(path)))
-        # Nobody reads these tracebacks, and the other styles parse every source file in them.
-        patch.setattr(session.config.option, "tbstyle", "native", raising=False)
+    with isolated(session.config):
         for number, item in enumerate(items, 1):
-            _progress(session.config, f"[{number}/{len(items)}] {_name(item)}")
+            _progress(session.config, printable(f"[{number}/{len(items)}] {_name(item)}"))
             tear_down_until(session, item)
             results.append(_TestSweep(item, planner, options).result())
         tear_down_until(session, None)
     return results
+
+
+def not_swept(item: pytest.Item, reason: Optional[str]) -> dict[str, Any]:
+    """A test without results."""
+    return {"name": _name(item), "nodeid": item.nodeid, "accept": [], "skipped": {}, "results": [], "notSwept": reason}
 
 
 def _name(item: pytest.Item) -> str:
@@ -82,82 +69,98 @@ class _TestSweep:
         self._seconds = options.time_limit(item)
         #: Fixtures of this node and its parents stay set up between reruns.
         self._kept: Any = item.parent
+        self._restores_worlds = True
+        #: Once the planner has needed the steps of this test, it will again.
+        self._needs_steps = False
+        self._reruns = 0
 
     def result(self) -> dict[str, Any]:
-        marker = marked(self._item)
-        accept = self._options.accepted(self._item)
-        result = {"name": _name(self._item), "accept": accept, "skipped": {}, "results": []}
+        item = self._item
+        marker, accept = marked(item), self._options.accepted(item)
+        result = {**not_swept(item, None), "accept": accept}
+        steady_hypothesis(item)
         passing = self._passing_run()
         if passing is None:
-            return {**result, "isFlaky": True}
+            return {**result, "isFlaky": True, "usesMock": True, "reruns": self._reruns}
         # The marker takes effect before the server begins to watch.
-        seed_has_clock = "seed" in marker and not self._run("neutral-date@2026-01-15T00:00:00Z").traces[0]["isApplied"]
-        for trace in passing.traces:
+        seed_has_clock = "seed" in marker and self._seed_has_clock()
+        for trace in passing["worlds"]:
             trace["setsClock"] |= "now" in marker or marker.get("clock") == "real" or seed_has_clock
-        body = {
-            "passing": passing.as_json(),
-            "all": self._options.all,
-            "budget": self._options.budget,
-            "accept": accept,
-        }
+        passing["hasProfileFile"] = bool(option(item.config, "profile_file"))
+        body = {"passing": passing, "all": self._options.all, "budget": self._options.budget, "accept": accept}
         plan = self._planner.call("POST", "sweep/plan", body)
-        results = []
-        for variant in plan["variants"]:
-            results.append(self._try(variant, passing))
+        results: list[dict[str, Any]] = []
+        for variant in plan.pop("variants"):
+            results += self._try(variant, passing)
             if results[-1]["outcome"] == "flaky":
                 break
-        return {**result, "skipped": plan["skipped"], "results": results}
+        return {**result, **plan, "results": results, "reruns": self._reruns}
 
-    def _passing_run(self) -> Optional[VariantRun]:
+    def _seed_has_clock(self) -> bool:
+        """Whether the world does not start on the date that the plugin gives it."""
+        run = self._run("", start=PROBE_DATE)
+        return any(trace["start"] != PROBE_DATE.timestamp() * 1000 for trace in run.traces if trace["startsFrozen"])
+
+    def _passing_run(self) -> Optional[dict[str, Any]]:
         """A plain rerun must pass. Class and module fixtures are rebuilt for each run only if needed."""
-        definitions = fixture_definitions(self._item)
-        if all(each.scope in ("function", "session") for many in definitions.values() for each in many):
-            run = self._run("")
-            return None if run.failure else run
-        # Only a second run shows whether those fixtures keep state.
-        for node in (self._item.parent, self._item.session):
-            self._kept = node
-            tear_down_until(self._item.session, self._kept)
-            if not self._run("").failure and not (run := self._run("")).failure:
-                return run
+        item, definitions = self._item, fixture_definitions(self._item)
+        scopes = {each.scope for many in definitions.values() for each in many}
+        if scopes <= {"function", "session"} and SHARED not in item.stash:
+            run = self._run("", watches_steps=True)
+            return None if run.failure else run.as_json()
+        # Only a second run shows whether those fixtures keep state. If they do, it may not fit a restored world.
+        ways = [(item.parent, True), (item.session, True), *([(item.parent, False)] if SHARED in item.stash else [])]
+        for self._kept, self._restores_worlds in ways:
+            tear_down_until(item.session, self._kept)
+            if not self._run("").failure and not (run := self._run("", watches_steps=True)).failure:
+                return run.as_json()
         return None
 
-    def _try(self, variant: str, passing: VariantRun) -> dict[str, Any]:
+    def _try(self, variant: str, passing: dict[str, Any]) -> list[dict[str, Any]]:
         runs: list[VariantRun] = []
         step: dict[str, Any] = {"next": variant}
         while "next" in step:
-            runs.append(self._run(step["next"], records=bool(runs) and step["next"] == variant))
-            body = {"variant": variant, "passing": passing.as_json(), "runs": [run.as_json() for run in runs]}
+            wanted = step["next"]
+            is_at_call = AT_CALL.fullmatch(wanted) is not None
+            self._needs_steps |= is_at_call and bool(runs)
+            runs.append(self._run(wanted, watches_steps=is_at_call and self._needs_steps))
+            body = {"variant": variant, "passing": passing, "runs": [run.as_json() for run in runs]}
             step = self._planner.call("POST", "sweep/trial", json.dumps(body).encode())
-        result: dict[str, Any] = step["result"]
-        if result["outcome"] == "finding":
-            result["command"] = self._command(variant)
-            result["marker"] = f'@pytest.mark.scheduler0_mock(variant="{variant}")'
-            result["recordings"] = [
-                save(self._item, [name, variant], recording)
-                for run in runs
-                for name, recording in (run.recordings or {}).items()
-            ]
-        return result
+        results: list[dict[str, Any]] = [step["result"], *step.get("others", [])]
+        for result in results:
+            if result["outcome"] in ("finding", "risk"):
+                self._add_reproduction(result, runs)
+        return results
 
-    def _run(self, variant: str, records: bool = False) -> VariantRun:
+    def _add_reproduction(self, result: dict[str, Any], runs: list[VariantRun]) -> None:
+        variant = result["variant"]
+        timed_out = result.get("failure", {}).get("kind") == "timeout"
+        result["command"] = self._command(variant, timed_out)
+        if not timed_out:
+            result["marker"] = f'@pytest.mark.scheduler0_mock(variant="{variant}")'
+        failed = [run for run in runs if run.variant == variant and (run.failure or run.violation)]
+        recordings = failed[-1].recordings or {} if failed else {}
+        result["recordings"] = [save(self._item, [name, variant], each) for name, each in recordings.items()]
+
+    def _run(self, variant: str, watches_steps: bool = False, start: Optional[datetime] = None) -> VariantRun:
         item = self._item
+        self._reruns += 1
         run = item.stash[RUN] = VariantRun(item, variant, self._seconds, is_rerun=True)
-        if records and folder(item.config):
+        run.restores_worlds, run.start = self._restores_worlds, start or run.start
+        if watches_steps:
+            run.watch_steps()
+        if variant and folder(item.config):
             run.recordings = {}
         prepare_rerun(item)
-        # A rerun's traceback is never shown, and this style formats one without parsing source files.
-        style, item.config.option.tbstyle = item.config.getoption("tbstyle", "auto"), "native"
         try:
             item.config.hook.pytest_runtest_protocol(item=item, nextitem=self._kept)
         finally:
-            item.config.option.tbstyle = style
             del item.stash[RUN]
         if run.server_error:
             raise run.server_error
         return run
 
-    def _command(self, variant: str) -> str:
+    def _command(self, variant: str, timed_out: bool) -> str:
         config = self._item.config
         program, *given = getattr(config, "workerinput", {}).get("mainargv") or [
             sys.argv[0],
@@ -168,6 +171,8 @@ class _TestSweep:
         for previous, word in zip(["", *given], given):
             if previous in REPEATED or word.partition("=")[0] in REPEATED:
                 words.append(word)
+        if timed_out and not config.option.scheduler0_mock_sweep_timeout:
+            words += ["--scheduler0-mock-sweep-timeout", f"{self._seconds:g}"]
         if outer := config.stash[EXEC].get("command"):
             words = [*outer, "--", *words]
         return shlex.join([*words, "--scheduler0-mock-variant", variant])

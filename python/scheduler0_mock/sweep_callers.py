@@ -1,17 +1,17 @@
-"""Tells the server who makes each API call, so that a sweep spares the calls of the test itself."""
+"""Tells who makes an API call, so that a sweep spares the calls of the test itself."""
 
 import dis
-import http.client
 import inspect
 import os
 import re
 import sys
 import sysconfig
+from collections.abc import Callable
 from functools import lru_cache
 from pathlib import Path
 from types import CodeType, FrameType, ModuleType
 from typing import Any, Optional
-from urllib.parse import quote, urlsplit
+from urllib.parse import quote
 
 import pytest
 
@@ -19,7 +19,9 @@ from .pytest_internals import fixture_definitions
 from .world import World
 
 #: Packages that only carry a request; whoever calls them makes it.
-TRANSPORTS = {"scheduler0", "scheduler0_mock", "requests", "urllib3", "urllib", "http", "httpx", "httpcore"}
+TRANSPORTS = {"scheduler0", "scheduler0_mock", "requests", "urllib3", "urllib", "http", "aiohttp"}
+TRANSPORTS |= {"httpx", "httpx2", "httpcore", "httpcore2"}
+MOST_LINES = 6
 HELPER_FILE = re.compile(r"conftest|test_.*|.*_test|_?(helper|factorie|fixture|util)s?|support")
 LIBRARIES = tuple(sysconfig.get_path(name) + os.sep for name in ("stdlib", "purelib", "platlib"))
 
@@ -32,6 +34,11 @@ def is_transport(module: object) -> bool:
     return str(module).partition(".")[0] in TRANSPORTS
 
 
+def is_project_code(frame: FrameType) -> bool:
+    """The application's or the tests'."""
+    return not is_library(frame.f_code.co_filename) and not is_transport(frame.f_globals.get("__name__"))
+
+
 @lru_cache(maxsize=None)
 def _is_helper_file(file: str) -> bool:
     path = Path(file)
@@ -39,6 +46,7 @@ def _is_helper_file(file: str) -> bool:
     return is_among_tests and HELPER_FILE.fullmatch(path.stem) is not None
 
 
+@lru_cache(maxsize=None)
 def _handles_errors(code: CodeType) -> bool:
     """Whether it has an `except` clause with a type. The instruction was renamed in Python 3.11."""
     return any(each.opname in ("CHECK_EXC_MATCH", "JUMP_IF_NOT_EXC_MATCH") for each in dis.get_instructions(code))
@@ -50,6 +58,8 @@ class Callers:
     def __init__(self, item: pytest.Item) -> None:
         self._item = item
         self._own: set[CodeType] = set()
+        #: Whether a file has test code in it.
+        self.test_files = _TestFiles(self._is_test_file)
         definitions = fixture_definitions(item)
         functions = [getattr(item, "function", None), *(each.func for many in definitions.values() for each in many)]
         self._application_is_elsewhere = False
@@ -63,6 +73,7 @@ class Callers:
     def _add(self, code: CodeType) -> None:
         """With its lambdas, comprehensions and inner functions, but not the classes that it defines."""
         self._own.add(code)
+        self.test_files[code.co_filename] = True
         for inner in code.co_consts:
             if isinstance(inner, CodeType) and inner.co_flags & inspect.CO_NEWLOCALS:
                 self._add(inner)
@@ -99,22 +110,26 @@ class Callers:
     def place(self, frame: FrameType, line: int) -> str:
         return f"{os.path.relpath(frame.f_code.co_filename, self._item.config.invocation_params.dir)}:{line}"
 
-    def _caller(self) -> str:
+    def describe_stack(self) -> str:
+        """`test`, or the application's lines from the outermost to the one that makes the request."""
         frame: Optional[FrameType] = sys._getframe()
         while frame and is_transport(frame.f_globals.get("__name__")):
             frame = frame.f_back
-        if frame is None:
-            return "application"
-        return "test" if self.is_test_code(frame) else quote(self.place(frame, frame.f_lineno), safe="/:")
+        if frame and self.is_test_code(frame):
+            return "test"
+        places: list[str] = []
+        while frame and not self.is_test_code(frame) and len(places) < MOST_LINES:
+            if is_project_code(frame):
+                places.append(self.place(frame, frame.f_lineno))
+            frame = frame.f_back
+        return quote(" via ".join(dict.fromkeys(reversed(places))), safe="/:") or "application"
 
-    def label_requests(self, world: World, patch: pytest.MonkeyPatch) -> None:
-        """Adds `X-Mock-Caller` to what `requests`, `urllib` and the official SDK send to this world."""
-        prefix = urlsplit(world.url).path + "/"
-        original = http.client.HTTPConnection.putrequest
 
-        def putrequest(connection: http.client.HTTPConnection, method: str, url: str, *more: Any, **named: Any) -> None:
-            original(connection, method, url, *more, **named)
-            if url.startswith(prefix) and not url.startswith(prefix + "__"):
-                connection.putheader("X-Mock-Caller", self._caller())
+class _TestFiles(dict[str, bool]):
+    """A cache that is fast enough to be asked at every return."""
 
-        patch.setattr(http.client.HTTPConnection, "putrequest", putrequest)
+    def __init__(self, is_test_file: Callable[[str], bool]) -> None:
+        self._is_test_file = is_test_file
+
+    def __missing__(self, file: str) -> bool:
+        return self.setdefault(file, self._is_test_file(file))

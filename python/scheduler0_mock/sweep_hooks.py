@@ -3,36 +3,60 @@
 import warnings
 from collections.abc import Iterator
 from contextlib import nullcontext
+from typing import Any
 
 import pytest
 
 from .pytest_internals import failure_of
-from .sweep_options import RUN
+from .sweep_options import RUN, SweepOptions
+from .sweep_run import VariantRun
+
+
+def begin_variant(item: pytest.Item, variant: object) -> None:
+    """Puts an ordinary run of a test under the variant of the command line, or else this one."""
+    variant = item.config.option.scheduler0_mock_variant or variant
+    if variant and RUN not in item.stash:
+        item.stash[RUN] = VariantRun(item, str(variant), SweepOptions(item.config).time_limit(item), is_rerun=False)
+
+
+@pytest.hookimpl(hookwrapper=True, trylast=True)
+def pytest_runtest_setup(item: pytest.Item) -> Iterator[None]:
+    markers = item.iter_markers("scheduler0_mock")
+    begin_variant(item, next((each.kwargs["variant"] for each in markers if "variant" in each.kwargs), None))
+    with item.stash[RUN].phase() if RUN in item.stash else nullcontext():
+        yield
 
 
 @pytest.hookimpl(hookwrapper=True, trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
-    with item.stash[RUN].time_limit() if RUN in item.stash else nullcontext():
+    with item.stash[RUN].phase() if RUN in item.stash else nullcontext():
         yield
 
 
-pytest_runtest_setup = pytest_runtest_teardown = pytest_runtest_call
+pytest_runtest_teardown = pytest_runtest_call
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> None:
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
+def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Iterator[None]:
+    """A run has failed if its report says so, after other plugins have had their say."""
     run = item.stash.get(RUN, None)
-    if not run:
-        return
     failure = failure_of(item, call)
-    if failure and not isinstance(failure.value, (pytest.skip.Exception, pytest.xfail.Exception)):
-        run.failed_with(failure.value)
     # A subtest is reported while its test is still running.
-    if (failure or call.when != "setup") and not run.is_in_phase:
+    if run and (failure or call.when != "setup") and not run.is_in_phase:
         run.finish()
-    if call.when == "teardown" and not run.is_rerun:
+    outcome: Any = yield
+    if not run or outcome.excinfo:
+        return
+    report = outcome.get_result()
+    if report.failed:
+        run.failed_with(failure.value if failure else None, report.longreprtext)
+    if run.is_rerun:
+        return
+    if call.when == "call" and report.passed and run.violation:
+        report.outcome, report.longrepr = "failed", f"{run.variant}: {run.violation}"
+    if call.when == "teardown":
         del item.stash[RUN]
-        if not run.failure and not any(trace["isApplied"] for trace in run.traces):
+        if run.traces and not run.failure and not any(trace["isApplied"] for trace in run.traces):
             with warnings.catch_warnings():
                 warnings.simplefilter("always")  # As an error it would end the session.
                 item.warn(pytest.PytestWarning(f"the variant {run.variant} never occurred in this test"))

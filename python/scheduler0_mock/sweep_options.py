@@ -1,7 +1,7 @@
 """The options of a sweep, and what it keeps with each test."""
 
 import argparse
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
@@ -13,6 +13,8 @@ if TYPE_CHECKING:
 RUN: "pytest.StashKey[VariantRun]" = pytest.StashKey()
 #: How long the ordinary run of a test took, in seconds.
 DURATION = pytest.StashKey[float]()
+#: By their URL, the state of the worlds that a test shares with others, from before its ordinary run.
+SHARED = pytest.StashKey[dict[str, Any]]()
 ACCEPT = "--scheduler0-mock-sweep-accept"
 
 
@@ -23,7 +25,7 @@ def add_options(parser: pytest.Parser) -> None:
         action="store_true",
         help="rerun passing tests under lost responses, duplicate webhooks and awkward dates",
     )
-    add("--scheduler0-mock-sweep-all", action="store_true", help="sweep with every fault at every call and run")
+    add("--scheduler0-mock-sweep-all", action="store_true", help="sweep with every fault; fail on risks")
     add("--scheduler0-mock-sweep-budget", type=count, metavar="N", help="maximum variants per test (default: 200)")
     add(
         "--scheduler0-mock-sweep-timeout",
@@ -58,8 +60,8 @@ class SweepOptions:
         self._accept = [name for names in given.scheduler0_mock_sweep_accept for name in names.split(",")]
 
     def time_limit(self, item: pytest.Item) -> float:
-        """A test that has not run before, as in a reproduction, gets a minute."""
-        return float(self._timeout or 10 + 5 * item.stash.get(DURATION, 10))
+        """A test that has not run before gets a minute, so the reproduction of a timeout names its limit."""
+        return float(self._timeout or 10 + 5 * round(item.stash.get(DURATION, 10)))
 
     def accepted(self, item: pytest.Item) -> list[str]:
         names = marked(item).get("accept", [])

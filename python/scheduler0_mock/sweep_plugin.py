@@ -2,15 +2,15 @@
 
 import os
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Optional
 
 import pytest
 
-from . import sweep_hooks
 from .errors import MockError, Refused
 from .options import EXEC, fail, marked, option
-from .pytest_internals import collected_items, keeping_session_fixtures, raise_from_wrapper
-from .sweep_options import ACCEPT, DURATION, RUN, SweepOptions, add_options
+from .printing import printable
+from .pytest_internals import add_failed_case, count_added_cases, keeping_session_fixtures, raise_from_wrapper
+from .sweep_options import ACCEPT, DURATION, RUN, SHARED, SweepOptions, add_options
 
 if TYPE_CHECKING:
     from .server import Server
@@ -18,6 +18,8 @@ if TYPE_CHECKING:
 
 #: Whether `scheduler0-mock sweep` runs this process.
 _IS_UNDER_COMMAND = "SCHEDULER0_SWEEP" in os.environ
+#: The failed case of a sweep that could not do its work.
+_CASE = "scheduler0-mock::sweep"
 _OUTPUT = "scheduler0_mock_sweep"
 
 
@@ -32,23 +34,37 @@ def pytest_configure(config: pytest.Config) -> None:
             "--scheduler0-mock-sweep cannot be used with --scheduler0-mock-variant or `scheduler0-mock sweep`"
         )
     if options.is_on and not config.option.collectonly:
-        config.pluginmanager.register(sweep_hooks)
         config.pluginmanager.register(_Sweep(config, options))
+    if options.is_on or options.variant:
+        _register_variant_hooks(config)
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    items = (item for item in session.items if "scheduler0_mock" in item.keywords)
+    if any("variant" in marker.kwargs for item in items for marker in item.iter_markers("scheduler0_mock")):
+        _register_variant_hooks(session.config)
+
+
+def _register_variant_hooks(config: pytest.Config) -> None:
+    from . import sweep_hooks
+    from .sweep_shared import SharedWorlds
+
+    if not config.pluginmanager.is_registered(sweep_hooks):
+        config.pluginmanager.register(sweep_hooks)
+        config.pluginmanager.register(SharedWorlds(config))
 
 
 def pytest_scheduler0_mock_configure(item: pytest.Item, options: dict[str, Any]) -> None:
-    variant = item.config.option.scheduler0_mock_variant or options.get("variant")
-    if variant and RUN not in item.stash:
-        from .sweep_run import VariantRun
+    if options.get("variant"):  # Another plugin may have set it.
+        from .sweep_hooks import begin_variant
 
-        if not item.config.pluginmanager.is_registered(sweep_hooks):
-            item.config.pluginmanager.register(sweep_hooks)
-        item.stash[RUN] = VariantRun(item, str(variant), SweepOptions(item.config).time_limit(item), is_rerun=False)
+        _register_variant_hooks(item.config)
+        begin_variant(item, options["variant"])
     run = item.stash.get(RUN, None)
     if run and run.is_rerun:
         options["audit"] = False
-    if run and "@" in run.variant:
-        options["now"] = run.variant.partition("@")[2]
+    if run and run.start:
+        options["now"] = run.start
 
 
 def pytest_scheduler0_mock_world_ready(item: pytest.Item, name: str, world: "World") -> None:
@@ -59,10 +75,11 @@ def pytest_scheduler0_mock_world_ready(item: pytest.Item, name: str, world: "Wor
             fail(error)
     elif _IS_UNDER_COMMAND:
         from .sweep_callers import Callers
+        from .sweep_labels import Labels
 
         patch = pytest.MonkeyPatch()
         item.addfinalizer(patch.undo)
-        Callers(item).label_requests(world, patch)
+        Labels(Callers(item).describe_stack, patch).add_server(world.url)
 
 
 class _Sweep:
@@ -71,18 +88,21 @@ class _Sweep:
     def __init__(self, config: pytest.Config, options: SweepOptions) -> None:
         self._config = config
         self._options = options
-        self._with_world: dict[pytest.Item, None] = {}
+        self._ran: dict[pytest.Item, None] = {}
+        self._with_world: set[pytest.Item] = set()
         self._not_passed: set[pytest.Item] = set()
-        self._output: dict[str, list[Any]] = {"tests": [], "problems": [], "unswept": []}
+        self._output: dict[str, list[Any]] = {"tests": [], "problems": []}
         self._lines: list[str] = []
 
     def pytest_scheduler0_mock_world_ready(self, item: pytest.Item) -> None:
-        self._with_world[item] = None
+        self._with_world.add(item)
 
     @pytest.hookimpl(hookwrapper=True, tryfirst=True)
     def pytest_runtest_makereport(self, item: pytest.Item) -> Iterator[None]:
+        is_rerun = RUN in item.stash and item.stash[RUN].is_rerun
         outcome: Any = yield
-        if RUN not in item.stash and not outcome.excinfo:
+        if not is_rerun and not outcome.excinfo:
+            self._ran[item] = None
             report = outcome.get_result()
             # freezegun can make a duration years long, or negative.
             item.stash[DURATION] = item.stash.get(DURATION, 0) + (report.duration if 0 < report.duration < 3600 else 0)
@@ -105,28 +125,45 @@ class _Sweep:
             self._output["problems"].append(error.error if isinstance(error, Refused) else repr(error))
         getattr(self._config, "workeroutput", {})[_OUTPUT] = self._output
 
-    def _sweep(self, session: pytest.Session) -> None:
-        from . import run_report
-        from .sweep import sweep
+    def _obstacle(self, item: pytest.Item) -> Optional[str]:
+        if item in self._not_passed:
+            return "it failed or was skipped"
+        if item not in self._with_world and SHARED not in item.stash:
+            return "it has no world; use the fixture scheduler0_mock, or Server.world()"
+        return "it is marked with a variant" if "variant" in marked(item) else None
 
-        items = [item for item in self._with_world if item not in self._not_passed and "variant" not in marked(item)]
-        self._output["unswept"] += {item.nodeid for item in collected_items(session) if DURATION in item.stash} - {
-            item.nodeid for item in items
-        }
+    def _sweep(self, session: pytest.Session) -> None:
+        from .sweep import not_swept, sweep
+
+        obstacles = {item: self._obstacle(item) for item in self._ran}
+        tests = self._output["tests"]
+        tests += [not_swept(item, reason) for item, reason in obstacles.items() if reason]
         with self._planner() as server:
-            self._output["tests"] += sweep(session, items, server.world(), self._options)
-            if hasattr(self._config, "workerinput"):
-                return
-            summary = server.world().call(
-                "POST", "sweep/summary", {"tests": self._output["tests"], "acceptOption": ACCEPT}
-            )
+            planner = server._world(None)
+            tests += sweep(session, [item for item, reason in obstacles.items() if not reason], planner, self._options)
+            if not hasattr(self._config, "workerinput"):
+                body = {"tests": tests, "acceptOption": ACCEPT, "all": self._options.all}
+                self._report(session, planner.call("POST", "sweep/summary", body))
+
+    def _report(self, session: pytest.Session, summary: dict[str, Any]) -> None:
+        from . import run_report
+
         self._lines = summary["lines"]
-        if unswept := len(self._output["unswept"]):
-            self._lines.insert(
-                -1, f"Tests not swept (failed, skipped, marked with a variant or without a world): {unswept}"
-            )
-        session.testsfailed += sum(not each["isAccepted"] for each in summary["findings"])
-        for each in summary["findings"] if option(self._config, "report") else ():
+        nodeids = {test["name"]: test["nodeid"] for test in self._output["tests"]}
+        cases = [
+            (f"{nodeids[each['test']]}[sweep {each['cause']}]", each["message"], each["details"])
+            for each in summary["findings"]
+            if not each["isAccepted"]
+        ]
+        if "problem" in summary:
+            cases.append((_CASE, summary["problem"], "\n".join(self._lines)))
+        for nodeid, title, details in cases:
+            add_failed_case(self._config, nodeid, printable(title), printable(details))
+        session.testsfailed += len(cases)
+        if not option(self._config, "report"):
+            return
+        run_report.add_part(self._config, {"kind": "tests", "findings": [], "sweep": summary["rows"]})
+        for each in summary["findings"]:
             run_report.add_finding(
                 self._config,
                 cause=each["cause"],
@@ -149,14 +186,19 @@ class _Sweep:
         for name, values in getattr(node, "workeroutput", {}).get(_OUTPUT, lost).items():
             self._output[name] += values
 
+    @pytest.hookimpl(tryfirst=True)
     def pytest_sessionfinish(self, session: pytest.Session) -> None:
+        if self._output["problems"] and not hasattr(self._config, "workerinput"):
+            title = f"the sweep is incomplete: {self._output['problems'][0]}"
+            add_failed_case(self._config, _CASE, printable(title), "")
         if self._output["problems"] and session.exitstatus == pytest.ExitCode.OK:
             session.exitstatus = pytest.ExitCode.USAGE_ERROR
 
     @pytest.hookimpl(trylast=True)
     def pytest_terminal_summary(self, terminalreporter: Any) -> None:
         terminalreporter.write_sep("=", "scheduler0-mock sweep")
-        for line in self._lines:
+        count_added_cases(terminalreporter)
+        for line in map(printable, self._lines):
             terminalreporter.write_line(line, bold=not line.startswith(" "), red=line[:1].isdigit())
         for problem in dict.fromkeys(self._output["problems"]):
-            terminalreporter.write_line(f"The sweep is incomplete: {problem}", red=True)
+            terminalreporter.write_line(printable(f"The sweep is incomplete: {problem}"), red=True)

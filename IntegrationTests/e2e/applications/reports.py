@@ -1,7 +1,7 @@
 """Plain `requests` with the retries of urllib3, no clock. Bugs: writes that are not idempotent."""
 
 import requests
-from common import CORRECT
+from common import CORRECT, created_jobs
 from requests.adapters import HTTPAdapter, Retry
 
 
@@ -14,11 +14,15 @@ class Reports:
         self.http.mount("http://", HTTPAdapter(max_retries=Retry(3, status_forcelist=[503], allowed_methods=None)))
 
     def ids(self):
-        return sorted(job["id"] for job in self.http.get(f"{self.url}?projectId=123").json()["data"].get("jobs") or [])
+        jobs, pages = [], f"{self.url}?projectId=123&limit=100"
+        while page := self.http.get(f"{pages}&offset={len(jobs)}").json()["data"].get("jobs"):
+            jobs += page
+        return sorted(job["id"] for job in jobs if job["createdBy"] == "app")
 
     def enable(self):
         job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "spec": "0 0 7 1 * *", "createdBy": "app"}
-        self.http.post(self.url, json=[job]).raise_for_status()
+        task = self.http.post(self.url, json=[job]).json()["data"]
+        created_jobs(lambda: self.http.get(self.url.replace("/jobs", f"/async-tasks/{task}")).json())
         for extra in self.ids()[1:] if CORRECT else []:
             self.delete(extra)
 

@@ -13,7 +13,10 @@ import reports
 import standups
 import tenants
 import trials
+from common import NO_RUN_AT_ONCE
 from scheduler0.types import ExecutorRequestBody
+
+pytestmark = pytest.mark.scheduler0_mock(quirks=NO_RUN_AT_ONCE)
 
 
 def test_monthly_bill(scheduler0_mock):

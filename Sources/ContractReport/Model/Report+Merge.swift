@@ -31,6 +31,7 @@ extension Report {
         for check in json["checks"]?.arrayValue ?? [] where check["outcome"] == "failed" {
             checks.append(Check(name: check.string("name"), scenario: check.string("story"), outcome: .failed))
         }
+        sweepRows += (json["sweep"]?.arrayValue ?? []).map { SweepRow($0) }
         notes += json.strings("notes").filter { !notes.contains($0) }
         for row in json["coverage"]?["rows"]?.arrayValue ?? [] {
             guard let place = coverage.placeByID[row.string("operationId")] else {

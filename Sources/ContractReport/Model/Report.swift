@@ -48,6 +48,8 @@ public struct Report: Sendable {
     private(set) var uncheckedBodyCount = 0
     /// What the OpenAPI document demands and the validator does not apply, each with its place.
     package let uncheckedParts: [String]
+    /// What a sweep has tried.
+    package var sweepRows: [SweepRow] = []
     /// What else the reader should know, one line each.
     public var notes: [String] = []
     /// Whether the run was broken off, so that nothing found is not all is well.

@@ -31,6 +31,7 @@ public struct HTMLReport: Sendable {
         <body class="\(verdict.kind)">
         \(header)
         <main>
+        \(sweep)
         \(findings)
         \(scenarios)
         \(coverage)
@@ -73,8 +74,10 @@ public struct HTMLReport: Sendable {
         let fields =
             coverage.documentedFieldCount > 0
             ? ", \(coverage.seenFieldCount) of \(coverage.documentedFieldCount) fields" : ""
-        var figures: [String] = []
-        if !report.checks.isEmpty {
+        var figures = report.sweepRows.isEmpty ? [] : sweepFigures
+        // A command's sweep checks no exchanges.
+        if !figures.isEmpty, counts.exchanges == 0 { return figures }
+        if figures.isEmpty, !report.checks.isEmpty {
             figures.append(
                 Self.figure(
                     "\(counts.passed)", "of \(report.checks.count) checks passed",
@@ -96,7 +99,7 @@ public struct HTMLReport: Sendable {
         return figures
     }
 
-    private static func figure(
+    static func figure(
         _ number: String, _ what: String, _ more: String, isBad: Bool = false, meter: Double? = nil
     ) -> String {
         let bar = meter.map { "<meter min=\"0\" max=\"100\" value=\"\(PlainText.decimal($0))\"></meter>" } ?? ""

@@ -37,7 +37,7 @@ public struct JSONReport: Sendable {
             "coverage": coverage,
             "unchecked": unchecked, "omitted": omitted,
             "uncheckedParts": .array(report.uncheckedParts.map(JSON.string)),
-            "notes": .array(report.notes.map { .string($0) }),
+            "notes": .array(report.notes.map { .string($0) }), "sweep": .array(report.sweepRows.map(\.json)),
         ]
     }
 

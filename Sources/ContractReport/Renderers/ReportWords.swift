@@ -27,7 +27,11 @@ struct ReportWords {
         }
         var reasons: [String] = []
         if counts.contractViolations > 0 {
-            reasons.append(PlainText.count(counts.contractViolations, "breach", "breaches"))
+            let swept = report.findings.filter { $0.severity == .violation }.allSatisfy(\.isOpenSweepFinding)
+            reasons.append(
+                swept && !report.sweepRows.isEmpty
+                    ? PlainText.count(report.findings.count(where: \.isOpenSweepFinding), "finding", "findings")
+                    : PlainText.count(counts.contractViolations, "breach", "breaches"))
         }
         if counts.contractViolations == 0, counts.failed > 0 {
             reasons.append(PlainText.count(counts.failed, "check failed", "checks failed"))

@@ -89,7 +89,7 @@ enum ControlTable {
         "getQuota": .init(.core, isRecorded: false),
         "getSettings": .init(.core),
         "setSettings": .init(.core, loadsSeed: false, event: "clock"),
-        "listResources": .init(.core, isRecorded: false),
+        "listResources": .init(.turn(ResourceList.list), isRecorded: false),
         "getState": .init(.core, isRecorded: false),
         "setState": .init(.world(WorldControl.loadState), .replacesState, event: "clock"),
         "listSnapshots": .init(.core),
@@ -99,6 +99,7 @@ enum ControlTable {
 
         // The sweep
         "beginSweepRun": .init(.turn(SweepControl.beginRun), isObserved: false),
+        "getSweepProgress": .init(.turn(SweepControl.progress), isObserved: false),
         "endSweepRun": .init(.turn(SweepControl.endRun), isObserved: false),
         "planSweep": .init(.server(SweepControl.plan)),
         "judgeSweepVariant": .init(.server(SweepControl.judge)),

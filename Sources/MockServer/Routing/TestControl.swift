@@ -14,7 +14,7 @@ enum TestControl {
         if body.flag("report") { world.reports.own.start(with: try LiveReport.emptyReport()) }
         let chosen = SettingsLayers.resolve(body.list("settings").map(\.json))
         let settings = SettingsLayers.resolve([body.json["defaults"] ?? [:], chosen])
-        let document = try ControlDocument.builtIn, clock = body.json["clock"]
+        let document = try ControlDocument.builtIn, clock = await world.sweep.beginSetUp(body, of: world)
         let calls =
             try (settings == [:] ? [] : [document.call("PUT", "/settings", validBody: settings)]) + [
                 // Reading the clock loads the seed too, and is recorded.
@@ -23,6 +23,7 @@ enum TestControl {
             ]
         let steps = try calls.map { (call: $0, operation: try ControlTable.operation(of: $0)) }
         let setUp: @Sendable () async -> HTTPResponse = {
+            defer { world.sweep.endSetUp() }
             var response = ControlResponse.done
             for step in steps where response.status < 400 { response = await step.operation.run(step.call, in: world) }
             guard response.status < 400, case .json(let login) = response.body else { return response }
@@ -37,6 +38,7 @@ enum TestControl {
         guard keepsWorld || name != .default else { return AdminProblem.defaultWorld.response }
         guard let world = context.worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
         let quotaNotice = await world.withTurn { $0.world.quotaNotice }
+        world.sweep.noteEnd(hasFailed: context.call.parameters.json["failed"]?.boolValue)
         if !keepsWorld { await context.worlds.close(name) }
         var response =
             world.reports.own.report.map { ControlResponse.json(JSONReport($0).partial) } ?? ControlResponse.done

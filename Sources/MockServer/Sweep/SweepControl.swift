@@ -1,6 +1,7 @@
 import MockCore
 import OpenAPIContract
 import SweepPlanner
+import Synchronization
 import WireJSON
 
 #if canImport(FoundationEssentials)
@@ -16,6 +17,11 @@ enum SweepControl {
         let variant = try checked { id.isEmpty ? nil : try Variant(id: id, .builtIn) }
         context.world.sweep.beginRun(variant, in: turn)
         return .response(ControlResponse.done)
+    }
+
+    static func progress(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
+        let count = context.world.sweep.run.withLock { $0?.applicationCalls ?? 0 }
+        return .response(ControlResponse.json(["applicationCalls": .int(Int64(count))]))
     }
 
     static func endRun(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
@@ -39,7 +45,9 @@ enum SweepControl {
 
     static func summarize(_ context: ServerCall) async -> HTTPResponse {
         await compute(context) { body in
-            SweepSummary(try body.decode("tests"), acceptOption: body.text("acceptOption") ?? "--accept", .builtIn)
+            SweepSummary(
+                try body.decode("tests"), acceptOption: body.text("acceptOption") ?? "--accept", all: body.flag("all"),
+                .builtIn)
         }
     }
 

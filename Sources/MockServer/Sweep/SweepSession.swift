@@ -2,33 +2,39 @@ import MockCore
 package import SweepPlanner
 import Synchronization
 
-/// One run of a command under a sweep. Every use of a world, from its first call to its reset or end, is one test.
+/// One run of a command under a sweep.
 package final class SweepSession: Sendable {
     private let variant: Variant?
-    private let selector: WorldSelector?
-    private let uses = Mutex<[(world: String, trace: Trace)]>([])
+    private let selector: TestSelector?
+    private let all = Mutex<[WorldUse]>([])
 
     /// - Parameter selector: The test to apply the variant to; nil for all.
-    package init(_ variant: Variant?, in selector: WorldSelector?) {
+    package init(_ variant: Variant?, in selector: TestSelector?) {
         self.variant = variant
         self.selector = selector
     }
 
     /// In the order of their first calls. Complete once the server has stopped.
-    package var tests: [(world: String, trace: Trace)] { uses.withLock { $0 } }
+    package var uses: [WorldUse] { all.withLock { $0 } }
 
-    func begin(in world: String) -> (index: Int, variant: Variant?) {
-        uses.withLock { uses in
-            uses.append((world, Trace()))
+    func begin(_ use: WorldUse) -> (index: Int, variant: Variant?) {
+        all.withLock { uses in
+            uses.append(use)
             let index = uses.count - 1
-            return (index, selector == nil || selector?.index(in: uses.map(\.world)) == index ? variant : nil)
+            return (index, selector?.indices(in: uses).contains(index) ?? true ? variant : nil)
         }
     }
 
-    func end(_ index: Int, _ trace: Trace) { uses.withLock { $0[index].trace = trace } }
+    func end(_ index: Int, _ trace: Trace, hasFailed: Bool?) {
+        all.withLock { ($0[index].trace, $0[index].hasFailed) = (trace, hasFailed) }
+    }
 }
 
 extension FaultCatalogue {
     package static let builtIn = FaultCatalogue(
-        FaultEntry.all.map { Fault(name: $0.name, summary: $0.sees, operations: $0.operations) })
+        FaultEntry.all.map { Fault(name: $0.name, operations: $0.operations) },
+        quirks: Quirk.allCases.map {
+            QuirkEntry(
+                name: $0.name, summary: $0.facts.server, remedy: $0.facts.instead, isReported: $0.facts.isReported)
+        })
 }

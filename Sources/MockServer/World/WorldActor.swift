@@ -56,6 +56,7 @@ actor WorldActor {
         } afterTimeout: {
             world.giveUp(request, after: $0, wall: wall)
         }
+        await interceptor?.willRespond(to: input, through: self)
         return finish(input, response)
     }
 

@@ -1,3 +1,4 @@
+import ContractReport
 import MockServer
 import SweepPlanner
 import UserInput
@@ -7,9 +8,12 @@ struct CommandSweep {
     private var runner: SweepRunner
     private let folder: RecordingFolder?
     private let passing: SweepRunner.Run
-    private let selectors: [WorldSelector]
-    /// For each variant, the run that applied it to all tests at once. If that passed, it has passed for each.
+    private let selectors: [TestSelector]
+    /// For each variant, the run that applied it to all tests at once. A test that passed there has passed.
     private var together: [Variant: SweepRunner.Run] = [:]
+    /// For each test that needed it, the command to run and what that prints when it passes.
+    private var commands: [TestSelector: (words: [String], output: String)] = [:]
+    private var reruns = 1
 
     /// Runs the command twice without a variant.
     init(_ runner: SweepRunner, saving folder: RecordingFolder?) throws {
@@ -17,13 +21,14 @@ struct CommandSweep {
         self.folder = folder
         let began = ContinuousClock.now
         passing = try Self.passed(runner.run(), "the command fails without any variant; a sweep needs passing tests")
-        self.runner.limit = runner.limit ?? .seconds(10) + (ContinuousClock.now - began) * 5
+        let usualLimit = Duration.seconds(10 + ((ContinuousClock.now - began) * 5).components.seconds)
+        self.runner.limit = runner.limit ?? usualLimit
         let again = try Self.passed(self.runner.run(), "the command is flaky: it passed, then failed on a plain rerun")
-        guard !passing.tests.isEmpty, !again.tests.isEmpty else {
+        guard !passing.uses.isEmpty, !again.uses.isEmpty else {
             throw CommandFailure.cannotStart(
                 "nothing to sweep: the command did not call the server at SCHEDULER0_BASE_URL in every run")
         }
-        selectors = WorldSelector.all(passing.worlds, otherRun: again.worlds)
+        selectors = TestSelector.all(passing.uses, otherRun: again.uses)
     }
 
     private static func passed(_ run: SweepRunner.Run, _ problem: String) throws(CommandFailure) -> SweepRunner.Run {
@@ -32,75 +37,122 @@ struct CommandSweep {
         throw .cannotStart(run.exitCode == nil ? "the command exceeds --timeout without any variant" : problem)
     }
 
-    mutating func results(all: Bool, budget: Int, accept: [String]) throws -> [SweptTest] {
-        let plans = selectors.map { ($0, Plan(view(of: passing, $0, variant: ""), all: all, budget: budget, .builtIn)) }
-        let total = plans.reduce(0) { $0 + $1.1.variants.count }
+    mutating func results(all: Bool, budget: Int, accept: [String], hasProfileFile: Bool) throws -> [SweptTest] {
+        let plans = selectors.map { selector in
+            var baseline = view(of: passing, selector, variant: "")
+            baseline.hasProfileFile = hasProfileFile
+            return (selector: selector, plan: Plan(baseline, all: all, budget: budget, .builtIn))
+        }
+        let total = plans.reduce(0) { $0 + $1.plan.variants.count }
         var tests: [SweptTest] = []
         var number = 0
-        for (selector, plan) in plans where !plan.variants.isEmpty || !plan.skipped.isEmpty {
-            var test = SweptTest(name: "world \(selector)", accept: accept, skipped: plan.skipped)
+        for (selector, plan) in plans {
+            // A script often touches a world only to reset it, or to see whether the server is up.
+            if case .world = selector, !plan.usesMock { continue }
+            var test = SweptTest(name: "\(selector)", accept: accept, plan: plan)
             for id in plan.variants where test.results.last?.outcome != .flaky {
                 number += 1
-                Standard.error.write("sweep [\(number)/\(total)] \(selector): \(id)\n")
-                if let result = try judge(Variant(id: id, .builtIn), selector) { test.results.append(result) }
+                Standard.error.write("sweep [\(number)/\(total)] \(PlainText.oneLine("\(selector)")): \(id)\n")
+                test.results += try judge(Variant(id: id, .builtIn), selector)
             }
+            (test.reruns, reruns) = (reruns, 0)
             tests.append(test)
+        }
+        guard plans.contains(where: \.plan.usesMock) else {
+            throw CommandFailure.cannotStart("nothing to sweep: the command called only the control API")
         }
         return tests
     }
 
-    private mutating func judge(_ variant: Variant, _ selector: WorldSelector) throws -> VariantResult? {
+    private mutating func judge(_ variant: Variant, _ selector: TestSelector) throws -> [VariantResult] {
         let baseline = view(of: passing, selector, variant: "")
         var runs: [TestRun] = []
-        var failed: SweepRunner.Run?
+        var failed: [String: SweepRunner.Run] = [:]
         var step = Trial(variant, passing: baseline, runs: runs, .builtIn).step
         while let id = step.next {
-            let outcome = try run(id, selector, isRepeat: runs.contains { $0.variant == id })
-            if id == variant.id { failed = outcome }
+            let next = try id.isEmpty ? nil : Variant(id: id, .builtIn)
+            let outcome = try (runs.isEmpty ? passedTogether(variant, selector) : nil) ?? run(next, selector)
+            if outcome.exitCode != 0 || failed[id] == nil { failed[id] = outcome }
             runs.append(view(of: outcome, selector, variant: id))
             step = Trial(variant, passing: baseline, runs: runs, .builtIn).step
         }
-        guard var result = step.result, result.outcome == .finding, let failed else { return step.result }
-        result.command = reproduction(of: variant, selector, timedOut: failed.exitCode == nil)
-        let world = selector.index(in: failed.worlds).map { failed.worlds[$0] }
-        result.recordings = try failed.recordings?.recordings.filter { $0.world == world }.compactMap {
-            try folder?.save($0, as: "\(selector)-\(variant.id)")
+        return try ([step.result].compactMap(\.self) + (step.others ?? [])).map { found in
+            guard found.isReproducible, let run = failed[found.variant] else { return found }
+            var result = found
+            result.command = reproduction(of: found.variant, selector, timedOut: run.exitCode == nil)
+            let worlds = selector.indices(in: run.uses).map { run.uses[$0].world }
+            result.recordings = try run.recordings?.recordings.filter { worlds.contains($0.world) }.compactMap {
+                try folder?.save($0, as: "\(selector)-\(found.variant)")
+            }
+            return result
         }
-        return result
     }
 
-    private mutating func run(_ id: String, _ selector: WorldSelector, isRepeat: Bool) throws -> SweepRunner.Run {
-        guard !id.isEmpty else { return try runner.run() }
-        let variant = try Variant(id: id, .builtIn)
-        if selectors.count > 1, !isRepeat {
-            let all = try together[variant] ?? runner.run(variant)
-            together[variant] = SweepRunner.Run(tests: all.tests, exitCode: all.exitCode, output: "", recordings: nil)
-            if all.exitCode == 0 { return all }
+    /// The run that applied the variant to all tests, unless this test may have failed in it.
+    private mutating func passedTogether(_ variant: Variant, _ selector: TestSelector) throws -> SweepRunner.Run? {
+        guard selectors.count > 1 else { return nil }
+        if together[variant] == nil {
+            reruns += 1
+            let run = try runner.run(variant)
+            together[variant] = SweepRunner.Run(uses: run.uses, exitCode: run.exitCode, output: "", recordings: nil)
         }
-        return try runner.run(variant, in: selector)
+        guard let all = together[variant] else { return nil }
+        let own = selector.indices(in: all.uses).map { all.uses[$0] }
+        let othersFailed = all.uses.contains { $0.hasFailed == true }
+        guard all.exitCode == 0 || othersFailed && !own.isEmpty && own.allSatisfy({ $0.hasFailed == false }) else {
+            return nil
+        }
+        return SweepRunner.Run(uses: all.uses, exitCode: 0, output: "", recordings: nil)
+    }
+
+    private mutating func run(_ variant: Variant?, _ selector: TestSelector) throws -> SweepRunner.Run {
+        if commands[selector] == nil {
+            let command = try commandForOneTest(selector)
+            commands[selector] = command ?? (runner.command, passing.output)
+        }
+        reruns += 1
+        return try runner.run(variant, in: selector, command: commands[selector]?.words)
+    }
+
+    /// The command that the test has offered, if the test passes under it.
+    private mutating func commandForOneTest(_ selector: TestSelector) throws -> (words: [String], output: String)? {
+        let test = selector.indices(in: passing.uses).first.flatMap { passing.uses[$0].test }
+        for words in test?.alone(insteadOf: runner.command) ?? [] {
+            reruns += 1
+            let run = try runner.run(command: words)
+            if run.exitCode == 0, !selector.indices(in: run.uses).isEmpty { return (words, run.output) }
+        }
+        return nil
     }
 
     /// A run of the command as a run of one of its tests.
-    private func view(of run: SweepRunner.Run, _ selector: WorldSelector, variant: String) -> TestRun {
-        let failure: TestFailure? =
+    private func view(of run: SweepRunner.Run, _ selector: TestSelector, variant: String) -> TestRun {
+        let usualOutput = commands[selector]?.output ?? passing.output
+        var failure: TestFailure? =
             switch run.exitCode {
             case 0?: nil
-            case let code?: TestFailure(exitCode: code, output: run.output, passingOutput: passing.output)
+            case let code?: TestFailure(exitCode: code, output: run.output, passingOutput: usualOutput)
             case nil: TestFailure(kind: .timeout, message: "the command did not finish in time (see --timeout)")
             }
-        let worlds = selector.index(in: run.worlds).map { [run.tests[$0].trace] } ?? []
-        return TestRun(variant: variant, worlds: worlds, failure: failure)
+        // No later test shares a named test's world, so its calls show how far it came.
+        if case .named = selector { failure?.isException = nil }
+        return TestRun(
+            variant: variant, worlds: selector.indices(in: run.uses).map { run.uses[$0].trace }, failure: failure)
     }
 
     /// This command line, with one variant in place of the options of a whole sweep.
-    private func reproduction(of variant: Variant, _ selector: WorldSelector, timedOut: Bool) -> String {
+    private func reproduction(of variant: String, _ selector: TestSelector, timedOut: Bool) -> String {
         let dropped = ["--budget", "--accept", "--report", "--save"]
         var words = CommandLine.ownArguments(without: dropped).filter { $0 != "--all" }
         if timedOut, let limit = runner.limit, !words.contains(where: { $0.hasPrefix("--timeout") }) {
             words += ["--timeout", "\(limit.components.seconds)s"]
         }
-        words += ["--variant", variant.id] + (selectors.count > 1 ? ["--world=\(selector)"] : [])
-        return (words + ["--"] + runner.command).map(Self.quoted).joined(separator: " ")
+        words += ["--variant", variant]
+        switch selector {
+        case .named(let name): words.append("--test=\(name)")
+        case .world(let world): if selectors.count > 1 { words.append("--world=\(world)") }
+        }
+        return (words + ["--"] + (commands[selector]?.words ?? runner.command)).map(Self.quoted).joined(separator: " ")
     }
 
     private static func quoted(_ word: String) -> String {

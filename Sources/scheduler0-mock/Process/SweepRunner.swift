@@ -12,13 +12,11 @@ import WireJSON
 /// Runs the command of `sweep`, each time beside a fresh server.
 struct SweepRunner {
     struct Run {
-        let tests: [(world: String, trace: Trace)]
+        let uses: [WorldUse]
         /// Nil when the time ran out.
         let exitCode: Int32?
         let output: String
         let recordings: RecordingArchive?
-
-        var worlds: [String] { tests.map(\.world) }
     }
 
     let command: [String]
@@ -30,7 +28,11 @@ struct SweepRunner {
     var outputFile: String?
     var limit: Duration?
 
-    func run(_ variant: Variant? = nil, in selector: WorldSelector? = nil) throws -> Run {
+    /// - Parameter replacement: What to run in place of the command.
+    func run(
+        _ variant: Variant? = nil, in selector: TestSelector? = nil, command replacement: [String]? = nil
+    ) throws -> Run {
+        let command = replacement ?? command
         let session = SweepSession(variant, in: selector)
         var options = options
         options.instruments.sweep = session
@@ -45,7 +47,7 @@ struct SweepRunner {
         try waitFor { try await server.stop() }
         let output = outputFile.flatMap { try? Data(contentsOf: URL(fileURLWithPath: $0), options: .mappedIfSafe) }
         return Run(
-            tests: session.tests, exitCode: try exitCode.get(),
+            uses: session.uses, exitCode: try exitCode.get(),
             output: String(decoding: output?.suffix(1 << 20) ?? Data(), as: UTF8.self),
             recordings: options.instruments.archive)
     }

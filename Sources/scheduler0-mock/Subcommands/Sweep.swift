@@ -16,10 +16,10 @@ struct Sweep: ParsableCommand {
         discussion: """
             A variant is one rerun with one injected event.
             The command finds the server as it does under exec. Give each test its own world, or reset between tests.
-            Exit codes: 0 no findings, 1 findings, 2 the command fails without any variant.
+            Exit codes: 0 no findings, 1 findings, 2 the command fails without any variant, or none can be tried.
             """)
 
-    @Flag(help: "Also try every fault at every call and run.")
+    @Flag(help: "Also try every fault at every call and run, and fail on risks.")
     var all = false
 
     @Option(help: ArgumentHelp("Maximum variants per test. (default: 200)", valueName: "count"))
@@ -39,7 +39,12 @@ struct Sweep: ParsableCommand {
     @Option(name: .customLong("world"), help: ArgumentHelp("Apply --variant to this world only.", valueName: "name"))
     var onlyWorld: String?
 
-    @Option(help: ArgumentHelp("Write a recording of each finding to this directory.", valueName: "directory"))
+    @Option(name: .customLong("test"), help: ArgumentHelp("Apply --variant to this test only.", valueName: "name"))
+    var onlyTest: String?
+
+    @Option(
+        help: ArgumentHelp("Write a recording of each finding to this directory.", valueName: "directory"),
+        completion: .directory)
     var save: String?
 
     @OptionGroup var reports: ReportFlags
@@ -75,6 +80,7 @@ struct Sweep: ParsableCommand {
                 return try reproduce(Variant(id: id, .builtIn), runner, folder)
             }
             guard onlyWorld == nil else { throw SweepError("--world needs --variant") }
+            guard onlyTest == nil else { throw SweepError("--test needs --variant") }
             try withTemporaryFolder { path in
                 runner.outputFile = "\(path)/output"
                 try sweep(runner, folder, environment)
@@ -90,12 +96,13 @@ struct Sweep: ParsableCommand {
         try FaultCatalogue.builtIn.validate(accepted: accepted)
         let destinations = try reports.destinations(environment)
         var commandSweep = try CommandSweep(runner, saving: folder)
+        let all = try environment.isSet(self.all, "all")
         let tests = try commandSweep.results(
-            all: try environment.isSet(all, "all"),
-            budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget, accept: accepted)
-        let summary = SweepSummary(tests, acceptOption: "--accept", .builtIn)
+            all: all, budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget, accept: accepted,
+            hasProfileFile: try world.profileFile.read(environment) != nil)
+        let summary = SweepSummary(tests, acceptOption: "--accept", all: all, .builtIn)
         let note =
-            "Judged by comparing worlds and output with the passing run: a command's exceptions are not visible, and "
+            "Judged by comparing worlds with the passing run: a command's exceptions are not visible, and "
             + "API calls without the header X-Mock-Caller: test count as the application's."
         let terminal = destinations.contains { $0.path == nil } ? Standard.error : Standard.output
         terminal.write(([note, ""] + summary.lines + [""]).joined(separator: "\n"))
@@ -103,13 +110,18 @@ struct Sweep: ParsableCommand {
         var report = Report(
             kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
         report.notes = [note] + summary.lines.suffix(1)
+        report.sweepRows = summary.rows.map {
+            SweepRow(test: $0.test, variant: $0.variant, outcome: $0.outcome, text: $0.text, command: $0.command)
+        }
         for each in summary.findings {
             report.add(
                 Finding(
                     .sweep, cause: each.cause, message: each.message, advice: each.advice,
                     severity: each.isAccepted ? .accepted : .violation, source: each.test))
         }
+        if let problem = summary.problem { report.checks = [Check(name: problem, scenario: "sweep", outcome: .failed)] }
         try ReportFlags.write(report, to: destinations, environment)
+        if summary.problem != nil { throw CommandFailure.exit(2) }
         if summary.findings.contains(where: { !$0.isAccepted }) { throw CommandFailure.exit(1) }
     }
 
@@ -117,12 +129,21 @@ struct Sweep: ParsableCommand {
         guard !all, budget == nil, accept.isEmpty, reports.texts.isEmpty else {
             throw SweepError("--variant runs the command once; leave out --all, --budget, --accept and --report")
         }
-        let run = try runner.run(variant, in: onlyWorld.map { WorldSelector($0) })
-        if run.exitCode != 0, let recordings = run.recordings { try folder?.save(recordings) }
+        guard onlyWorld == nil || onlyTest == nil else { throw SweepError("give either --world or --test") }
+        let selector = onlyTest.map(TestSelector.named) ?? onlyWorld.map { TestSelector.world(WorldSelector($0)) }
+        var run = try runner.run(variant, in: selector)
+        var violation: String? { run.uses.lazy.compactMap(\.trace.violation).first }
+        // A race does not show in every run.
+        for _ in 1..<(variant == .test(.webhookOverlap) ? 10 : 1) where run.exitCode == 0 {
+            run = try runner.run(variant, in: selector)
+        }
+        if run.exitCode != 0 || violation != nil, let recordings = run.recordings { try folder?.save(recordings) }
         guard let code = run.exitCode else { throw CommandFailure.checkFailed("the command exceeded --timeout") }
         guard code == 0 else { throw CommandFailure.exit(code) }
-        guard run.tests.contains(where: \.trace.isApplied) else {
-            throw SweepError("the command passed, but \(variant.id) never occurred; check --variant and --world")
+        if let violation { throw CommandFailure.checkFailed(violation) }
+        guard run.uses.contains(where: \.trace.isApplied) else {
+            throw SweepError(
+                "the command passed, but \(variant.id) never occurred; check --variant, --world and --test")
         }
     }
 }

@@ -1,0 +1,37 @@
+import WireJSON
+
+/// One variant of one test in a sweep, or a test that was not swept.
+package struct SweepRow: Sendable, Hashable {
+    let test: String
+    /// Empty for a test that was not swept.
+    let variant: String
+    /// `finding`, `risk`, `accepted`, `passed`, `reported`, `skipped` or `not swept`.
+    let outcome: String
+    let text: String
+    /// Runs the test under the variant.
+    let command: String?
+
+    package init(test: String, variant: String, outcome: String, text: String, command: String?) {
+        self.test = test
+        self.variant = variant
+        self.outcome = outcome
+        self.text = text
+        self.command = command
+    }
+}
+
+extension SweepRow {
+    init(_ json: JSON) {
+        func text(_ name: String) -> String { json[name]?.stringValue ?? "" }
+        self.init(
+            test: text("test"), variant: text("variant"), outcome: text("outcome"), text: text("text"),
+            command: json["command"]?.stringValue)
+    }
+
+    var json: JSON {
+        [
+            "test": .string(test), "variant": .string(variant), "outcome": .string(outcome), "text": .string(text),
+            "command": command.map(JSON.string) ?? .null,
+        ]
+    }
+}

@@ -1,0 +1,62 @@
+/// What the application told the test after a fault, compared with what it told it in the passing run.
+struct StepEvidence {
+    /// From the weakest sign that the application noticed the fault to the strongest.
+    enum Signal: Comparable {
+        /// The same as usual.
+        case none
+        /// Another result, which may or may not mean failure: null, false, another word.
+        case changed
+        /// 404, where the passing run found something.
+        case notFound
+        /// An exception, an error status or an exit code.
+        case error
+        /// A subprocess ended with a programming error.
+        case crash
+    }
+
+    private let steps: [TestStep]
+    private let usual: [String: TestStep]
+    /// Of the step during which the fault occurred.
+    private let index: Int
+
+    /// - Parameter call: The index of the faulted call among those of the application.
+    init?(_ run: TestRun, passing: TestRun, call: Int) {
+        guard let steps = run.steps, let usual = passing.steps,
+            let index = steps.firstIndex(where: { $0.calls > call }), steps[index].isControl != true
+        else { return nil }
+        self.steps = steps
+        self.usual = Dictionary(usual.map { ($0.key, $0) }) { first, _ in first }
+        self.index = index
+    }
+
+    /// The application's calls during that step.
+    var calls: Range<Int> { min(index > 0 ? steps[index - 1].calls : 0, steps[index].calls)..<steps[index].calls }
+
+    /// - Parameter others: Later calls that show the fault too, such as the reads of a failed task.
+    func signal(alsoAt others: [Int]) -> Signal {
+        let indices = [index] + others.compactMap { call in steps.firstIndex { $0.calls > call } }
+        let strongest = indices.map { signal(of: steps[$0]) }.max() ?? .none
+        guard strongest == .none else { return strongest }
+        // Work in the background reports a failure in the application's own records.
+        let reads = steps[index...].prefix { $0.isControl != true && $0.calls == steps[index].calls }
+        return reads.dropFirst().contains { hasOtherFlags($0, countingNull: false) } ? .changed : .none
+    }
+
+    private func signal(of step: TestStep) -> Signal {
+        let before = usual[step.key]
+        if step.crashed == true { return .crash }
+        if step.raised == true || step.exitCode ?? 0 != 0 { return .error }
+        if let status = step.status, status >= 500 || status != before?.status {
+            return status == 404 ? .notFound : status >= 400 ? .error : .changed
+        }
+        return hasOtherFlags(step, countingNull: true) ? .changed : .none
+    }
+
+    /// The result itself has the empty name. Whether it is null says something only of the call that met the fault.
+    private func hasOtherFlags(_ step: TestStep, countingNull: Bool) -> Bool {
+        guard let before = usual[step.key], before.raised != true, let flags = before.flags else { return false }
+        return (step.flags ?? [:]).contains { name, value in
+            (countingNull || !name.isEmpty) && flags[name].map { $0 != value } == true
+        }
+    }
+}

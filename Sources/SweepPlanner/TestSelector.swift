@@ -1,0 +1,62 @@
+/// One use of a world by a command, from its first call to its reset or end.
+package struct WorldUse: Sendable {
+    /// What a test has said of itself in `PUT /__admin/test`.
+    package struct Test: Sendable {
+        package let name: String
+        /// Runs only this test; empty when the test does not know how.
+        let command: [String]
+        /// Make any command that begins as `command` does run only this test.
+        let arguments: [String]
+
+        package init(name: String, command: [String], arguments: [String]) {
+            self.name = name
+            self.command = command
+            self.arguments = arguments
+        }
+
+        /// What to run in place of the swept command to run this test alone.
+        package func alone(insteadOf swept: [String]) -> [[String]] {
+            let extended = arguments.isEmpty || !swept.starts(with: command.prefix(2)) ? [] : swept + arguments
+            return [extended, command].filter { !$0.isEmpty }
+        }
+    }
+
+    package let world: String
+    package let test: Test?
+    package var trace = Trace()
+    /// Nil unless the test has said how it ended.
+    package var hasFailed: Bool?
+
+    package init(world: String, test: Test?) {
+        self.world = world
+        self.test = test
+    }
+}
+
+/// Names one test of a command.
+package enum TestSelector: Hashable, Sendable, CustomStringConvertible {
+    case named(String)
+    case world(WorldSelector)
+
+    /// A selector for each test of a run. Names of worlds that differ in another run are random.
+    package static func all(_ uses: [WorldUse], otherRun: [WorldUse]) -> [TestSelector] {
+        let worlds = WorldSelector.all(uses.map(\.world), otherRun: otherRun.map(\.world))
+        var seen: Set<TestSelector> = []
+        return zip(uses, worlds).map { use, world in use.test.map { .named($0.name) } ?? .world(world) }
+            .filter { seen.insert($0).inserted }
+    }
+
+    package func indices(in uses: [WorldUse]) -> [Int] {
+        switch self {
+        case .named(let name): uses.indices.filter { uses[$0].test?.name == name }
+        case .world(let selector): selector.index(in: uses.map(\.world)).map { [$0] } ?? []
+        }
+    }
+
+    package var description: String {
+        switch self {
+        case .named(let name): name
+        case .world(let selector): "world \(selector)"
+        }
+    }
+}

@@ -1,0 +1,63 @@
+"""Keeps other pytest plugins from retrying or reporting the sweep's reruns."""
+
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+
+import pytest
+
+from .pytest_internals import filter_hooks
+
+#: Hooks that would report a rerun as one more test.
+REPORTING = {
+    "pytest_runtest_logstart",
+    "pytest_runtest_logreport",
+    "pytest_runtest_logfinish",
+    "pytest_exception_interact",
+    "pytest_warning_recorded",
+}
+#: Plugins that retry, time or report a test from other hooks than those.
+PLUGINS = {"allure_pytest", "ddtrace", "flaky", "pytest_reportportal", "pytest_rerunfailures", "pytest_retry",
+           "pytest_timeout", "qase"}  # fmt: skip
+
+
+def _takes_part(hook: str, implementation: Any) -> bool:
+    if not hook.startswith(("pytest_runtest_", "pytest_fixture_")):
+        return hook not in REPORTING
+    package = str(implementation.function.__module__).partition(".")[0]
+    is_wrapper = implementation.hookwrapper or getattr(implementation, "wrapper", False)
+    # Whoever replaces pytest's protocol does so to repeat a test, or to run it elsewhere.
+    replaces_protocol = hook == "pytest_runtest_protocol" and package != "_pytest" and not is_wrapper
+    return not (hook in REPORTING or package in PLUGINS or replaces_protocol)
+
+
+@contextmanager
+def isolated(config: pytest.Config) -> Iterator[None]:
+    with pytest.MonkeyPatch.context() as patch:
+        filter_hooks(config.pluginmanager, _takes_part, patch)
+        # Tests call Allure themselves, for steps and attachments.
+        if allure := sys.modules.get("allure_commons"):
+            filter_hooks(allure.plugin_manager.get_plugin_manager(), lambda *_: False, patch)
+        # Nobody reads these tracebacks, and the other styles parse every source file in them.
+        patch.setattr(config.option, "tbstyle", "native", raising=False)
+        yield
+
+
+def steady_hypothesis(item: pytest.Item) -> None:
+    """Has a Hypothesis test try the same examples in each rerun, and neither shrink nor store a failure."""
+    function = getattr(item, "function", None)
+    function = getattr(function, "__func__", function)
+    settings = getattr(function, "_hypothesis_internal_use_settings", None)
+    if function and settings:
+        hypothesis = sys.modules["hypothesis"]
+        # Each rerun has a new instance of the test's class.
+        executors = [each for each in hypothesis.HealthCheck if each.name in ("differing_executors", "too_slow")]
+        function._hypothesis_internal_use_settings = hypothesis.settings(
+            settings,
+            derandomize=True,
+            database=None,
+            deadline=None,
+            phases=[hypothesis.Phase.explicit, hypothesis.Phase.generate],
+            suppress_health_check=[*settings.suppress_health_check, *executors],
+        )

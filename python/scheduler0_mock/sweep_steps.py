@@ -1,0 +1,130 @@
+"""Watches what the application returns to a test, so that the planner can tell whether it reported a failure."""
+
+import builtins
+import dis
+import inspect
+import re
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from enum import Enum
+from itertools import islice
+from types import FrameType
+from typing import Any, Optional
+
+from .sweep_callers import Callers, is_transport
+from .sweep_failures import PROGRAMMING_ERRORS
+
+MOST_STEPS = 500
+MOST_FIELDS = 40
+RETURNS = {code for name, code in dis.opmap.items() if name in ("RETURN_VALUE", "RETURN_CONST")}
+#: Without digits, so that IDs and dates, which differ from run to run, are left out.
+WORDS = re.compile(r"[A-Za-z][A-Za-z _-]{0,39}")
+UNCAUGHT = re.compile(r"^Traceback .*\n(?:  .*\n)+([\w.]+)(?::.*)?\s*\Z", re.MULTILINE)
+RUNNERS = ("_pytest", "pytest_check", "unittest")
+
+
+class Steps:
+    """`count_calls` returns the application's API calls so far. It is None in the passing run, which is the model."""
+
+    def __init__(self, callers: Callers, count_calls: Optional[Callable[[], int]]) -> None:
+        self.steps: list[dict[str, Any]] = []
+        self._callers = callers
+        self._count_calls = count_calls
+        self._seen: Counter[str] = Counter()
+        #: A coroutine that has either raised or only suspended itself; it is the latter if it shows up again.
+        self._undecided: Optional[FrameType] = None
+
+    @contextmanager
+    def watching(self) -> Iterator[None]:
+        files = self._callers.test_files
+
+        def on_event(frame: FrameType, event: str, value: Any) -> None:
+            if event == "return" and frame.f_back and files[frame.f_back.f_code.co_filename]:
+                with suppress(Exception):  # It would end up in the code under test.
+                    self._returned(frame, frame.f_back, value)
+
+        previous = sys.getprofile()
+        if previous is None:  # A profiler could not be put back.
+            sys.setprofile(on_event)
+        try:
+            yield
+        finally:
+            if previous is None:
+                sys.setprofile(None)
+            self._undecided = None
+
+    def _returned(self, frame: FrameType, caller: FrameType, value: Any) -> None:
+        code, package = frame.f_code, str(frame.f_globals.get("__name__")).partition(".")[0]
+        if frame is self._undecided:
+            self._seen[self.steps.pop()["key"].rpartition("#")[0]] -= 1
+            self._undecided = None
+        has_returned = code.co_code[frame.f_lasti] in RETURNS
+        is_suspended = not has_returned and (value is not None or code.co_flags & inspect.CO_GENERATOR)
+        if is_suspended or package in RUNNERS or len(self.steps) >= MOST_STEPS or self._callers.is_test_code(frame):
+            return
+        outcome: dict[str, Any] = _outcome(frame, value) if has_returned else {"raised": True}
+        # A helper class of the tests may start the application's process, or use its test client.
+        if not self._callers.is_test_code(caller) and (is_transport(package) or not outcome or not has_returned):
+            return
+        if package == "scheduler0_mock":
+            outcome = {"isControl": True}
+        elif has_returned:
+            outcome["flags"] = self._flags(_json(value) if "status" in outcome else value)
+        place = f"{caller.f_code.co_name}:{caller.f_lineno}:{code.co_name}"
+        self._seen[place] += 1
+        calls = self._count_calls() if self._count_calls else 0
+        self.steps.append({"key": f"{place}#{self._seen[place]}", "calls": calls, **outcome})
+        self._undecided = None if has_returned else frame
+
+    def _flags(self, value: Any) -> dict[str, str]:
+        kind = type(value)
+        if issubclass(kind, dict):
+            fields = value.items()
+        elif issubclass(kind, tuple):
+            fields = enumerate(value)
+        else:
+            fields = getattr(value, "__dict__", {}).items() if kind.__module__ != "builtins" else ()
+        flags = {f".{name}": self._flag(each) for name, each in islice(fields, MOST_FIELDS) if str(name)[:1] != "_"}
+        flags = {**flags, "value": self._flag(value), "": "null" if value is None else "object"}
+        return {name: flag for name, flag in flags.items() if flag}
+
+    def _flag(self, value: Any) -> Optional[str]:
+        """What is usually empty, such as a list of errors, reports one when it is filled. The reverse does not."""
+        kind = type(value)
+        if kind is bool or issubclass(kind, Enum) or (kind is str and WORDS.fullmatch(value)):
+            return str(value)
+        if value is None or (kind in (int, str, list, tuple, dict, set) and not value):
+            return "empty"
+        return "filled" if self._count_calls else None
+
+
+def _number(value: Any, *names: str) -> Optional[int]:
+    for name in names:
+        # A mock or a lazy proxy makes up any attribute.
+        if inspect.getattr_static(value, name, None) is not None and isinstance(number := getattr(value, name), int):
+            return int(number)
+    return None
+
+
+def _outcome(frame: FrameType, value: Any) -> dict[str, Any]:
+    """The status of an HTTP response, or the exit code of a process or a command-line entry point."""
+    is_response = "response" in type(value).__name__.lower()
+    if status := _number(value, "status_code", *(["status"] if is_response else [])):
+        return {"status": status}
+    process = frame.f_locals.get("self") if frame.f_code.co_name in ("communicate", "wait") else value
+    code = _number(process, "returncode", "exit_code")
+    if code is None:
+        return {"exitCode": value} if frame.f_code.co_name == "main" and type(value) is int else {}
+    errors = vars(process).get("stderr")
+    uncaught = UNCAUGHT.search(errors.decode(errors="replace") if isinstance(errors, bytes) else str(errors))
+    name = uncaught[1].replace("json.decoder.JSONDecodeError", "ValueError") if uncaught else ""
+    return {"exitCode": code, "crashed": issubclass(getattr(builtins, name, object), PROGRAMMING_ERRORS)}
+
+
+def _json(response: Any) -> Any:
+    with suppress(Exception):
+        if "json" in response.headers["Content-Type"] and not inspect.iscoroutinefunction(response.json):
+            return response.json() if callable(response.json) else response.json
+    return None

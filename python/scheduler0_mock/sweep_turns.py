@@ -1,0 +1,117 @@
+"""Makes the two copies of an overlapping webhook take turns, so that a race shows in every run.
+
+A thread pauses at each call that the application's code makes, which lets the other one catch up. Tests often give all
+threads one SQLite connection, which production does not. So transactions on it run one after the other.
+"""
+
+import operator
+import sqlite3
+import sys
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from types import FrameType
+from typing import Any, NamedTuple
+
+import pytest
+
+from .sweep_callers import is_project_code
+from .world import World
+
+PAUSE_SECONDS = 0.002
+#: For each call of the control API, and for the whole run.
+MOST_PAUSES = (200, 600)
+#: How long a thread waits for another's transaction.
+WAIT_SECONDS = 1
+
+
+class _Use(NamedTuple):
+    """Who used a connection last."""
+
+    thread: int
+    is_in_call: bool
+    #: False for a transaction that is around the whole test.
+    owns_transaction: bool
+
+
+class Turns:
+    def __init__(self, patch: pytest.MonkeyPatch) -> None:
+        self._never = threading.Event()
+        self._lock = threading.Lock()
+        self._is_closed = False
+        #: The calls of the control API that are under way; webhooks come during those.
+        self._calls = 0
+        self._pauses = [0, 0]
+        self._uses: dict[int, _Use] = {}
+        self._atomic = threading.RLock()
+        self._atomic_codes: tuple[Any, Any] = (None, None)
+        django = sys.modules.get("django.db")
+        with suppress(Exception):  # Django may be imported and not configured.
+            if django and django.connection.vendor == "sqlite":
+                atomic = sys.modules["django.db.transaction"].Atomic
+                self._atomic_codes = (atomic.__enter__.__code__, atomic.__exit__.__code__)
+        original = World.call
+
+        def call(world: World, method: str, *more: Any, **named: Any) -> Any:
+            if method == "GET":
+                return original(world, method, *more, **named)
+            with self._lock:
+                self._calls, self._pauses[0] = self._calls + 1, 0
+            try:
+                return original(world, method, *more, **named)
+            finally:
+                with self._lock:
+                    self._calls -= 1
+
+        patch.setattr(World, "call", call)
+        threading.setprofile(self._on_event)
+
+    def close(self) -> None:
+        self._is_closed = True
+        threading.setprofile(None)
+
+    @contextmanager
+    def watching(self) -> Iterator[None]:
+        """The test's own thread handles webhooks too."""
+        previous = sys.getprofile()
+        if previous is None:
+            sys.setprofile(self._on_event)
+        try:
+            yield
+        finally:
+            if previous is None:
+                sys.setprofile(None)
+
+    def _on_event(self, frame: FrameType, event: str, value: Any) -> None:
+        if self._is_closed:
+            sys.setprofile(None)
+        if self._is_closed or not self._calls:
+            return
+        caller = frame if event == "c_call" else frame.f_back if event == "call" else None
+        if caller and is_project_code(caller) and all(map(operator.lt, self._pauses, MOST_PAUSES)):
+            self._pauses = [each + 1 for each in self._pauses]
+            self._never.wait(PAUSE_SECONDS)
+        if event.startswith("c_"):
+            owner = getattr(value, "__self__", None)
+            if issubclass(type(owner), (sqlite3.Connection, sqlite3.Cursor)):
+                with suppress(sqlite3.Error):  # It is closed.
+                    self._use(getattr(owner, "connection", owner), is_beginning=event == "c_call")
+        elif event == "call" and frame.f_code is self._atomic_codes[0]:
+            self._atomic.acquire(timeout=WAIT_SECONDS)
+        elif event == "return" and frame.f_code is self._atomic_codes[1]:
+            with suppress(RuntimeError):  # The wait had timed out.
+                self._atomic.release()
+
+    def _use(self, connection: Any, is_beginning: bool) -> None:
+        me = threading.get_ident()
+        for _ in range(int(WAIT_SECONDS / PAUSE_SECONDS)):
+            with self._lock:
+                last = self._uses.get(id(connection), _Use(me, False, False))
+                is_open = connection.in_transaction
+                if last.thread == me or not (last.is_in_call or (last.owns_transaction and is_open)):
+                    owns = not is_open or (last.thread == me and last.owns_transaction)
+                    self._uses[id(connection)] = _Use(me, is_beginning, owns)
+                    return
+            if not is_beginning:
+                return
+            self._never.wait(PAUSE_SECONDS)
