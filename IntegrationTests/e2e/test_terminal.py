@@ -55,7 +55,7 @@ def test_tables_fit(scheduler0_mock, program, cli, width):
     assert "300 jobs have no next run: quota." in advance
     others = [line for name in ("jobs", "status") for line in on_terminal([program, name, *url], width)]
     tables = before + [line for line in advance if not line.startswith("Advanc")] + others
-    lists = [line for name in ("routes",) for line in on_terminal([program, name], width)]
+    lists = [line for name in ("routes", "faults", "differences") for line in on_terminal([program, name], width)]
     assert max(map(columns, tables + lists)) <= width
 
     header, *piped = cli("jobs", *url).stdout.splitlines()

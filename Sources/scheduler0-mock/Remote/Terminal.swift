@@ -30,6 +30,16 @@ struct Terminal {
         return lines + [line]
     }
 
+    /// Wraps lines of the form `  label  text` under the start of their text. Piped output stays as it is.
+    static func hanging(_ list: String) -> String {
+        guard let width = current?.width else { return list }
+        return list.split(separator: "\n").map { line in
+            let label = line.prefixMatch(of: /\s+\S.*?\s{2,}/)?.output ?? ""
+            let lines = wrapped(String(line.dropFirst(label.count)), to: max(20, width - label.count))
+            return String(label) + lines.joined(separator: "\n" + String(repeating: " ", count: label.count)) + "\n"
+        }.joined()
+    }
+
     /// Ends a line that is too long with an ellipsis.
     static func cut(_ text: String, to width: Int) -> String {
         guard text.columns > width else { return text }

@@ -11,7 +11,7 @@ struct DifferenceList: ParsableCommand {
     @Flag(help: "Print docs/differences.md.")
     var markdown = false
 
-    func run() { Standard.output.write(markdown ? Self.page : Self.list) }
+    func run() { Standard.output.write(markdown ? Self.page : Terminal.hanging(Self.list)) }
 
     private static var list: String {
         Quirk.allCases.map { quirk in

@@ -13,7 +13,7 @@ struct FaultList: ParsableCommand {
     @Flag(help: "Print docs/faults.md.")
     var markdown = false
 
-    func run() { Standard.output.write(markdown ? Self.page : Self.list) }
+    func run() { Standard.output.write(markdown ? Self.page : Terminal.hanging(Self.list)) }
 
     private static var list: String {
         FaultEntry.all.map { fault in
