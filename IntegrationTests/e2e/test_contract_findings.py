@@ -75,9 +75,10 @@ def test_exec_does_not_blame_the_suite_for_its_invalid_requests(cli, program):
     assert result.returncode == 0 and " 0 contract violations" in result.stderr, result.stderr
 
 
-def test_a_missing_allow_header_is_named():
+def test_a_missing_allow_header_is_one_whole_sentence():
     with mock(profile="server") as url:
-        assert "expected GET in Allow, found no Allow header" in contract(url, "routing").stdout
+        (finding,) = findings(url, "routing")
+    assert (finding["sentence"], finding["count"]) == ("expected GET in Allow, found no Allow header", 4)
 
 
 def test_calibrate_quotes_a_failure_that_comes_with_status_200():

@@ -42,6 +42,11 @@ struct CurlLineTests {
         #expect(command.split(separator: "\n").allSatisfy { $0.count < 300 })
     }
 
+    @Test func aGETWithABodyStaysAGET() {
+        let exchange = RecordedExchange(method: "GET", url: "http://h/", requestBody: .whole([0x31]), status: 200)
+        #expect(CurlLine(exchange).text.hasPrefix("curl -i -X GET "))
+    }
+
     @Test(arguments: ["/bin/sh", "/bin/bash"])
     func anyTextPassesThroughAShellByteForByte(_ shell: String) throws {
         let parts = [

@@ -32,6 +32,8 @@ extension Finding {
             guard let operationID, let exchange else { return [cause.id] }
             let body = Cause.lasting(String(decoding: exchange.responseBody.bytes.prefix(200), as: UTF8.self))
             return [cause.id, "\(operationID): \(expectation.expected), not \(expectation.found) \(body)"]
+        case .requestedRow(let found): return [cause.id, "\(operationID ?? ""): row \(found)"]
+        case .value(let name): return [cause.id, "\(operationID ?? ""): \(name) is \(expectation.found)"]
         default: return [cause.id]
         }
     }

@@ -18,14 +18,16 @@ public struct CurlLine: Sendable {
 
     public init(_ exchange: RecordedExchange) {
         var words = [exchange.method == "HEAD" ? "curl -I" : "curl -i"]
-        if exchange.method != "GET", exchange.method != "HEAD" { words.append("-X \(ShellWord(exchange.method).text)") }
+        let body = Self.body(exchange.requestBody)
+        // With a body, curl would send a POST.
+        let isImplied = exchange.method == "HEAD" || exchange.method == "GET" && body.argument == nil
+        if !isImplied { words.append("-X \(ShellWord(exchange.method).text)") }
         let url = SecretMask.shown(url: exchange.url)
         // By default curl expands [1-3] and {a,b}, and removes /../ from a path.
         if url.utf8.contains(where: { "[]{}".utf8.contains($0) }) { words.append("-g") }
         if url.contains("/.") { words.append("--path-as-is") }
         words.append((url.utf8.first == UInt8(ascii: "-") ? "--url " : "") + ShellWord(url).text)
         words += Self.headers(exchange)
-        let body = Self.body(exchange.requestBody)
         if let argument = body.argument {
             let hasType = exchange.requestHeaders["Content-Type"] != nil
             words += (hasType ? [] : ["-H Content-Type:"]) + [argument]

@@ -61,7 +61,9 @@ public struct TerminalReport: Sendable {
         let others = news.dropFirst(atLength)
         let byName = max(Self.screenfuls.byName, others.count { $0.seriousness == .exposure })
         lines += others.prefix(byName).enumerated().map { index, finding in
-            "\(atLength + index + 1). \(mark(finding)) \(PlainText.short(FindingText(finding, in: report.coverage).sentence, 160))"
+            let sentence = PlainText.short(FindingText(finding, in: report.coverage).sentence, 160)
+            let place = (finding.checkName ?? finding.operationID).map { " (\(PlainText.oneLine($0)))" } ?? ""
+            return "\(atLength + index + 1). \(mark(finding)) \(sentence)\(place)"
         }
         if others.count > byName { lines.append("and \(others.count - byName) more") }
         if !others.isEmpty { lines += ["--report html=FILE shows them all, with their responses", ""] }
