@@ -184,7 +184,7 @@ def test_findings_are_in_the_reports_and_in_the_last_line(sweep, tmp_path):
     assert (suite.get("tests"), suite.get("failures")) == ("2", "1")
     assert "Reproduce: " in suite.find("testcase[@name='test_it[sweep task-fails:createJobs]']/failure").text
     page = (tmp_path / "out.html").read_text()
-    for words in ("<b>1</b> test swept", "<b>1</b> finding", "RED: 1 finding", "task-fails:createJobs</code></pre>"):
+    for words in ("<b>1</b> test swept", "<b>1</b> finding", "</span> 1 finding", "task-fails:createJobs</code></pre>"):
         assert words in page
     assert "checks passed" not in page
     outcomes = {row["variant"]: row["outcome"] for row in json.loads((tmp_path / "out.json").read_text())["sweep"]}

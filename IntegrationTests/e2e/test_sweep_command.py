@@ -10,7 +10,7 @@ set -e
 W=$SCHEDULER0_BASE_URL
 create() {
     curl -fsS -o /dev/null $W/api/v1/jobs -H X-API-Key:api-key -H X-Secret-Key:api-secret -H X-Account-ID:123 "$@" \\
-        -d '[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *"}]'
+        -d '[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *","createdBy":"t"}]'
 }
 one_job() { curl -fsS $W/__admin/jobs | grep -q '"total":1'; }
 """
@@ -76,7 +76,7 @@ def test_a_named_test_gets_date_variants_and_is_reproduced_alone(cli, tmp_path):
             curl -fsS -o /dev/null -X PUT $W/__admin/test -d '{"name":"'$name'","command":["sh","t.sh","'$name'"],
                 "clock":{"mode":"frozen","now":"2026-01-01T00:00:00Z"},"clockIsDefault":true}'
             create -H X-Mock-Caller:test
-            [ $name = other ] || ! curl -fsS $W/__admin/clock | grep -q 02-29T
+            if [ $name = january ] && curl -fsS $W/__admin/clock | grep -q 02-29T; then exit 1; fi
         done
         """
     (tmp_path / "t.sh").write_text(SHELL + script)
