@@ -44,9 +44,11 @@ public final class Differences {
         var request: Int64?
     }
 
-    public private(set) var entries: [Entry] = [] { didSet { hasNews = true } }
+    public var entries: [Entry] { counted.filter { $0.count > 0 } }
+    /// With those that were withdrawn.
+    private var counted: [Entry] = [] { didSet { hasNews = true } }
     private var hasNews = false
-    /// Counts when somebody last asked for news, in the order of `entries`.
+    /// Counts when somebody last asked for news, in the order of `counted`.
     private var known: [Int] = []
     /// What the request under way has met; nil between requests.
     private var pending: [(difference: Difference, condition: Condition)]?
@@ -66,11 +68,30 @@ public final class Differences {
         guard switches[name] != false else { return }
         if pending != nil {
             pending?.append((difference(), condition))
-        } else if let index = entries.firstIndex(where: { $0.difference.name == name }) {
-            entries[index].count += 1
+        } else if let index = counted.firstIndex(where: { $0.difference.name == name }) {
+            counted[index].count += 1
         } else {
-            entries.append(Entry(difference: difference(), count: 1, request: nil))
+            counted.append(Entry(difference: difference(), count: 1, request: nil))
         }
+    }
+
+    /// Takes back so many notes: the client has followed the advice since.
+    func withdraw(_ quirk: Quirk, count: Int) {
+        guard let index = counted.firstIndex(where: { $0.difference.name == quirk.name }) else { return }
+        counted[index].count = max(0, counted[index].count - count)
+    }
+
+    /// Gives other advice for the differences that the request meets in `body`.
+    func advising<Value>(_ instead: String, _ body: () throws -> Value) rethrows -> Value {
+        let start = pending?.count ?? 0
+        defer {
+            for (index, met) in (pending ?? []).enumerated().dropFirst(start) {
+                let old = met.difference
+                pending?[index].difference = Difference(
+                    name: old.name, pointer: old.pointer, sentence: old.sentence, instead: instead)
+            }
+        }
+        return try body()
     }
 
     func beginRequest() { pending = [] }
@@ -92,23 +113,23 @@ public final class Differences {
 
     func add(_ others: [Entry]) {
         for other in others {
-            if let index = entries.firstIndex(where: { $0.difference.name == other.difference.name }) {
-                entries[index].count += other.count
+            if let index = counted.firstIndex(where: { $0.difference.name == other.difference.name }) {
+                counted[index].count += other.count
             } else {
-                entries.append(other)
+                counted.append(other)
             }
         }
     }
 
     /// The request that has met these is in the record by now.
     func note(request: Int64, of differences: [Difference]) {
-        for (index, entry) in entries.enumerated() where entry.request == nil {
+        for (index, entry) in counted.enumerated() where entry.request == nil {
             guard differences.contains(where: { $0.name == entry.difference.name }) else { continue }
-            entries[index].request = request
+            counted[index].request = request
         }
     }
 
-    func forgetAll() { (entries, known, metQuirks) = ([], [], []) }
+    func forgetAll() { (counted, known, metQuirks) = ([], [], []) }
 
     // MARK: Asking
 
@@ -117,12 +138,12 @@ public final class Differences {
         guard hasNews else { return [] }
         hasNews = false
         var news: [Entry] = []
-        for (index, entry) in entries.enumerated() {
+        for (index, entry) in counted.enumerated() {
             let before = index < known.count ? known[index] : 0
-            guard entry.count > before else { continue }
+            guard entry.count != before else { continue }
             news.append(Entry(difference: entry.difference, count: entry.count - before, request: entry.request))
         }
-        known = entries.map(\.count)
+        known = counted.map(\.count)
         return news
     }
 

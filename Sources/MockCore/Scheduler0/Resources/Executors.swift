@@ -25,6 +25,7 @@ enum Executors {
             SELECT \(StoredExecutor.columns) FROM executors
             WHERE account_id = ? AND date_deleted IS NULL \(page.clause)
             """, page.arguments(try request.accountID), StoredExecutor.init)
+        for row in rows { noteRead(of: row.id, request.api) }
         return page.response(total: total, plural: "executors", rows.map { $0.members(request.api).json })
     }
 
@@ -41,6 +42,7 @@ enum Executors {
     private static func get(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let stored = try StoredExecutor.find(id, account: request.accountID, in: request.db, evenDeleted: true)
+        if stored != nil { noteRead(of: id, request.api) }
         if let stored, stored.deletedBy == nil { return .success(stored.members(request.api).json) }
         let there = stored == nil ? "an executor with id 0 and empty values" : "the deleted executor in full"
         guard request.api.follows(.unknownExecutorIsZero, when: .status(200), "the real server returns 200: \(there)")
@@ -90,6 +92,12 @@ enum Executors {
 
     private static func ifSet(_ secret: String) -> String? { secret.isEmpty ? nil : secret }
 
+    /// A client that reads an executor again does not depend on the response to its update.
+    private static func noteRead(of id: Int64, _ api: Scheduler0) {
+        guard let count = api.quirkState.unreadUpdates.removeValue(forKey: id) else { return }
+        api.differences.withdraw(.executorUpdateAnswersFirst, count: count)
+    }
+
     // MARK: Change
 
     /// Documented: the response is the updated executor.
@@ -109,6 +117,7 @@ enum Executors {
         try store(try merged(body, into: stored, request.api), id: id, modifiedBy: modifiedBy, request)
         let other = "the real server returns executor 1 instead of \(id)"
         let answered = id != 1 && request.api.follows(.executorUpdateAnswersFirst, other) ? 1 : id
+        if id != 1, answered == id { request.api.quirkState.unreadUpdates[id, default: 0] += 1 }
         let result = try StoredExecutor.find(answered, account: request.accountID, in: request.db, evenDeleted: true)
         return .success(result?.members(request.api).json ?? StoredExecutor.zero)
     }

@@ -113,9 +113,20 @@ struct JobRules {
             _ = api.follows(.cronSecondsFirst, when: .status(202), at: place, "\(reading) and accepts it")
             return
         }
-        let times = often == oftenHere ? "at other times" : "\(often) times a day, not \(oftenHere)"
+        var times: String {
+            guard spec.matchesEveryDay, there.matchesEveryDay else { return days(of: text, there: there) }
+            return often == oftenHere ? "at other times" : "\(often) times a day, not \(oftenHere)"
+        }
         let same = fields.count == 5 ? "; `0 \(text)` is the same in both" : ""
         _ = api.follows(.cronSecondsFirst, at: place, "\(reading) and would run it \(times)\(same)")
+    }
+
+    /// Both readings of a spec that leaves days out, where runs a day say little.
+    private func days(of text: String, there: CronSpec) -> String {
+        let words = SpecWords.words(text, secondsFirst: true)
+        let next = there.next(after: api.engine.clock.now, in: .utc).map { "next on \($0.rfc3339().prefix(10))" }
+        return (words == text ? "on other days" : words) + ", \(next ?? "which is never"); here it runs "
+            + SpecWords.words(text, secondsFirst: false)
     }
 
     // MARK: Data and dates
@@ -198,4 +209,8 @@ struct JobRules {
         guard let known = JobStatus(rawValue: status) else { throw Problem.jobStatusInvalid }
         return known
     }
+}
+
+extension CronSpec {
+    fileprivate var matchesEveryDay: Bool { fieldValues?.dropFirst(2).map(\.count) == [31, 12, 7] }
 }

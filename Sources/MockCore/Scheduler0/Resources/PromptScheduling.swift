@@ -144,7 +144,12 @@ enum PromptScheduling {
         if let zone = body.timezone.flatMap(Zone.init(identifier:)) {
             body.timezoneOffset = Int64(zone.offsetSeconds(at: request.now))
         }
-        let values = try JobRules(request).check(new: body)
-        return try Jobs.insert(values, account: request.accountID, api: request.api, db: request.db)
+        // The caller has sent neither the spec nor the dates that the usual advice is about.
+        let advice =
+            "Use POST /ai/prompt, and create the job yourself with six fields and a startDate that matches them."
+        return try request.api.differences.advising(advice) {
+            let values = try JobRules(request).check(new: body)
+            return try Jobs.insert(values, account: request.accountID, api: request.api, db: request.db)
+        }
     }
 }
