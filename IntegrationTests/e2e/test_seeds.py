@@ -148,9 +148,10 @@ def test_the_job_filter_of_the_timeline(world):
 
 
 def test_filters_of_the_request_log(world):
-    assert "did you mean listJobs?" in admin(world, "GET", "requests?operation=list_jobs").json()["hint"]
-    for query in ("method=GETS", "method=POST&operation=listJobs", "status=200&status=404"):
-        assert admin(world, "GET", f"requests?{query}").status_code == 400
+    assert "did you mean listJobs?" in admin(world, "GET", "requests?operation=list_jobs").json()["warning"]
+    for query in ("method=GETS", "method=POST&operation=listJobs"):
+        assert "matches nothing" in admin(world, "GET", f"requests?{query}").json()["warning"]
+    assert admin(world, "GET", "requests?status=200&status=404").status_code == 400
     for path in ("/jobs", "/api/v1*", "/scheduler/jobs"):
         assert admin(world, "GET", f"requests?path={path}").json()["total"] == 0
     for sent, path in (("/jobz", "/jobz"), ("/projects/123", "/projects/{id}")):

@@ -1,17 +1,24 @@
 """The hooks around a test that has worlds. They are registered with the first world, so other runs do not pay."""
 
+import time
 from collections.abc import Iterator
 from typing import Any, Optional
 
 import pytest
 
-from . import story
+from .control import query
+from .errors import MockError
 from .files import real_files
 from .fixtures import TITLE, WORLDS
 from .forwarding import RECEIVERS
 from .printing import printable
 from .sweep_options import RUN
 from .world import World
+
+_ADVICE = (
+    "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
+    "or sync_time=True in the marker."
+)
 
 
 @pytest.hookimpl(trylast=True)
@@ -51,7 +58,12 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
 
 def _describe(world: World) -> str:
     try:
-        return "\n".join([story.tell(world), *_handler_errors(world.url)])
+        parameters = query(application_time=time.strftime("%FT%TZ", time.gmtime(time.time())), clock_advice=_ADVICE)
+        try:
+            text = world.call("GET", "test/summary" + parameters)["text"]
+        except MockError as error:
+            text = str(error)
+        return "\n".join([text.rstrip("\n"), *_handler_errors(world.url)])
     except (Exception, pytest.fail.Exception) as error:  # The test's patches are active; raising would end the run.
         return f"the world cannot be described: {error!r}"
 
