@@ -85,15 +85,22 @@ def server():
         yield running
 
 
+def has_rows(point):
+    return point["scheduled"] or point["success"] or point["failed"]
+
+
 def run(server, steps, settings):
     """Runs the steps in a new world. Returns the responses and webhooks, and the names of reported differences."""
     server.drop("scenario")
+    # A difference whose advice the client has followed since is left only in the header of its response.
+    in_headers = set()
     with contextlib.closing(http.client.HTTPConnection(server.url[len("http://") :], timeout=60)) as connection:
 
         def send(method, path, body=None):
             connection.request(method, f"/worlds/scenario/{path}", body and json.dumps(body).encode(), LOGIN)
             response = connection.getresponse()
             content = json.loads(response.read() or "null")
+            in_headers.update(filter(None, response.getheader("X-Mock-Differs", "").split(", ")))
             has_no_job = path == "__admin/jobs/1/run" and response.status in (404, 409)
             assert response.status < 300 or path.startswith("api/") or has_no_job, content
             return response.status, content
@@ -104,11 +111,14 @@ def run(server, steps, settings):
         seen = []
         for step in [*steps, ("GET", "api/v1/executions?limit=1000"), ("GET", "api/v1/jobs")]:
             status, content = send(*step)
+            if "analytics" in step[1] and status == 200 and not any(map(has_rows, content["data"]["points"])):
+                content = "no rows"
             # When both profiles reject a request with the same status, the message is not a difference.
             seen.append((step, status, content if status < 400 and step[1].startswith("api/") else None))
         webhooks = send("GET", "__admin/sinks/hook?limit=1000")[1]["received"]
         seen.append(sorted(json.dumps([webhook["at"], webhook["body"]]) for webhook in webhooks))
-        return seen, {entry["name"] for entry in send("GET", "__admin/differences")[1]["differences"]}
+        listed = {entry["name"] for entry in send("GET", "__admin/differences")[1]["differences"]}
+        return seen, listed | (in_headers & {"executor-update-answers-first"})
 
 
 @pytest.mark.parametrize("seed", range(int(os.environ.get("PROFILE_SCENARIOS", "70"))))

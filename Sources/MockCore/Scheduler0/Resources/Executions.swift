@@ -72,7 +72,12 @@ enum Executions {
             WHERE account_id = ? AND date_created >= ? AND date_created < ? GROUP BY 1, 2
             """, [window.start, bucket, request.accountID, window.start, window.end]
         ) { (Int($0[0] as Int64), $0[1] as Int64, $0[2] as Int64) }
-        if !rows.isEmpty { _ = request.api.follows(.hourlyAnalytics, "the real server counts by the hour: 13 points") }
+        // The real server's window is the wider one, since it has whole hours.
+        let hours = try AnalyticsWindow(request, bucket: 3_600_000)
+        let hasRows = try request.db.count(
+            "SELECT EXISTS (SELECT 1 FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?)",
+            [request.accountID, hours.start, hours.end])
+        if hasRows > 0 { _ = request.api.follows(.hourlyAnalytics, "the real server counts by the hour: 13 points") }
         try reportLocalJobs(
             where: "account_id = ? AND date_created >= ? AND date_created < ?",
             [request.accountID, window.start, window.end], request)
