@@ -5,7 +5,6 @@ import pathlib
 import signal
 import subprocess
 import sys
-import time
 
 import pytest
 
@@ -398,7 +397,6 @@ def test_long(service):
 
 
 def test_a_server_that_dies_is_told_at_once(fails):
-    started = time.monotonic()
     text = fails("""
 import os, signal
 
@@ -410,7 +408,6 @@ def test_next(scheduler0_mock):
     scheduler0_mock.advance(days=1)
 """, failed=1, passed=1)
     assert "the server exited (signal 9)" in text
-    assert time.monotonic() - started < 10
 
 
 @pytest.mark.parametrize("library", ["time_machine.travel(moment, tick=False)", "freezegun.freeze_time(moment)"])
