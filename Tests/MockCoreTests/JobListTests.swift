@@ -176,7 +176,6 @@ import WireJSON
         let job = try #require(read["jobs"]?[0])
         #expect(test.control("POST", "jobs", job).json["next"] == "2026-01-01T08:00:00Z")
         #expect(job["spec"] == "0 0 9 * * 1-5")
-        #expect(test.control("GET", "differences").json["differences"] == [])
     }
 
     @Test func aSingleRunHasNoCron() throws {
@@ -190,7 +189,20 @@ import WireJSON
         let read = try TestWorld().control("POST", "sentence", ["text": "30 9 * * 1-5"]).json
         #expect(read["spans"] == [["from": 0, "to": 12, "means": "at 09:30 on weekdays"]])
         #expect(read["next"]?[0] == "2026-01-01T09:30:00Z")
-        #expect(read["jobs"] == [["timezone": "UTC", "spec": "0 30 9 * * 1-5"]])
+        #expect(read["jobs"] == [["timezone": "UTC", "spec": "0 30 9 * * 1-5", "startDate": "2026-01-01T09:30:00Z"]])
+    }
+
+    @Test(arguments: [
+        "every weekday at 9am", "every 5 minutes", "every hour", "at 9am and 5:30pm every day", "tomorrow at 3pm",
+        "30 9 * * 1-5", " 30  9 1 * * ", "0 30 9 * * *", "@daily", "@every 90m",
+    ])
+    func itsJobsRunAsOnTheRealServer(text: String) throws {
+        let test = try TestWorld()
+        let read = test.control("POST", "sentence", ["text": .string(text), "timezone": "Europe/Berlin"]).json
+        let jobs = try #require(read["jobs"]?.arrayValue)
+        let next = jobs.map { test.control("POST", "jobs", $0).json["next"] }
+        #expect(next.contains(try #require(read["next"]?[0])))
+        #expect(test.control("GET", "differences").json["differences"] == [])
     }
 
     @Test func whatNoCronSaysIsRefusedWithTheReason() throws {

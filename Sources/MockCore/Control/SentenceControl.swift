@@ -12,7 +12,7 @@ enum SentenceControl {
             throw ControlError.body("unknown time zone \"\(name)\"", hint: "use a name such as Europe/Berlin")
         }
         let now = request.engine.clock.latest, api = request.scheduler0
-        if api.timetables.spec(text) != nil { return answer(spec: text, timezone: name, now, api) }
+        if api.timetables.spec(text) != nil { return answer(spec: text, timezone: name, zone, now, api) }
         switch schedule(ScheduleRequest(prompt: text, zone: zone, now: now)) {
         case .refused(let errorResponse):
             throw ControlError(
@@ -31,14 +31,19 @@ enum SentenceControl {
     }
 
     /// Who can write a cron need not say it in words.
-    private static func answer(spec: String, timezone: String, _ now: Instant, _ api: Scheduler0) -> HTTPResponse {
+    private static func answer(spec: String, timezone: String, _ zone: Zone, _ now: Instant, _ api: Scheduler0)
+        -> HTTPResponse
+    {
         let secondsFirst = api.quirks.contains(.cronSecondsFirst), end = JSON.int(Int64(spec.utf16.count))
-        let plan = Plan(spec: sixFields(spec, secondsFirst: secondsFirst), timezone: timezone)
+        var plan = Plan(spec: sixFields(spec, secondsFirst: secondsFirst), timezone: timezone)
+        let next = plan.instants(from: now, count: 5, api.timetables)
+        // Without a start date the real server would also run the job at once, and it reads a date in UTC as local.
+        plan.start = next.first.map { $0.rfc3339(offsetSeconds: zone.offsetSeconds(at: $0)) }
         let words = SpecWords.words(spec, secondsFirst: secondsFirst)
         return ControlResponse.json([
             "spans": [["from": 0, "to": end, "means": .string(words)]], "cronExpression": .string(spec),
             "timezone": .string(timezone),
-            "next": .array(plan.instants(from: now, count: 5, api.timetables).map { .string($0.rfc3339()) }),
+            "next": .array(next.map { .string($0.rfc3339()) }),
             "jobs": [plan.json],
         ])
     }
