@@ -48,7 +48,8 @@ class Server(World):
     """`with Server() as server:` starts one on a free port; after `stop`, `start` takes the same port again."""
 
     def __init__(self, **options):
-        self.options = options
+        # The API level of `serve`, not that of the installed SDK.
+        self.options = {"api_level": None, **options}
         self.port = 0
         self.process = None
 

@@ -40,10 +40,32 @@ static const unsigned char page_script[] = {
 #embed "../MockServer/Page/faults.js"
 ,
 #embed "../MockServer/Page/live.js"
+,
+#embed "../MockServer/Page/panes.js"
+,
+#embed "../MockServer/Page/search.js"
+,
+#embed "../MockServer/Page/quota.js"
+,
+#embed "../MockServer/Page/data.js"
+,
+#embed "../MockServer/Page/connect.js"
+,
+#embed "../MockServer/Page/new-job.js"
+,
+#embed "../MockServer/Page/api-document.js"
+,
+#embed "../MockServer/Page/api.js"
+,
+#embed "../MockServer/Page/api-send.js"
+,
+#embed "../MockServer/Page/start.js"
 };
 
 static const unsigned char page_style[] = {
 #embed "../MockServer/Page/style.css"
+,
+#embed "../MockServer/Page/inspect.css"
 };
 
 const unsigned char *openapi_document(void) { return openapi; }

@@ -123,10 +123,12 @@ async function move(to = state.aim?.at) {
     state.undo = { after: await newestDelivery() };
     if (state.clock.mode !== "frozen") takeClock(await call("PUT", "clock", { mode: "frozen" }));
     const sum = await call("POST", "clock/advance", { to: iso(Math.max(to, now())) });
-    const result = !sum.fired ? "Nothing ran" : `Ran ${many(sum.fired, "run")}${sum.failed ? "," : ", all succeeded"}`;
-    const failed = sum.failed ? h("span", { class: "bad" }, `${sum.failed.toLocaleString("en")} failed`) : "";
+    const stopped = sum.stopped.filter(job => job.reason === "quota").length;
+    const trouble = [sum.failed && `${sum.failed.toLocaleString("en")} failed`, stopped && `the quota stopped ${many(stopped, "job")}`].filter(Boolean).join(", ");
+    const result = (sum.fired ? `Ran ${many(sum.fired, "run")}` : "Nothing ran") + (trouble ? "," : sum.fired ? ", all succeeded" : "");
+    const failed = trouble && h("span", { class: "bad" }, trouble);
     state.said = [(Date.parse(sum.to) < to ? "Stopped. " : "") + result, failed];
-    speak(`The clock is at ${fullText(Date.parse(sum.to))}. ${result} ${sum.failed} failed.`);
+    speak(`The clock is at ${fullText(Date.parse(sum.to))}. ${result} ${trouble}`);
   } catch (error) { fail(error); }
   state.moving = null;
   drawSay(); drawClock(); drawComing(); glide(); load("clock", "jobs", "timeline", "journal");

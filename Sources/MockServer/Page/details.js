@@ -4,6 +4,7 @@
 function open(key) {
   const inside = $("details").contains(document.activeElement), row = rowFor(key);
   state.open = state.open === key ? "" : key;
+  if (state.open) reveal("details");
   remember(); drawDetails(true); markOpen(); drawFilters();
   if (!state.open && inside) (row?.isConnected ? row : $("list")).focus();
 }
@@ -37,7 +38,7 @@ function present(value, pointer) {
 function json(value, notes = [], pointer = "", depth = 0, tail = "", label = "") {
   const mine = notes.filter(note => note.place === pointer), pad = "  ".repeat(depth);
   const print = text => h("span", { class: mine.length ? "noted" : "" }, pad + label + text, ...mine.map(note => h("em", {}, ` ${note.sentence}`)), "\n");
-  if (value === null || typeof value !== "object") return [print(JSON.stringify(value) + tail)];
+  if (value === null || typeof value !== "object" || JSON.isRawJSON?.(value)) return [print(JSON.stringify(value) + tail)];
   const isList = Array.isArray(value), entries = Object.entries(value), [first, last] = isList ? "[]" : "{}";
   if (!entries.length) return [print(first + last + tail)];
   const inner = entries.flatMap(([key, child], i) => json(child, notes, `${pointer}/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`,
@@ -61,14 +62,22 @@ function curl(method, url, { headers = {}, body = null }) {
   return [`curl -X ${method} ${quote(url)} -g`, ...Object.entries(headers).filter(([name]) => !own.test(name)).map(([name, value]) => `-H ${quote(`${name}: ${value}`)}`),
     ...body === null ? [] : [`--data-raw ${quote(typeof body === "string" ? body : JSON.stringify(body))}`]].join(" \\\n  ");
 }
-const copy = text => h("button", { class: "act", onclick: async event => {
+const copy = (text, words = "Copy as curl") => h("button", { class: "act", onclick: async event => {
   const button = event.target;
-  try { await navigator.clipboard.writeText(text); put(button, "Copied"); } catch { put(button, "Not allowed"); }
-  setTimeout(() => put(button, "Copy as curl"), 1500);
-} }, "Copy as curl");
+  try { await navigator.clipboard.writeText(typeof text === "function" ? text() : text); put(button, "Copied"); } catch { put(button, "Not allowed"); }
+  setTimeout(() => put(button, words), 1500);
+} }, words);
 const facts = (...pairs) => h("dl", {}, ...pairs.filter(([, value]) => value != null && value !== "")
   .flatMap(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]));
 const button = (words, onclick, kind = "act") => h("button", { class: kind, onclick }, words);
+/** What the request log says about a request, for `facts`. */
+function findings(row) {
+  const list = all => all.length ? h("ul", {}, ...all.map(text => h("li", { class: "odd" }, text))) : "";
+  return [["Violation", list(row.violations.map(note => `${note.in}: ${note.pointer} ${note.sentence}`))],
+    ["Ignored", list(row.ignored.map(note => capital(note.sentence)))],
+    ["Difference", list(row.differences.map(note => `${note.name}: ${note.sentence}`))],
+    ["Hint", capital(row.hint ?? "")], ["Nearest", list(row.nearest)], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]];
+}
 
 // ---- each kind of details: a title, its buttons, and what follows -------------------------------------------------------------------
 const DETAILS = {
@@ -87,9 +96,10 @@ const DETAILS = {
         ["Data", job.data !== job.label ? job.data : ""],
         ["Note", ranAhead(job) ? "The clock was set back after its last run. Runs are not repeated, so it continues from there." : ""],
         ["Executor", job.executor], ["Retries", job.retryMax ? `up to ${job.retryMax}` : ""],
+        ["Logs", h("span", {}, ["deliveries", "requests"].map(log => [button(TABS[log], () => searchIn(log, `job:${id}`), "link"), "\u2003"]))],
         ["Last run", last && button(`${fullText(Date.parse(last.at))} ${OUTCOMES[last.state]}`, () => openRun(id, Date.parse(last.at)), "link")],
         ["Next runs", next.length ? h("ol", {}, ...next.map(t => h("li", {}, button(fullText(Date.parse(t)), () => online && aim(Date.parse(t), true), "link"))))
-          : job.reason === "quota" ? "Out of quota: its account has no executions left" : REASONS[job.reason] || "None"])];
+          : job.reason === "quota" ? "None: the execution quota stopped this job" : REASONS[job.reason] || "None"])];
   },
   async delivery(id) {
     const row = await call("GET", `deliveries/${id}`), job = row.jobIds[0];
@@ -106,13 +116,9 @@ const DETAILS = {
   },
   async request(id) {
     const row = await call("GET", `requests/${id}`), notes = [...row.violations, ...row.differences];
-    const list = all => all.length ? h("ul", {}, ...all.map(text => h("li", { class: "odd" }, text))) : "";
     return [`${row.method} ${row.path}`, [copy(row.curl)],
       facts(["Received", fullText(Date.parse(row.at))], ["Result", `${row.status} after ${row.milliseconds} ms`], ["Operation", row.operation], ["Query", row.query],
-        ["Violation", list(row.violations.map(note => `${note.in}: ${note.pointer} ${note.sentence}`))],
-        ["Ignored", list(row.ignored.map(note => capital(note.sentence)))],
-        ["Difference", list(row.differences.map(note => `${note.name}: ${note.sentence}`))],
-        ["Hint", capital(row.hint ?? "")], ["Nearest", list(row.nearest)], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
+        ...findings(row)),
       ...message("Request", row.request, notes.filter(note => note.in === "request")),
       ...message("Response", row.answer, notes.filter(note => note.in === "answer"))];
   },
@@ -121,13 +127,15 @@ const DETAILS = {
 async function drawDetails(moved) {
   const box = $("details"), [, kind, id] = /^(\w+?)-(.+)$/s.exec(state.open) || [], key = state.open;
   if (!DETAILS[kind]) { box.hidden = true; return; }
-  let content;
+  if (!moved && ["operation", "connect"].includes(kind) && box.dataset.shows === key) return;   // what is edited or selected stays
+  let content, shows = key;
   try {
     const [title, actions, ...parts] = await DETAILS[kind](id);
     const close = h("button", { class: "plain", "aria-label": "Close details", onclick: () => open(state.open) }, "Close");
-    content = [h("div", { class: "title" }, h("h2", { class: "cut" }, title), ...actions, close), ...parts];
+    content = [h("div", { class: "title" }, h("h2", { class: "cut" }, title), ...actions, maximiser("details"), close), ...parts];
   } catch (error) {
     if (error.isOffline && !moved) return;
+    shows = "";
     content = [h("div", { class: "title" }, h("h2", {}, error.isOffline ? "Not loaded yet" : "Not found"), button("Close", () => open(state.open), "plain")),
       h("p", { class: "soft" }, [error.message, error.hint].filter(Boolean).join(". "))];
   }
@@ -137,10 +145,13 @@ async function drawDetails(moved) {
   const stops = () => [...box.querySelectorAll("button, summary, pre")], place = stops().indexOf(focused);
   box.replaceChildren(...content.filter(part => part !== ""));
   box.hidden = false;
+  box.dataset.shows = shows;
   if (!moved) {
     [...box.querySelectorAll("details")].forEach((node, i) => { node.open = !!unfolded[i]; });
     if (place >= 0) stops()[place]?.focus({ preventScroll: true });
   }
   box.scrollTop = moved ? 0 : wasAt;
-  if (moved && narrow()) box.focus();
+  const match = highlightMatches();
+  if (moved) match?.scrollIntoView({ block: "nearest" });
+  if (moved && (narrow() || panes.details)) box.focus();
 }

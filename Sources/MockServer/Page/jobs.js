@@ -43,6 +43,7 @@ function rowOf(job) {
   return row;
 }
 function drawJobs() {
+  if (!state.jobs.length) { order = []; rows.clear(); drawWelcome(); return; }
   const asked = state.filter.toLowerCase(), text = job => `${job.id} ${job.data} ${job.words} ${job.spec} ${job.timezone} ${job.executor}`;
   const list = state.jobs.filter(job => !asked || text(job).toLowerCase().includes(asked))
     .sort((a, b) => (Date.parse(a.next) || Infinity) - (Date.parse(b.next) || Infinity)).slice(0, MOST_ROWS);
@@ -61,8 +62,7 @@ function drawJobs() {
   const widest = Math.max(2, ...state.jobs.map(job => numberOf(job).length));
   $("timetable").style.setProperty("--id", `${widest + 0.5}ch`);
   arrange(list);
-  if (!list.length) $("jobs").replaceChildren(h("li", { class: "nothing" }, state.jobs.length ? "No job matches this filter."
-    : `No jobs yet. Give your client the base URL ${home}, or create one under New job.`));
+  if (!list.length) $("jobs").replaceChildren(h("li", { class: "nothing" }, "No job matches this filter."));
   drawComing();
 }
 /** Puts the rows into their order; they keep their place while the pointer or the focus is among them. */
@@ -96,7 +96,7 @@ function drawComing() {
     next.replaceChildren(...chosen ? [h("span", { class: "count" }, count ? many(count, "run") : "")]
       : at ? [h("span", {}, sameDay(at, now()) ? "" : dateText(at)), h("span", {}, minuteText(at)),
         h("span", { class: "soft" }, at > now() ? `in ${span(at - now())}` : "now"), runButton(job, -1)]
-        : [h("span", { class: "reason" }, REASONS[job.reason] || job.reason), runButton(job, -1)]);
+        : [h("span", { class: job.reason === "quota" ? "reason bad" : "reason" }, REASONS[job.reason] || job.reason), runButton(job, -1)]);
   }
 }
 const runButton = (job, tabindex) =>

@@ -1,8 +1,8 @@
 "use strict";
 // What happened, newest first, and beside it the details of what is open.
 
-const TABS = { deliveries: "Deliveries", requests: "Requests", faults: "Faults", tasks: "Tasks", new: "New job" };
-const VIEWS = { deliveries: listDeliveries, requests: listRequests, faults: listFaults, tasks: listTasks, new: newJob };
+const TABS = { deliveries: "Deliveries", requests: "Requests", faults: "Faults", tasks: "Tasks", new: "New job", data: "Data", api: "API" };
+const VIEWS = { deliveries: listDeliveries, requests: listRequests, faults: listFaults, tasks: listTasks };
 
 function drawTabs() {
   const { totals, faults, requests } = state, focused = document.activeElement?.dataset?.tab;
@@ -13,7 +13,7 @@ function drawTabs() {
   }, words, count[name] ? h("span", { class: name === "faults" ? "odd" : "soft" }, ` ${count[name].toLocaleString("en")}`) : "");
   $("tabs").replaceChildren(...Object.entries(TABS).map(tab));
   if (focused) $("tabs").querySelector(`[data-tab=${state.tab}]`).focus();
-  const odd = (n, one, tab, only) => n ? h("button", { class: "plain odd", onclick: () => show(tab, only) }, many(n, one)) : "";
+  const odd = (n, one, tab, only) => n ? h("button", { class: "plain odd", onclick: () => { state.searches[tab] = ""; show(tab, only); } }, many(n, one)) : "";
   $("alerts").replaceChildren(odd(requests.filter(row => row.violations.length).length, "violation", "requests", "odd"),
     odd(requests.filter(row => row.ignored.length).length, "ignored input", "requests", "odd"),
     odd(requests.filter(row => row.differences.length).length, "difference", "requests", "odd"),
@@ -26,7 +26,9 @@ $("tabs").addEventListener("keydown", event => {
   show(names[(names.indexOf(state.tab) + step) % names.length]);
 });
 function show(tab, only = "") {
+  if (tab !== state.tab) $("list").scrollTop = 0;
   state.tab = tab; state.only = only;
+  reveal("list");
   remember(); drawTabs(); drawList(); load("journal");
   $("journal").scrollIntoView({ block: "nearest" });
 }
@@ -56,7 +58,7 @@ function drawList() {
   const list = $("list"), focused = document.activeElement?.dataset?.key;
   list.className = state.tab;
   list.setAttribute("aria-label", TABS[state.tab]);
-  drawFilters();
+  drawFilters(); drawSearch();
   if (state.tab === "new" && list.firstChild?.id === "sentenceForm") return;
   list.replaceChildren(...VIEWS[state.tab]());
   if (focused) list.querySelector(`[data-key="${CSS.escape(focused)}"]`)?.focus({ preventScroll: true });
@@ -71,6 +73,7 @@ function drawFilters() {
     requests: () => [choose("All", ""), choose("Violations and differences", "odd")],
   }[state.tab]?.();
   const focused = document.activeElement?.closest?.("#filters") && document.activeElement.textContent;
+  if (state.tab === "data") { if (!dataActions[0].isConnected) $("filters").replaceChildren(...dataActions); return; }
   $("filters").replaceChildren(filters ? h("div", { class: "segments" }, ...filters)
     : state.tab === "faults" && state.faults.length ? h("button", { class: "act", onclick: () => change("DELETE", "faults") }, "Switch all off") : "");
   if (focused) [...$("filters").querySelectorAll("button")].find(button => button.textContent === focused)?.focus();
@@ -79,7 +82,8 @@ function drawFilters() {
 const change = (method, path, body) => call(method, path, body).then(() => load("journal", "jobs"), fail);
 
 function listDeliveries() {
-  const { deliveries, only, totals } = state;
+  const { only, totals } = state, found = searchResult(), deliveries = found?.rows ?? state.deliveries;
+  if (found && !found.total) return nothingFound();
   if (!deliveries.length) return nothing(only === "failed" ? "No delivery failed." : only ? "No delivery is logged for this job."
     : state.jobs.some(job => job.last) ? "No webhook is logged. The log is kept in memory, so it is empty after a restart, and it lists only runs that sent a webhook."
     : "Nothing was sent yet. Move the clock to the next run, and its webhook shows up here.");
@@ -87,7 +91,7 @@ function listDeliveries() {
     cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : row.reason ?? row.status, row.reason ? "bad" : ""),
     cell(`${Math.round(row.milliseconds)} ms`, "soft right"), cell(timeNote(row) || (row.attempt > 1 ? `Attempt ${row.attempt}` : ""), "soft"),
     h("span", { class: "cut soft" }, row.fault ? h("span", { class: "odd" }, `Fault ${row.fault}  `) : "", row.url)))
-    .concat(older(deliveries, only ? totals.matching : totals.deliveries));
+    .concat(older(deliveries, found?.total ?? (only ? totals.matching : totals.deliveries)));
 }
 function remark(row) {
   if (row.fault) return `Fault ${row.fault}`;
@@ -96,11 +100,13 @@ function remark(row) {
   return note ? `Violation: ${note.pointer} ${note.sentence}` : difference ? `Difference: ${difference.sentence}` : capital(row.hint ?? "");
 }
 function listRequests() {
-  const { requests, totals, only } = state, more = older(requests, totals.requests);
+  const { totals, only } = state, found = searchResult(), requests = found?.rows ?? state.requests;
+  if (found && !found.total) return nothingFound();
+  const more = older(requests, found?.total ?? totals.requests);
   const all = requests.filter(row => only !== "odd" || row.violations.length || row.ignored.length || row.differences.length);
   if (!all.length) return nothing(!requests.length ? `No client has called yet. Give yours the base URL ${home}`
-    : `${more.length ? `Each of the last ${requests.length} requests` : "Every request"} agrees with the contract and with the real server.`).concat(more);
-  return all.map((row, i) => line(`request-${row.id}`, ...stamp(row, all[i - 1]), cell(row.method, "soft"), cell(row.path),
+    : `${more.length ? `Each of the last ${requests.length} requests` : "Every request"}${found ? " found" : ""} agrees with the contract and with the real server.`).concat(more);
+  return all.map((row, i) => line(`request-${row.id}`, ...stamp(row, all[i - 1]), cell(row.method, "soft"), cell(row.query ? `${row.path}?${row.query}` : row.path),
     cell(row.status, row.status >= 400 ? "bad" : ""), cell(`${Math.round(row.milliseconds)} ms`, "soft right"),
     cell(row.operation ?? "unknown path", "soft"), cell(remark(row), "odd"))).concat(more);
 }
@@ -116,55 +122,4 @@ function listTasks() {
     cell(STATES[task.state], task.state === 3 ? "bad" : "soft"), cell(task.service.replaceAll("_", " ")), cell(task.requestId, "soft"),
     h("span", {}, ...mode === "manual" && task.state < 2
       ? [say(task, { state: task.state + 1 }, task.state ? "Finish" : "Start"), " ", say(task, { state: 3 }, "Fail")] : [])))];
-}
-
-// ---- a sentence becomes a job ----------------------------------------------------------------------------------------------
-function newJob() {
-  const out = h("div", { id: "reading", "aria-live": "polite" });
-  const examples = () => h("p", { class: "soft" }, "For example ", ["every 5 minutes", "weekdays at 9am", "on the 1st of each month at noon"]
-    .flatMap((text, i) => [i ? ", " : "", h("button", { class: "link", onclick: () => { input.value = text; read(); input.focus(); } }, text)]));
-  const input = h("input", {
-    id: "sentence", "aria-label": "When should it run?", placeholder: "When should it run?", autocomplete: "off", oninput: () => read(),
-    onkeydown: async event => {
-      if (event.key !== "Enter" || event.repeat) return;
-      event.stopPropagation();
-      await read();
-      out.querySelector(".main")?.click();
-    },
-  });
-  async function read() {
-    const text = input.value;
-    if (!text.trim()) return out.replaceChildren(examples());
-    try {
-      const answer = await call("POST", "sentence", { text, timezone: state.zone });
-      if (text === input.value) out.replaceChildren(...reading(text, answer));
-    } catch (error) {
-      if (text === input.value) out.replaceChildren(h("p", { class: "sentence soft" }, error.message), h("p", { class: "soft" }, capital(error.hint || "")));
-    }
-  }
-  out.append(examples());
-  return [h("div", { id: "sentenceForm" }, input, out)];
-}
-/** The sentence with the words marked as they were read, what comes of it, and the next runs. */
-function reading(text, { spans, jobs, next }) {
-  const words = [];
-  let at = 0;
-  for (const { from, to, means } of spans) {
-    if (from < at) continue;
-    words.push(text.slice(at, from), h("span", { class: "read" }, text.slice(from, to), h("small", {}, means)));
-    at = to;
-  }
-  async function make() {
-    try {
-      for (const job of jobs) await call("POST", "jobs", job.spec === text ? job : { data: text, ...job });
-      state.said = [jobs.length > 1 ? `${jobs.length} jobs created` : "Job created"];
-      drawSay(); speak(state.said[0]); load("jobs", "timeline", "clock");
-      $("sentence").value = "";
-      $("sentence").dispatchEvent(new Event("input"));
-    } catch (error) { fail(error); }
-  }
-  return [h("p", { class: "sentence" }, ...words, text.slice(at)),
-    h("p", {}, ...jobs.flatMap((job, i) => [i ? " and " : "", job.spec ? h("code", {}, job.spec) : "once"]), ` in ${jobs[0].timezone}`),
-    h("ol", {}, ...next.map(t => h("li", {}, fullText(Date.parse(t))))),
-    h("button", { class: "main", onclick: make }, jobs.length > 1 ? `Create ${jobs.length} jobs` : "Create job")];
 }

@@ -43,6 +43,7 @@ const LOAD = {
       deliveries: sent.deliveries.toReversed(), requests: asked.requests.toReversed(), faults: faults.faults, tasks, catalog: catalog.faults,
       totals: { requests: asked.total, deliveries: (all ?? sent).total, matching: sent.total },
     });
+    await LOAD.search(only);
     drawTabs(); drawList(); drawDetails();
   },
 };
@@ -76,7 +77,13 @@ async function loadNow() {
   waiting.clear();
   isLoading = true; isUrgent = false;
   try {
-    for (const part of ["clock", "jobs", "timeline", "journal"]) if (parts.has(part)) await LOAD[part]();
+    const isNeeded = {
+      quota: () => parts.has("jobs") || parts.has("journal"), operations: () => state.tab === "api",
+      resources: () => isNeeded.quota() && (!state.jobs.length || ["new", "data"].includes(state.tab)),
+    };
+    for (const part of ["clock", "jobs", "quota", "resources", "operations", "timeline", "journal"]) {
+      if (parts.has(part) || isNeeded[part]?.()) await LOAD[part]();
+    }
     drawClock(); drawComing();
   } catch (error) { if (error.status) fail(error); else for (const part of parts) waiting.add(part); }
   pause = Math.min(1000, Math.max(50, 2 * (performance.now() - start)));
@@ -184,7 +191,7 @@ $("world").addEventListener("change", event => location.assign(event.target.valu
 // ---- address, keys, start -----------------------------------------------------------------------------------------------------------
 function remember() {
   const parts = {
-    tab: state.tab === "deliveries" ? "" : state.tab, open: state.open, jobs: state.filter, only: state.only,
+    tab: state.tab === "deliveries" ? "" : state.tab, open: state.open, jobs: state.filter, only: state.only, search: searchText(),
     zone: state.zoneChosen || address.get("zone") ? state.zone : "", zoom: state.zoom === ZOOMS.Day ? "" : Math.round(state.zoom),
   };
   const text = new URLSearchParams(Object.entries(parts).filter(([, value]) => value)).toString();
@@ -201,7 +208,7 @@ $("filter").addEventListener("input", event => { state.filter = event.target.val
 const KEYS = {
   N: "next run", "H D W": "add an hour, a day, a week", T: "type a time", "↵": "move the clock there", Esc: "cancel, close",
   "/": "filter jobs", "J K ↓ ↑": "next, previous row", "← →": "in a job's row: its runs", "+ −": "zoom",
-  "1 – 5": "deliveries, requests, faults, tasks, new job", "?": "this list",
+  "1 – 7": "deliveries, requests, faults, tasks, new job, data, API", S: "search", M: "maximise, restore", "Ctrl ↵": "send the API example", "?": "this list",
 };
 function drawHelp() {
   const mark = kind => svg("svg", { class: "dot", viewBox: "0 0 12 12", "aria-hidden": "true" },
@@ -252,6 +259,8 @@ function press(event) {
   const step = { n: "next", h: "PT1H", d: "P1D", w: "P7D" }[event.key], tab = Object.keys(TABS)[event.key - 1];
   const keys = {
     t: () => $("until").focus(), "/": () => $("filter").focus(), "?": () => $("keys").showModal(),
+    s: () => { if ($("search").hidden) show("requests"); reveal("list"); $("search").select(); },
+    m: () => toggleMaximised(state.open ? "details" : event.target.closest("#timetable") || panes.largest === "timetable" ? "timetable" : "journal"),
     "+": () => zoom(state.zoom / 2), "-": () => zoom(state.zoom * 2),
   };
   if (step) {
@@ -291,5 +300,3 @@ for (const leave of ["pointerleave", "focusout"]) {
   lanes.addEventListener(leave, () => setTimeout(() => state.loaded && !lanes.matches(":hover, :focus-within") && drawJobs()));
 }
 lanes.addEventListener("scroll", () => { draw(); reach(); }, { passive: true });
-if (here !== "default") document.title = `${here} · scheduler0-mock`;
-drawHelp(); drawZoom(); drawTabs(); drawSay(); listen();

@@ -1,6 +1,6 @@
 "use strict";
 // What all parts of the page share: the state, elements, calls of the control API, and time in words.
-// The scripts are one to the browser, in the order that Sources/CScheduler0Document/document.c gives; live.js, the last, starts.
+// The scripts are one to the browser, in the order that Sources/CScheduler0Document/document.c gives; start.js is the last.
 
 const $ = id => document.getElementById(id);
 const MINUTE = 6e4, HOUR = 36e5, DAY = 864e5;
@@ -14,6 +14,9 @@ const state = {
   deliveries: [], requests: [], faults: [], catalog: [], tasks: null, totals: {},
   zone: address.get("zone") || "", tab: address.get("tab") || "deliveries", open: address.get("open") || "",
   filter: address.get("jobs") || "", only: address.get("only") || "",
+  searches: { [address.get("tab") || "deliveries"]: address.get("search") || "" },   // by tab
+  found: null,                                           // {log, rows, total, problem}: what the server found
+  resources: null, login: null, quota: null, operations: null,
   zoom: +address.get("zoom") || ZOOMS.Day, pan: 0, panTo: null,
   aim: null,                                             // {at, held, runs, total}: the time being chosen
   moving: null,                                          // {to, fired}: an advance under way
