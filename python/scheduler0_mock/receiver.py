@@ -25,6 +25,8 @@ Result = TypeVar("Result")
 URGENT = "x-mock-urgent"
 #: How long a webhook waits for the test's thread or loop, or for its copy.
 WAIT_SECONDS = 2
+#: How long the server waits for a handler.
+DELIVERY_SECONDS = 30
 #: The newest exceptions are kept.
 MOST_ERRORS = 100
 
@@ -48,6 +50,8 @@ class Receiver:
         self._pair = threading.Barrier(2)
         self._delegate = threading.local()
         self._foreground: Optional[Loop] = None
+        #: A future for each handler that is to run on that loop, done when the handler is.
+        self._on_foreground: set[Future[None]] = set()
         self._background: Optional[BackgroundLoop] = None
         self._listener = Listener(self._respond, self.target.host)
         self.url = self._listener.url
@@ -70,7 +74,7 @@ class Receiver:
             return call()
         if self.target.is_async and not current_loop() and threading.get_ident() == self._thread:
             self._foreground = self._foreground or asyncio.new_event_loop()
-            return self._foreground.run_until_complete(self.wait_async(call))
+            return self._foreground.run_until_complete(self._wait_and_finish_handlers(call))
         with self._waiting(is_blocking=True) as waiter:
             response = self._start(call)
             waiter.work_until(response)
@@ -79,6 +83,16 @@ class Receiver:
     async def wait_async(self, call: Callable[[], Result]) -> Result:
         with self._waiting(is_blocking=False):
             return await asyncio.wrap_future(self._start(call))
+
+    async def _wait_and_finish_handlers(self, call: Callable[[], Result]) -> Result:
+        """The loop stops afterwards, which would leave a handler on it suspended."""
+        try:
+            return await self.wait_async(call)
+        finally:
+            with self._changed:
+                unfinished = list(self._on_foreground)
+            if unfinished:
+                await asyncio.wait(list(map(asyncio.wrap_future, unfinished)), timeout=DELIVERY_SECONDS)
 
     def _start(self, call: Callable[[], Result]) -> "Future[Result]":
         def delegated() -> Result:
@@ -173,6 +187,20 @@ class Receiver:
             return self._background.loop
 
     def _await(self, response: Awaitable[Response], loop: Loop, waiter: Optional[Waiter]) -> Response:
+        finished: Future[None] = Future()
+        with self._changed:
+            if loop is self._foreground and any(each.loop is loop for each in self._waiters):
+                self._on_foreground.add(finished)
+            elif loop is self._foreground:  # It is about to stop.
+                loop = self._background_loop()
+        try:
+            return self._run_on(loop, response, may_be_blocked=not waiter)
+        finally:
+            with self._changed:
+                self._on_foreground.discard(finished)
+            finished.set_result(None)
+
+    def _run_on(self, loop: Loop, response: Awaitable[Response], may_be_blocked: bool) -> Response:
         outcome: Future[Response] = Future()
 
         async def run() -> None:
@@ -188,7 +216,7 @@ class Receiver:
         task.add_done_callback(lambda _: started.set())
         loop.call_soon_threadsafe(settle, task, lambda: asyncio.ensure_future(run()))
         # A synchronous call of the API, such as a test invocation, may block the loop until this webhook is handled.
-        if not waiter and not started.wait(WAIT_SECONDS) and task.cancel():
+        if may_be_blocked and not started.wait(WAIT_SECONDS) and task.cancel():
             self.met_blocked_loop = True
             asyncio.run_coroutine_threadsafe(run(), self._background_loop())
         return outcome.result()

@@ -194,6 +194,20 @@ def test_a_coroutine_function_in_a_synchronous_test(scheduler0_mock, loops):
     assert loops == [(loops[0][0], threading.current_thread())] * 2
 
 
+def test_a_coroutine_is_not_left_suspended_when_the_tests_call_returns(scheduler0_mock):
+    finished = threading.Event()
+
+    async def handle(webhook):
+        await asyncio.to_thread(scheduler0_mock.client().list_projects)
+        await asyncio.sleep(0.2)
+        finished.set()
+
+    scheduler0_mock.deliver_to(handle)
+    scheduler0_mock.call("POST", "jobs", {"startDate": "2026-01-01T00:00:00Z"})
+    assert scheduler0_mock.requests(path="/projects", at_least=1, within=30)
+    assert finished.wait(30)
+
+
 @pytest.mark.asyncio
 async def test_in_an_asyncio_test_handlers_use_its_loop_unless_it_is_blocked(scheduler0_mock, loops):
     await scheduler0_mock.advance_async(days=1)
