@@ -2,9 +2,11 @@
 
 import json
 import re
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
-from test_replay import JOB, api
+from test_replay import JOB, api, executor
 
 from scheduler0_mock import Server
 
@@ -21,15 +23,32 @@ def printed(cli, *arguments):
     return (result.stdout + result.stderr).decode()
 
 
-def test_run_jobs_and_advance(scheduler0_mock, cli):
-    api(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "data": TEXT}])
-    scheduler0_mock.sink("quickstart").answer({"status": 500, "body": TEXT})
+@pytest.fixture
+def receiver():
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self):
+            self.rfile.read(int(self.headers["Content-Length"]))
+            self.send_response_only(500)
+            self.end_headers()
+            self.wfile.write(TEXT.encode())
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}"
+        server.shutdown()
+
+
+def test_run_jobs_and_advance(scheduler0_mock, receiver, cli):
+    job = {**JOB, "executorId": executor(scheduler0_mock, receiver), "data": TEXT}
+    api(scheduler0_mock, "POST", "/api/v1/jobs", [job])
     for command in (["run", 1], ["jobs"], ["advance", "1d"]):
         assert_is_text(printed(cli, *command, "--url", scheduler0_mock.url))
     assert json.loads(printed(cli, "jobs", "--json", "--url", scheduler0_mock.url))["jobs"][0]["data"] == TEXT
 
 
-@pytest.mark.parametrize("seed", [{TEXT: 1}, {"jobs": [{"spec": TEXT}]}, {"jobs": [{"timezone": TEXT}]}])
+@pytest.mark.parametrize(
+    "seed", [{TEXT: 1}, {"jobs": [{"spec": TEXT}]}, {"jobs": [{"spec": "@daily", "timezone": TEXT}]}]
+)
 def test_seed_errors(cli, tmp_path, seed):
     (tmp_path / "seed.json").write_text(json.dumps(seed))
     assert_is_text(printed(cli, "exec", "--seed-file", "seed.json", "--", "true"))
