@@ -103,6 +103,22 @@ def test_a_random_scenario_repeats_and_replays(seed, profile, receiver, cli, tmp
     assert result.returncode == 0, result.stdout + result.stderr
 
 
+def test_a_recording_that_begins_at_a_reset_replays(receiver, cli, tmp_path):
+    jobs = [{"spec": "0 0 9 * * *", "executorId": 1}] * 2
+    seed = {"executors": [{"id": 1, "webhookUrl": f"{receiver.url}/200"}], "jobs": jobs}
+    (tmp_path / "seed.json").write_text(json.dumps(seed))
+    with Server(now="2026-01-01", seed_file=tmp_path / "seed.json") as server:
+        world = server.world()
+        for _ in range(2):
+            world.call("POST", "seed/reload")
+            world.advance(days=1)
+            world.run(1)
+            world.call("POST", f"deliveries/{world.deliveries()[1].id}/send")
+        (tmp_path / "recording.json").write_text(json.dumps(world.call("GET", "recording")))
+    result = cli("replay", "recording.json")
+    assert result.returncode == 0, result.stdout + result.stderr
+
+
 def test_a_slow_delivery_keeps_its_number_and_since_does_not_pass_it(scheduler0_mock, receiver):
     world = scheduler0_mock
     targets = [executor(world, f"{receiver.url}/{path}") for path in ("held", "200")]

@@ -105,6 +105,9 @@ def plant(world, planter, receiver, keys):
     world.call("POST", f"deliveries/{world.deliveries()[0].id}/send")
     world.jobs()
     world.sink("a").received()
+    forwarding = {"to": receiver, "path": f"/a?key={secret(plain=True)}", "webhookSecret": secret(plain=True)}
+    world.call("PUT", "forwarding", forwarding)
+    world.run(1)
     for path in ("jobs?limit=100", "executors", "ai/settings"):
         api(world, "GET", f"/api/v1/{path}")
 
@@ -124,7 +127,7 @@ def test_no_output_has_a_planted_secret(seed, receiver, cli, tmp_path):
         world = server.world()
         world.call("PUT", "report")
         plant(world, planter, receiver, {**KEYS, "X-API-Key": key, "X-Secret-Key": secret})
-        paths = ["recording", "report", "requests", "requests.har", "deliveries", "differences"]
+        paths = ["recording", "report", "requests", "requests.har", "deliveries", "differences", "test/summary"]
         paths += [f"requests/{row.id}" for row in world.requests()]
         paths += [f"deliveries/{row.id}" for row in world.deliveries()]
         outputs = {path: json.dumps(world.call("GET", path)) for path in paths}

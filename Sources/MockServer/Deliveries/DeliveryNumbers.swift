@@ -7,7 +7,7 @@ struct DeliveryNumbers {
     private var launched: [Delivery.ID: Int64] = [:]
     private var open: Set<Int64> = []
 
-    init(after last: Int64 = 0) { self.last = last }
+    init(after last: Int64) { self.last = last }
 
     /// The lowest number whose delivery is still under way.
     var firstOpen: Int64? { open.min() }

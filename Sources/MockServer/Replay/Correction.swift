@@ -10,6 +10,7 @@ struct Correction {
     }
 
     private static let quotaReason = "the reason stays quota after the renewal"
+    private static let prompts = "some prompts that were refused get a schedule"
     private static let renumbered = "deliveries are numbered in the order in which they start"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
@@ -20,10 +21,10 @@ struct Correction {
         Correction(revision: 1, "POST /__admin/sentence", .body("/jobs/*/spec"), "the jobs have six fields"),
         Correction(revision: 1, "POST /__admin/jobs/*/run", .body("/deliveries"), renumbered),
         Correction(revision: 1, "POST /__admin/deliveries/*/send", .laterSteps, renumbered),
-        Correction(
-            revision: 1, "POST /api/v1/ai/prompt", .status, "some prompts that were refused get a schedule"),
-        Correction(
-            revision: 1, "POST /api/v1/ai/schedule", .status, "some prompts that were refused get a schedule"),
+        Correction(revision: 1, "POST /api/v1/ai/prompt", .status, prompts),
+        Correction(revision: 1, "POST /api/v1/prompt", .status, prompts),
+        Correction(revision: 1, "POST /api/v1/ai/schedule", .status, prompts),
+        Correction(revision: 1, "POST /__admin/sentence", .status, prompts),
     ]
 
     /// The first `Recording.revision` with the corrected result.

@@ -43,7 +43,7 @@ final class ServedWorld: Sendable {
         if let replay { observers.append(replay) }
         actor = WorldActor(
             world, wall: began, clock: recipe.clock, followsClock: instruments.replay == nil, client: client,
-            interceptor: sweep, observers: observers)
+            interceptor: sweep, observers: observers, lastDeliveryID: replayed?.lastDeliveryID ?? 0)
     }
 
     /// Reports and logs a request whose response is ready. This rarely needs a turn of the actor.

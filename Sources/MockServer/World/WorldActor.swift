@@ -21,13 +21,14 @@ actor WorldActor {
     private var deliveries = DeliveryQueue()
     private var alarm = Alarm()
     private var lastInputID = 0
-    private var numbers = DeliveryNumbers()
+    private var numbers: DeliveryNumbers
     private let chosenLane = Mutex<LongWork?>(nil)
 
     init(
         _ world: sending World, wall: Instant, clock: WallClock, followsClock: Bool, client: any DeliveryClient,
-        interceptor: (any DeliveryInterceptor)?, observers: [any WorldObserver]
+        interceptor: (any DeliveryInterceptor)?, observers: [any WorldObserver], lastDeliveryID: Int64
     ) {
+        numbers = DeliveryNumbers(after: lastDeliveryID)
         self.world = world
         moves = ClockMoves(of: world)
         self.wall = wall
