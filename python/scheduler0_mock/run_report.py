@@ -160,7 +160,8 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
         is_failure = has_gate(config) or option(config, "min_coverage")
         lines.append(f"scheduler0-mock: {'the run fails' if is_failure else 'warning'}: {_LOSS}")
     if _STOPPED in config.stash:
-        stopped = list(dict.fromkeys(config.stash[_STOPPED]))
+        noted = config.stash[_STOPPED]
+        stopped = list(dict.fromkeys(noted))
         tests = stopped[0] if len(stopped) == 1 else f"{len(stopped)} tests, first in {stopped[0]}"
         lines.append(f"scheduler0-mock: the execution quota stopped jobs in {tests}")
         lines.append("  lift it with scheduler0_mock_execution_quota = unlimited, or execution_quota= in the marker")
