@@ -96,6 +96,7 @@ def test_reset_reads_the_seed_again(cli, seed):
         seed.unlink()
         assert "no longer exists" in cli("reset", *url).stderr
         assert len(world.jobs()) == 2
+    assert "every response matches" in cli("replay", "new/bug.json").stdout
 
 
 def test_run_runs_paused_and_completed_jobs(scheduler0_mock, cli):
