@@ -1,6 +1,6 @@
 """Takes the pictures of the page that the documentation shows; made smaller by pngquant where that is installed.
 
-PYTHONPATH=python python IntegrationTests/page/pictures.py writes docs/web-ui-light.png and docs/web-ui-dark.png
+PYTHONPATH=python python IntegrationTests/page/pictures.py writes docs/web-ui-{light,dark,api}.png
 """
 
 import shutil
@@ -27,6 +27,15 @@ def take(chromium, server: Server, name: str, scheme: str, address: str, prepare
     print(path, path.stat().st_size)
 
 
+def send_example(page):
+    page.get_by_role("button", name="Maximise the journal").click()
+    body = page.get_by_label("Body")
+    body.fill(body.input_value().replace("0 0 9 * * *", "0 9 * * *"))
+    page.get_by_role("button", name="Send", exact=True).click()
+    expect(page.locator(".response")).to_contain_text("202")
+    page.locator(".line.open").scroll_into_view_if_needed()
+
+
 if __name__ == "__main__":
     server = Server()
     server.port = 7070
@@ -36,3 +45,4 @@ if __name__ == "__main__":
         take(chromium, server, "light", "light", "", lambda page: page.hover("[data-move=P1D]"))
         take(chromium, server, "dark", "dark", f"tab=requests&open=request-{violation}",
             lambda page: page.locator(".noted").scroll_into_view_if_needed())
+        take(chromium, server, "api", "light", "tab=api&open=operation-createJobs", send_example)
