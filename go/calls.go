@@ -1,6 +1,7 @@
 package scheduler0mock
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
@@ -9,8 +10,22 @@ import (
 	"time"
 )
 
-// The most rows that the server returns at once.
-const all = "?limit=100000"
+// list decodes all rows at path into result. It fails the test rather than return only some of them.
+func (w *World) list(path string, result any) {
+	w.t.Helper()
+	const limit = 100_000
+	var page json.RawMessage
+	var counts struct{ Total, Evicted int }
+	w.Call("GET", fmt.Sprint(path, "?limit=", limit), nil, &page)
+	for _, target := range []any{&counts, result} {
+		if err := json.Unmarshal(page, target); err != nil {
+			w.t.Fatalf("scheduler0mock: GET %s: %v", path, err)
+		}
+	}
+	if counts.Evicted > 0 || counts.Total > limit {
+		w.t.Fatalf("scheduler0mock: %s has more rows than the server keeps or returns; Call reads the newest", path)
+	}
+}
 
 // Now returns the world's time. Give the application this method in place of time.Now.
 func (w *World) Now() time.Time {
@@ -44,7 +59,7 @@ func (w *World) AdvanceTo(to time.Time) (result Advance) {
 func (w *World) Jobs() []Job {
 	w.t.Helper()
 	var list struct{ Jobs []Job }
-	w.Call("GET", "jobs"+all, nil, &list)
+	w.list("jobs", &list)
 	return list.Jobs
 }
 
@@ -59,7 +74,7 @@ func (w *World) Run(job JobID) (result Run) {
 func (w *World) Requests() []Request {
 	w.t.Helper()
 	var list struct{ Requests []Request }
-	w.Call("GET", "requests"+all, nil, &list)
+	w.list("requests", &list)
 	return list.Requests
 }
 
@@ -67,7 +82,7 @@ func (w *World) Requests() []Request {
 func (w *World) Deliveries() []Delivery {
 	w.t.Helper()
 	var list struct{ Deliveries []Delivery }
-	w.Call("GET", "deliveries"+all, nil, &list)
+	w.list("deliveries", &list)
 	return list.Deliveries
 }
 
@@ -140,7 +155,7 @@ func (w *World) Sink(name string) Sink {
 func (s Sink) Received() []Received {
 	s.world.t.Helper()
 	var list struct{ Received []Received }
-	s.world.Call("GET", s.path+all, nil, &list)
+	s.world.list(s.path, &list)
 	return list.Received
 }
 

@@ -14,7 +14,6 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
 	"strings"
 	"testing"
@@ -51,8 +50,6 @@ type World struct {
 
 type object = map[string]any
 
-var isOn = regexp.MustCompile(`^(?i:1|true|yes)$`)
-
 // New creates a world that is deleted when the test ends. If the test fails, it logs what happened in the world.
 func New(t testing.TB, options ...Options) *World {
 	t.Helper()
@@ -60,7 +57,13 @@ func New(t testing.TB, options ...Options) *World {
 		t.Fatal("scheduler0mock: New takes at most one Options")
 	}
 	chosen := append(options, Options{})[0]
-	chosen.Strict = chosen.Strict || isOn.MatchString(os.Getenv("SCHEDULER0_MOCK_STRICT"))
+	switch strict := os.Getenv("SCHEDULER0_MOCK_STRICT"); strings.ToLower(strict) {
+	case "1", "true", "yes", "on":
+		chosen.Strict = true
+	case "", "0", "false", "no", "off":
+	default:
+		t.Fatalf("scheduler0mock: SCHEDULER0_MOCK_STRICT must be 1 or 0, not %q", strict)
+	}
 	server, err := sharedServer()
 	if err != nil {
 		t.Fatalf("scheduler0mock: %v", err)

@@ -192,6 +192,16 @@ func TestStrictMode(t *testing.T) {
 	failsWith(t, fiveFields(Options{Strict: true}), "strict mode is on:\ncron-seconds-first", "Write six fields")
 	equal(t, record(t, fiveFields(Options{})).output, "")
 	equal(t, record(t, fiveFields(Options{Strict: true, AcceptDifferences: []string{"cron-seconds-first"}})).output, "")
-	t.Setenv("SCHEDULER0_MOCK_STRICT", "1")
+	t.Setenv("SCHEDULER0_MOCK_STRICT", "on")
 	failsWith(t, fiveFields(Options{}), "strict mode is on")
+	t.Setenv("SCHEDULER0_MOCK_STRICT", "ture")
+	failsWith(t, fiveFields(Options{}), "must be 1 or 0")
+}
+
+func TestAnIncompleteListFailsTheTest(t *testing.T) {
+	w := New(t)
+	for megabytes := 0; megabytes < 33; megabytes++ {
+		w.API("GET", "/healthcheck", make([]byte, 1<<20), nil)
+	}
+	failsWith(t, func(t testing.TB) { (&World{URL: w.URL, t: t}).Requests() }, "more rows than the server keeps")
 }

@@ -19,7 +19,7 @@ export async function newWorld(first, second) {
     throw new TypeError(`newWorld takes a node:test context and the options ${OPTIONS.join(", ")}; not ${unknown}`);
   }
   const test = options.name ? { name: options.name } : describeTest(t);
-  const strict = options.strict ?? /^(1|true|yes)$/i.test(process.env.SCHEDULER0_MOCK_STRICT ?? "");
+  const strict = options.strict ?? isStrictByDefault();
   const server = await sharedServer();
   const world = new World(`${server.url}/worlds/${worldName(test.name, server)}`);
   try {
@@ -47,6 +47,13 @@ export async function withWorld(body, options) {
   }
   await world.close();
   return result;
+}
+
+function isStrictByDefault() {
+  const value = process.env.SCHEDULER0_MOCK_STRICT ?? "";
+  if (/^(1|true|yes|on)$/i.test(value)) return true;
+  if (/^(|0|false|no|off)$/i.test(value)) return false;
+  throw new TypeError(`SCHEDULER0_MOCK_STRICT must be 1 or 0, not "${value}"`);
 }
 
 async function setUp(world, server, test, { seed, now, profile, apiLevel, strict, acceptDifferences = [] }) {

@@ -2,6 +2,7 @@
 import { Buffer } from "node:buffer";
 import { once } from "node:events";
 import http from "node:http";
+import process from "node:process";
 import { text } from "node:stream/consumers";
 
 // The most rows that the server returns at once.
@@ -109,7 +110,12 @@ export class World {
 
   async #list(path, field, filters = {}) {
     const given = Object.entries({ limit: ALL, ...filters }).filter(([, value]) => value !== undefined);
-    return (await this.call("GET", `${path}?${new URLSearchParams(given).toString().replaceAll("+", "%20")}`))[field];
+    const page = await this.call("GET", `${path}?${new URLSearchParams(given).toString().replaceAll("+", "%20")}`);
+    if (page.warning) process.emitWarning(page.warning);
+    if (page.evicted > 0 || page.total > ALL) {
+      throw new RangeError(`${path} has more rows than the server keeps or returns; call() reads the newest`);
+    }
+    return page[field];
   }
 
   /** @param {http.RequestListener} handler */

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
+import process from "node:process";
 import { text } from "node:stream/consumers";
 import { describe, test } from "node:test";
 import { MockError, newWorld, withWorld } from "../index.js";
@@ -103,6 +104,9 @@ test("errors reject", async (t) => {
   await assert.rejects(world.fault("no-leeder"), MockError);
   await assert.rejects(world.fault("no-leeder"), /no-leader/);
   await assert.rejects(world.api("GET", "/jobs/9"), { status: 404 });
+  t.mock.method(process, "emitWarning", () => {});
+  assert.deepEqual(await world.requests({ path: "/job" }), []);
+  assert.match(process.emitWarning.mock.calls[0].arguments[0], /\/job/);
   await assert.rejects(world.advance("a week"), { status: 400 });
   await assert.rejects(newWorld(t, { profile: "real" }), /documented/);
   await assert.rejects(newWorld(t, { seed: "missing.json" }), /missing\.json/);
@@ -119,4 +123,10 @@ test("strict mode", async (t) => {
   assert.equal(console.error.mock.callCount(), 0);
   await assert.rejects(withWorld(fiveFields, { strict: true }), /strict mode is on:\ncron-seconds-first/);
   assert.match(console.error.mock.calls[0].arguments[0], /Write six fields/);
+});
+
+test("an incomplete list rejects", async (t) => {
+  const world = await newWorld(t);
+  for (let megabytes = 0; megabytes < 33; megabytes++) await world.api("GET", "/healthcheck", new Uint8Array(1 << 20));
+  await assert.rejects(world.requests(), /more rows than the server keeps/);
 });
