@@ -184,7 +184,9 @@ final class JobRuns: JobSource {
         {
             return
         }
-        try ExecutionLog(db: db).attempted(run, outcome, next: next)
+        // A paused job has no next run, even where the real server leaves it in the queue.
+        let isPaused = run.isManual && !run.job.isActive
+        try ExecutionLog(db: db).attempted(run, outcome, next: isPaused ? nil : next)
     }
 
     /// A local executor's runs are logged with its reports.
