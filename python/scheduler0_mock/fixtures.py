@@ -59,6 +59,13 @@ def pytest_configure(config: pytest.Config) -> None:
     )
 
 
+def _register_runtest_hooks(config: pytest.Config) -> None:
+    from . import runtest_hooks
+
+    if not config.pluginmanager.is_registered(runtest_hooks):
+        config.pluginmanager.register(runtest_hooks)
+
+
 @pytest.fixture(scope="session")
 def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]":
     """The session's server: that of `scheduler0-mock exec`, the one given by URL, or a new one per xdist worker."""
@@ -67,6 +74,7 @@ def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]"
         from .errors import MockError
         from .run_servers import start_for_run
 
+    _register_runtest_hooks(request.config)
     try:
         server = start_for_run(request.config)
     except MockError as error:
@@ -87,11 +95,9 @@ def scheduler0_mock_worlds(
     request: pytest.FixtureRequest, scheduler0_mock_server: "Server"
 ) -> "Callable[[str], World]":
     """For a test that needs more worlds than one: `scheduler0_mock_worlds("a")` is as new as `scheduler0_mock`."""
-    from . import runtest_hooks
     from .lifecycle import WorldsOfTest
 
-    if not request.config.pluginmanager.is_registered(runtest_hooks):
-        request.config.pluginmanager.register(runtest_hooks)
+    _register_runtest_hooks(request.config)
     item = request.node
     worlds = item.stash[WORLDS] = WorldsOfTest(item, scheduler0_mock_server)
 

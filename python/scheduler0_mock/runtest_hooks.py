@@ -38,18 +38,27 @@ def pytest_runtest_teardown(item: pytest.Item, nextitem: Optional[pytest.Item]) 
 def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Iterator[None]:
     """Adds to a failed test what happened in its worlds."""
     outcome: Any = yield
-    if outcome.excinfo or WORLDS not in item.stash:
+    if outcome.excinfo:
         return
-    report = outcome.get_result()
-    if call.when == "call" and report.passed:
-        item.stash[WORLDS].has_passed = True
-    if not report.failed:
-        return
-    item.stash[WORLDS].failed = True
-    if RUN in item.stash and item.stash[RUN].is_rerun:
-        return  # The sweep prints its own findings, not this report.
-    for world in item.stash[WORLDS].worlds.values():
-        section = (f"{TITLE}{world.url}", printable(_describe(world)))
+    report, own = outcome.get_result(), item.stash.get(WORLDS, None)
+    if own and call.when == "call" and report.passed:
+        own.has_passed = True
+    if own and report.failed:
+        own.failed = True
+    # The sweep prints its own findings, not this report.
+    if report.failed and not (RUN in item.stash and item.stash[RUN].is_rerun):
+        texts = {world.url: _describe(world) for world in (own.worlds.values() if own else ())}
+        for url in [url for url, receiver in RECEIVERS.items() if receiver.errors and url not in texts]:
+            texts[url] = "\n".join(_handler_errors(url))  # Of a world that outlives the test.
+        _add_sections(item, report, texts)
+    if call.when == "teardown":
+        for receiver in RECEIVERS.values():
+            receiver.errors = []
+
+
+def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None:
+    for url, text in texts.items():
+        section = (f"{TITLE}{url}", printable(text))
         if item.config.getoption("xmlpath", None) and hasattr(report.longrepr, "addsection"):
             report.longrepr.addsection(*section)  # --junitxml leaves out a report's own sections.
         else:

@@ -274,6 +274,24 @@ def test_due(scheduler0_mock, app):
     assert "\x1b" not in text and not [line for line in text.splitlines() if line.lstrip().startswith("::")]
 
 
+def test_a_sessions_world_shows_only_the_exceptions_of_the_failed_test(fails):
+    text = fails("""
+import pytest
+
+@pytest.fixture(scope="session")
+def world(scheduler0_mock_server):
+    world = scheduler0_mock_server.world("x")
+    world.freeze("2026-01-01")
+    world.deliver_to(lambda webhook: 1 / 0)
+    world.call("POST", "jobs", {"spec": "0 0 9 * * *"})
+    return world
+
+def test_earlier(world): world.advance(days=3)
+def test_fails(world): assert world.advance(days=2).failed == 0
+""", passed=1, failed=1)
+    assert "the webhook handler raised 2 times:" in text and "ZeroDivisionError" in text
+
+
 def test_django_sees_the_tests_transaction(pytester, passes):
     pytester.makeini("[pytest]\nDJANGO_SETTINGS_MODULE = settings\nscheduler0_mock_environment = true")
     pytester.makepyfile(settings="""
