@@ -18,9 +18,8 @@ def subscribe(client):
 
 
 @pytest.mark.parametrize("workers", ["0", "1"])
-def test_each_rerun_of_a_sweep_gets_a_new_instance(pytester, passes, workers):
-    pytester.makepyfile(shop=SHOP)
-    result = passes("""
+def test_each_rerun_of_a_sweep_gets_a_new_instance(pytester, workers):
+    pytester.makepyfile(shop=SHOP, test_shop="""
 import shop
 
 class TestShop:
@@ -28,7 +27,9 @@ class TestShop:
         self.runs = getattr(self, "runs", 0) + 1
         shop.subscribe(scheduler0_mock.client())
         assert len(scheduler0_mock.jobs()) == 1 == self.runs
-""", SWEEP, "-n", workers)
+""")
+    result = pytester.runpytest_subprocess(SWEEP, "-n", workers)
+    assert result.parseoutcomes()["passed"] == 1
     assert (result.ret, "[response-lost:createJobs]" in result.stdout.str()) == (1, True)
 
 
