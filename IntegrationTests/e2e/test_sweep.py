@@ -242,6 +242,16 @@ def test_tests_that_share_a_world_are_swept(sweep, tmp_path, start):
     assert "assert (0, 0) == (0, 1)" in paste(reproductions(result.stdout)[0], tmp_path).stdout
 
 
+def test_a_world_that_workers_share_is_left_alone(cli, tmp_path):
+    source = COUNTS_JOBS.replace("scheduler0_mock)", "scheduler0_mock_server)", 1).replace(
+        "scheduler0_mock.", "scheduler0_mock_server.world()."
+    )
+    (tmp_path / "test_it.py").write_text(HEADER + source)
+    result = cli("exec", "--", sys.executable, "-m", "pytest", "-q", "-n1", SWEEP)
+    assert (result.returncode, "other xdist workers may share its world" in result.stdout) == (1, True), result.stdout
+    assert "sweep gw0" not in result.stderr
+
+
 def test_a_neutral_date_has_the_same_utc_offsets(sweep):
     result = sweep(
         """

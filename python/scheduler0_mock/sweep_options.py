@@ -15,6 +15,8 @@ RUN: "pytest.StashKey[VariantRun]" = pytest.StashKey()
 DURATION = pytest.StashKey[float]()
 #: By their URL, the state of the worlds that a test shares with others, from before its ordinary run.
 SHARED = pytest.StashKey[dict[str, Any]]()
+#: Whether the test may use a world that other xdist workers use too.
+HAS_FOREIGN_WORLD = pytest.StashKey[bool]()
 ACCEPT = "--scheduler0-mock-sweep-accept"
 
 

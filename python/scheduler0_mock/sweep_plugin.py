@@ -10,7 +10,7 @@ from .errors import MockError, Refused
 from .options import EXEC, fail, marked, option
 from .printing import printable
 from .pytest_internals import add_failed_case, count_added_cases, keeping_session_fixtures, raise_from_wrapper
-from .sweep_options import ACCEPT, DURATION, RUN, SHARED, SweepOptions, add_options
+from .sweep_options import ACCEPT, DURATION, HAS_FOREIGN_WORLD, RUN, SHARED, SweepOptions, add_options
 
 if TYPE_CHECKING:
     from .server import Server
@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 _IS_UNDER_COMMAND = "SCHEDULER0_SWEEP" in os.environ
 #: The failed case of a sweep that could not do its work.
 _CASE = "scheduler0-mock::sweep"
+_FOREIGN = "other xdist workers may share its world; use the fixture scheduler0_mock, or leave out -n"
 _OUTPUT = "scheduler0_mock_sweep"
 
 
@@ -129,7 +130,9 @@ class _Sweep:
         if item in self._not_passed:
             return "it failed or was skipped"
         if item not in self._with_world and SHARED not in item.stash:
-            return "it has no world; use the fixture scheduler0_mock, or Server.world()"
+            if HAS_FOREIGN_WORLD in item.stash:
+                return _FOREIGN
+            return "it uses no world; use the fixture scheduler0_mock, or Server.world()"
         return "it is marked with a variant" if "variant" in marked(item) else None
 
     def _sweep(self, session: pytest.Session) -> None:
@@ -137,7 +140,7 @@ class _Sweep:
 
         obstacles = {item: self._obstacle(item) for item in self._ran}
         tests = self._output["tests"]
-        tests += [not_swept(item, reason) for item, reason in obstacles.items() if reason]
+        tests += [{**not_swept(item, why), "usesMock": why == _FOREIGN} for item, why in obstacles.items() if why]
         with self._planner() as server:
             planner = server._world(None)
             tests += sweep(session, [item for item, reason in obstacles.items() if not reason], planner, self._options)

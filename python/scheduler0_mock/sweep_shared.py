@@ -11,7 +11,7 @@ from .forwarding import RECEIVERS
 from .options import EXEC, option
 from .pytest_internals import fixture_definitions
 from .server import Server
-from .sweep_options import RUN, SHARED
+from .sweep_options import HAS_FOREIGN_WORLD, RUN, SHARED
 from .world import World
 
 
@@ -29,6 +29,9 @@ class SharedWorlds:
         self._fixtures: list[Any] = []
         self._item: Optional[pytest.Item] = None
         self._begun: Optional[set[str]] = None
+        #: The worlds of an ordinary run that the test may turn out to use, with their state before it.
+        self._traced: list[tuple[World, Any]] = []
+        self._own_servers: set[str] = set()
         patch = pytest.MonkeyPatch()
         config.add_cleanup(patch.undo)
         open_world, start = Server.world, Server.start
@@ -40,6 +43,8 @@ class SharedWorlds:
 
         def started(server: Server) -> Server:
             start(server)
+            if server._is_ours:
+                self._own_servers.add(server.url)
             # The plugin restarts its own server for a test with a world.
             if self._begun is None or not self._has_own_world():
                 self._note(server._world(None))
@@ -85,8 +90,13 @@ class SharedWorlds:
         self._begin()
 
     @pytest.hookimpl(tryfirst=True)
-    def pytest_runtest_teardown(self) -> None:
-        self._begun = None
+    def pytest_runtest_teardown(self, item: pytest.Item) -> None:
+        self._begun, traced, self._traced = None, self._traced, []
+        for world, state in traced:
+            with suppress(MockError):  # The test has stopped its own server, and will start another.
+                if not world.call("DELETE", "sweep")["calls"]:
+                    continue
+            item.stash.setdefault(SHARED, {})[world.url] = state
 
     def _begin(self) -> None:
         if self._item is None or self._begun is not None:
@@ -107,9 +117,14 @@ class SharedWorlds:
             return
         self._begun.add(world.url)
         run = item.stash.get(RUN, None)
+        # Another worker may still be running tests in it.
+        if hasattr(self._config, "workerinput") and world.url.partition("/worlds/")[0] not in self._own_servers:
+            item.stash[HAS_FOREIGN_WORLD] = True
+            return
         with suppress(MockError):  # Its server has ended, or has no control API.
             if not run:
-                item.stash.setdefault(SHARED, {})[world.url] = world.call("GET", "state")
+                self._traced.append((world, world.call("GET", "state")))
+                world.call("PUT", "sweep", {})
                 return
             if run.restores_worlds and (state := item.stash.get(SHARED, {}).get(world.url)):
                 # Only a reset empties the logs, but it would also end the forwarding of webhooks.
