@@ -46,8 +46,8 @@ def assert_stops(server):
     raise AssertionError(f"{server} is still running")
 
 
-def sweep(folder, *command):
+def sweep(folder, *arguments):
     """Returns the exit code, the output, and the reproduction of each finding by its cause."""
-    code, output = run(folder, "scheduler0-mock", "sweep", "--", *command)
+    code, output = run(folder, "scheduler0-mock", "sweep", "--timeout=5m", *arguments)
     findings = re.findall(r"^\d+\. [^\n]*\[(\S+)\]$.*?Reproduce: ([^\n]*)", output, re.MULTILINE | re.DOTALL)
     return code, output, dict(findings)

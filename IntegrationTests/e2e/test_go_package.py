@@ -4,7 +4,7 @@ import re
 import shutil
 
 import pytest
-from client_packages import ROOT, assert_stops, run, samples, servers, succeed
+from client_packages import ROOT, assert_stops, run, samples, servers, succeed, sweep
 
 pytestmark = pytest.mark.extra
 TESTS = """package app
@@ -41,6 +41,7 @@ package app
 
 import (
     "net/http"
+    "strings"
     "testing"
 
     "scheduler0mock"
@@ -54,11 +55,12 @@ func TestProjects(t *testing.T) {
     t.Run("it's (a/b)", func(t *testing.T) {
         t.Parallel()
         world := scheduler0mock.New(t)
-        request, _ := http.NewRequest("GET", world.URL+"/api/v1/projects", nil)
+        job := `[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *"}]`
+        request, _ := http.NewRequest("POST", world.URL+"/api/v1/jobs", strings.NewReader(job))
         request.Header = http.Header{"X-Api-Key": {"api-key"}, "X-Secret-Key": {"api-secret"}, "X-Account-Id": {"123"}}
-        response, err := http.DefaultClient.Do(request)
-        if world.Jobs(); err != nil || response.StatusCode != 200 {
-            t.Error("no projects")
+        http.DefaultClient.Do(request)
+        if len(world.Jobs()) != 1 {
+            t.Error("no job")
         }
     })
 }
@@ -123,3 +125,27 @@ func (application) Schedule(url, key, secret, account string) {
 }
 """)
     assert "PASS: TestDailyReport" in succeed(module, "go", "test", "-v")
+
+
+def test_the_sweep_finds_the_bugs_of_the_example(example):
+    succeed(example, "go", "test", "-c")  # `go test` would link it again for each variant.
+    code, output, findings = sweep(example, "--", "./reports.test")
+    assert (code, sorted(findings)) == (1, ["task-fails:createJobs", "webhook-twice"]), output
+    assert "TestDailyReport" in re.search(r"Test: .*", output)[0]
+    for reproduction in findings.values():
+        assert run(example, "sh", "-c", reproduction)[0] == 1
+
+
+def test_the_fixed_example_has_no_findings(example):
+    succeed(example, "patch", "-p1", "-i", "fix.patch")
+    succeed(example, "go", "test", "-c")
+    code, output, findings = sweep(example, "--", "./reports.test")
+    assert (code, findings) == (0, {}), output
+
+
+def test_a_reproduction_runs_one_test_with_the_commands_flags(module):
+    (module / "app_test.go").write_text(SWEPT)
+    _, output, findings = sweep(module, "--budget=2", "--", "go", "test", "-v", "-tags=integration", "./...")
+    assert re.findall(r"(?:Test|Also in): +(.*)", output) == ["TestProjects/it's_(a/b)"], output
+    code, output = run(module, "sh", "-c", findings["transient-503:createJobs"])
+    assert (code, re.findall(r"=== RUN +TestProjects/(.*)", output)) == (1, ["it's_(a/b)"]), output

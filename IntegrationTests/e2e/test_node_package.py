@@ -5,7 +5,7 @@ import re
 import shutil
 
 import pytest
-from client_packages import ROOT, assert_stops, run, samples, servers, succeed
+from client_packages import ROOT, assert_stops, run, samples, servers, succeed, sweep
 
 pytestmark = pytest.mark.extra
 IMPORTS = """
@@ -38,14 +38,14 @@ test("strict", async (t) => {
 test("passes", (t) => newWorld(t));
 """
 SWEPT = """
+test("own calls", async (t) => { await (await newWorld(t)).api("GET", "/projects"); });
 describe("projects", () => {
-  test("own calls", async (t) => { await (await newWorld(t)).api("GET", "/projects"); });
   test("it's (a/b)", async (t) => {
     const world = await newWorld(t);
     const headers = { "X-API-Key": world.apiKey, "X-Secret-Key": world.apiSecret, "X-Account-ID": world.accountId };
-    const response = await fetch(`${world.url}/api/v1/projects`, { headers });
-    await world.jobs();
-    assert.ok(response.ok, "no projects");
+    const body = '[{"projectId":123,"executorId":456,"timezone":"UTC","spec":"0 0 9 * * *"}]';
+    await fetch(`${world.url}/api/v1/jobs`, { method: "POST", headers, body }).catch(() => {});
+    assert.equal((await world.jobs()).length, 1);
   });
 });
 """
@@ -171,3 +171,25 @@ await newWorld({ apiLevel: "2" });
 """)
     options = ["--strict", "--noEmit", "--module", "node16", "--target", "es2022", "--lib", "es2022"]
     succeed(project, "node", f"{tools}/usr/bin/tsc", *options, "a.ts", "node.d.ts")
+
+
+def test_the_sweep_finds_the_bugs_of_the_example(example):
+    code, output, findings = sweep(example, "--", "node", "digests.test.mjs")
+    assert (code, sorted(findings)) == (1, ["month-end", "response-lost:createJobs", "webhook-twice"]), output
+    assert "digests.test.mjs::twelve digests a year" in output
+    for reproduction in findings.values():
+        assert run(example, "sh", "-c", reproduction)[0] == 1
+
+
+def test_the_fixed_example_has_no_findings(example):
+    succeed(example, "patch", "-p1", "-i", "fix.patch")
+    code, output, findings = sweep(example, "--", "node", "digests.test.mjs")
+    assert (code, findings) == (0, {}), output
+
+
+def test_a_reproduction_runs_one_test(project):
+    (project / "a.test.js").write_text(IMPORTS + SWEPT)
+    _, output, findings = sweep(project, "--budget=2", "--", "node", "a.test.js")
+    assert re.findall(r"(?:Test|Also in): +(.*)", output) == ["a.test.js::projects > it's (a/b)"], output
+    code, output = run(project, "sh", "-c", findings["transient-503:createJobs"])
+    assert (code, "# pass 0\n# fail 1" in output) == (1, True), output
