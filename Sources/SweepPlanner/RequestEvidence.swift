@@ -89,7 +89,10 @@ struct RequestEvidence {
     private var silentVerdict: Verdict {
         if let retry, retry.succeeded {
             let mayHaveDuplicate = event == Variant.responseLost && faulted.route?.hasPrefix("POST ") == true
-            return mayHaveDuplicate && !trace.hasSameWorld(as: passing)
+            // A test that stops early can end with the usual number of jobs by chance.
+            let cleanedUp = following.contains { $0.route?.hasPrefix("DELETE ") == true }
+            let keptJobs = faulted.operation == OperationID.createJobs && !cleanedUp
+            return mayHaveDuplicate && (keptJobs || !trace.hasSameWorld(as: passing))
                 ? .finding : .risk("the application retried with success, but the test noticed the retry")
         }
         return isTaskFailure ? ignoredTask : Verdict(.finding, "the application did not report the error")
