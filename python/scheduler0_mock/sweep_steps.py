@@ -70,7 +70,7 @@ class Steps:
             return
         if package == "scheduler0_mock":
             outcome = {"isControl": True}
-        elif has_returned:
+        elif has_returned and "exitCode" not in outcome:  # What a process prints does not tell its caller.
             outcome["flags"] = self._flags(_json(value) if "status" in outcome else value)
         place = f"{caller.f_code.co_name}:{caller.f_lineno}:{code.co_name}"
         self._seen[place] += 1
