@@ -36,7 +36,7 @@ E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 # The longest first, so that the cores finish together.
 SUITES        := test-python $(E2E_SUITES) test-prompts test-sdk test-unit $(SOCKET_SUITES)
 EXTRA_SUITES  := test-page test-python-oldest test-e2e-extra test-gateways test-schemathesis test-flask test-disk \
-	test-differences test-cron test-json-schema test-document
+	test-differences test-sweep test-cron test-json-schema test-document
 # One suite per core, because more would make tests with time limits fail. A suite's output is printed when it ends.
 JOBS          := $(if $(filter output-sync,$(.FEATURES)),$(shell nproc 2>/dev/null || sysctl -n hw.ncpu),1)
 RUN_SUITES     = --no-print-directory --keep-going --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
@@ -177,6 +177,12 @@ test-differences:
 	@for release in 1.0.0/1.0 1.2.0/1.2; do version=$${release%/*}; \
 		python=$$(bash .ci/venv sdk-$$version IntegrationTests/sdk/requirements-$$version.txt) && \
 		$$python IntegrationTests/differences/foretold.py --command ".build/debug/$(PRODUCT)" --api-level $${release#*/} || exit 1; done
+
+# The sweep, on applications with real frameworks and beside other pytest plugins.
+test-sweep:
+	@echo "== IntegrationTests/sweep, with $(PROGRAM)"
+	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 \
+		SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" $$python -m pytest -p no:cacheprovider IntegrationTests/sweep
 
 # The released SDKs against the program.
 test-sdk:
