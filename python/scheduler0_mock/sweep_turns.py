@@ -1,7 +1,7 @@
 """Makes the two copies of an overlapping webhook take turns, so that a race shows in every run.
 
-A thread pauses at each call that the application's code makes, which lets the other one catch up. Tests often give all
-threads one SQLite connection, which production does not. So transactions on it run one after the other.
+A thread pauses at each call that the application's code makes, until the other one has made its next. Tests often give
+all threads one SQLite connection, which production does not. So transactions on it run one after the other.
 """
 
 import operator
@@ -19,6 +19,9 @@ from .sweep_callers import is_project_code
 from .world import World
 
 PAUSE_SECONDS = 0.002
+#: How long a thread waits for the other to take its turn, and how often in a run it does so in vain.
+TURN_SECONDS = 0.25
+MOST_MISSED_TURNS = 6
 #: For each call of the control API, and for the whole run.
 MOST_PAUSES = (200, 600)
 #: How long a thread waits for another's transaction.
@@ -42,6 +45,10 @@ class Turns:
         #: The calls of the control API that are under way; webhooks come during those.
         self._calls = 0
         self._pauses = [0, 0]
+        self._turn = threading.Condition()
+        #: The thread that paused last, and whether it has already waited in vain.
+        self._last = (0, False)
+        self._missed_turns = 0
         self._uses: dict[int, _Use] = {}
         self._atomic = threading.RLock()
         self._atomic_codes: tuple[Any, Any] = (None, None)
@@ -89,8 +96,7 @@ class Turns:
             return
         caller = frame if event == "c_call" else frame.f_back if event == "call" else None
         if caller and is_project_code(caller) and all(map(operator.lt, self._pauses, MOST_PAUSES)):
-            self._pauses = [each + 1 for each in self._pauses]
-            self._never.wait(PAUSE_SECONDS)
+            self._pause()
         if event.startswith("c_"):
             owner = getattr(value, "__self__", None)
             if issubclass(type(owner), (sqlite3.Connection, sqlite3.Cursor)):
@@ -101,6 +107,18 @@ class Turns:
         elif event == "return" and frame.f_code is self._atomic_codes[1]:
             with suppress(RuntimeError):  # The wait had timed out.
                 self._atomic.release()
+
+    def _pause(self) -> None:
+        """The other thread may be waiting for a lock, or have finished. Then this one goes on with short pauses."""
+        me = threading.get_ident()
+        with self._turn:
+            self._pauses = [each + 1 for each in self._pauses]
+            is_alone = self._last == (me, True) or self._missed_turns >= MOST_MISSED_TURNS
+            self._last = (me, is_alone)
+            self._turn.notify_all()
+            if not self._turn.wait(PAUSE_SECONDS if is_alone else TURN_SECONDS) and self._last == (me, False):
+                self._last = (me, True)
+                self._missed_turns += 1
 
     def _use(self, connection: Any, is_beginning: bool) -> None:
         me = threading.get_ident()
