@@ -2,7 +2,7 @@ public import CivilTime
 package import HTTPSyntax
 public import WireJSON
 
-/// A webhook to send: a value, carried out at the edge, whose outcome comes back to the world.
+/// A webhook to send: a value, sent by the server, whose outcome comes back to the world.
 public struct Delivery: Sendable, Identifiable {
     /// Counts up in the order of launch.
     public let id: Int64

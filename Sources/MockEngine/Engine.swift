@@ -122,7 +122,7 @@ package final class Engine {
         }
     }
 
-    /// Takes over what the store says. What was in flight when it was written is delivered again: who would have told how
+    /// Reloads cached state from the database. What was in flight when it was written is delivered again: who would have told how
     /// it went belongs to another past. Documented: product decisions, Deliveries.
     package func reload(_ db: Database) throws {
         try db.run("UPDATE schedules SET in_flight = 0, due_at = attempt_at WHERE in_flight = 1")

@@ -23,7 +23,7 @@ enum BodyPlan: Equatable {
             let name = MediaTypeName(type)
             self = name.isJSON ? .hold : .pass(reason: name.subtype.isEmpty ? "no media type" : "\(name)")
         } else {
-            // Without a type the fault is known from the head, whatever the body is; a short one is told in full.
+            // Without a type the fault is known from the head, whatever the body is; a short one is reported in full.
             self = length == nil ? .pass(reason: "no content type") : .hold
         }
     }

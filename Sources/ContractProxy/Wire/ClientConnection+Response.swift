@@ -69,7 +69,7 @@ extension ClientConnection {
         }
     }
 
-    /// Checks what can be told from the head, and then lets the body through.
+    /// Checks what can be known from the head, and then lets the body through.
     private func checkHead(_ head: HTTPResponseHead, reason: String) {
         guard let exchange else { return }
         stopTimer()

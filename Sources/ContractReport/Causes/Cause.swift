@@ -40,7 +40,7 @@ extension Finding {
 
     static func cause(_ expectation: Expectation, _ checkName: String?) -> Cause {
         let scenario = checkName.map { String($0.prefix { $0 != ":" }) + ": " } ?? ""
-        // Statuses are told by their numbers; all other numbers change from run to run.
+        // Statuses keep their numbers; all other numbers change from run to run.
         guard expectation.isAboutStatus else {
             let found = checkName == nil ? ", not \(Cause.lasting(expectation.found))" : ""
             return Cause(id: scenario + Cause.lasting(expectation.expected) + found, place: checkName)

@@ -4,7 +4,7 @@ import WireJSON
 /// What something between client and server did to an exchange, as it looks from outside.
 ///
 /// A gateway, a cache or a load balancer answers in the server's place now and then. Such a response says nothing about
-/// the server, and one wrong setting spoils thousands of exchanges.
+/// the server, and one wrong setting affects thousands of exchanges.
 public enum GatewayFault: Sendable, Hashable {
     /// It answers with a page of its own.
     case ownPage(status: Int)

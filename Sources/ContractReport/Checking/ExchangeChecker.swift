@@ -110,7 +110,7 @@ public struct ExchangeChecker: Sendable {
             let type = headers.values(of: "Content-Type").last,
             MediaTypeName(type).isJSON
         else { return nil }
-        // What is no JSON is told by the check of the bytes, with the place of the fault.
+        // Invalid JSON is reported by the check of the bytes, with the place of the fault.
         return try? JSON.parse(bytes)
     }
 }

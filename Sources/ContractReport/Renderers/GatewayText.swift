@@ -60,7 +60,7 @@ struct GatewayText {
         case unknown
     }
 
-    /// Told by what it refuses and what it lets through.
+    /// Recognised by what it refuses and what it lets through.
     private var rule: Rule {
         guard let rows = coverage?.rows else { return .unknown }
         let refused = rows.filter { finding.operationIDs.contains($0.operationID) }

@@ -4,7 +4,7 @@ import UserInput
 public struct GitHubReport: Sendable {
     /// GitHub shows ten annotations of a kind for a step; what is beyond is in the summary.
     static let annotationLimit = 10
-    /// Findings told at length in the summary, which may hold 1 MiB.
+    /// Findings shown in full in the summary, which may hold 1 MiB.
     static let findingLimit = 50
     /// In bytes; what is longer is cut, since GitHub refuses a summary that is too long as a whole.
     static let summaryLimitBytes = 1_000_000

@@ -1,4 +1,4 @@
-/// The report as JUnit XML, in the form that CI servers read: by the schema that Jenkins holds such files against
+/// The report as JUnit XML, in the form that CI servers read: by the schema that Jenkins validates such files against
 /// (junit-10.xsd), and with times that others read as well.
 ///
 /// Each scenario is a suite, each check a case. Findings without a check are cases of their own in the suite `contract`,

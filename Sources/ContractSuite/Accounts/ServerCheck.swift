@@ -76,7 +76,7 @@ struct ServerCheck: Sendable {
         return await MockProof(client: client, recorder: recorder, timeout: options.timeout).holds()
     }
 
-    /// Ends the run when the credentials are wrong. Whether they give admin rights is told by the response.
+    /// Ends the run when the credentials are wrong. Whether they give admin rights follows from the response.
     func isAdmin(_ client: Scheduler0) async throws(CouldNotRun) -> Bool {
         do throws(Scheduler0Error) {
             _ = try await client.listNodes()

@@ -6,7 +6,7 @@ import Scheduler0Client
 import Synchronization
 import WireJSON
 
-/// Carries every request of the suite, holds every response against the document, and keeps the report.
+/// Carries every request of the suite, validates every response, and keeps the report.
 final class Recorder: Transport {
     struct Recorded: Sendable {
         var exchange: RecordedExchange

@@ -38,6 +38,6 @@ public struct SuiteOptions: Sendable {
 
     public init() {}
 
-    /// Whether all is told: only then can it be said what is missing.
+    /// Whether every scenario runs: only then can it be said what is missing.
     var isWhole: Bool { only.isEmpty && except.isEmpty }
 }

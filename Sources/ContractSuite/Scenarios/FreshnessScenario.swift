@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What was written is read at once. Told before all others: behind a cache none of them means anything.
+/// What was written is read at once. Runs before all others: behind a cache none of them means anything.
 enum FreshnessScenario {
     static let scenario = Scenario("freshness", "reads show the latest write, not a cached response") {
         test async throws(Stop) in

@@ -23,7 +23,7 @@ final class FlaskAPScheduler {
     private(set) var state = State.running
     /// Whether the scheduler was stopped once: the real one then calls no function any more, but by hand.
     private(set) var hasStopped = false
-    /// How functions behave that were told to.
+    /// The stubbed behaviour of functions, by name.
     var behaviours: [String: FunctionBehaviour] = [:]
     private var triggers: [String: Trigger] = [:]
 
@@ -38,7 +38,7 @@ final class FlaskAPScheduler {
     /// How the scheduler stands, for the state document.
     var overview: JSON { ["state": .string(state.rawValue), "hasStopped": .bool(hasStopped)] }
 
-    /// Puts the scheduler into the state that `overview` told of.
+    /// Puts the scheduler into the state that `overview` describes.
     func restore(_ setting: ControlValues, _ db: Database) throws {
         if setting.flag("hasStopped") { try enter(.stopped, db) }
         try enter(setting.text("state").flatMap(State.init(rawValue:)) ?? .running, db)

@@ -24,7 +24,7 @@ enum FlaskJobOptions {
         return name
     }
 
-    /// Functions are not run but played: any reference will do unless it was told to be missing.
+    /// Functions are stubbed, not run: any reference will do unless its stub says that it is missing.
     static func function(_ value: JSON, _ api: FlaskAPScheduler) throws(FlaskProblem) -> String {
         guard let reference = value.stringValue, !reference.utf8.contains(0) else { throw .functionType }
         guard let colon = reference.firstIndex(of: ":") else { throw .invalidReference }

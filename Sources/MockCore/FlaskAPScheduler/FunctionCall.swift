@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// How a function behaves that is played, not run. Documented: product decisions, section 12.
+/// How a function behaves that is stubbed, not run. Documented: product decisions, section 12.
 struct FunctionBehaviour {
     enum Result: Equatable {
         case success

@@ -1,7 +1,7 @@
 public import OpenAPIContract
 import WireJSON
 
-/// The last step of the pipeline: holds a response against the document. It needs nothing of the world, so it is taken
+/// The last step of the pipeline: validates a response against the OpenAPI document. It needs nothing of the world, so it is taken
 /// when the next request of the world may run already.
 public struct ContractCheck: Sendable {
     private let document: OpenAPIDocument
@@ -24,16 +24,16 @@ public struct ContractCheck: Sendable {
         else { return response }
         let violations = document.violations(of: exchange(call, response), for: operation)
         guard !violations.isEmpty else { return response }
-        var spoiled = response
+        var checked = response
         if isStrict {
             let words = violations.map(\.description).joined(separator: "; ")
             let errorResponse = HTTPResponse.failure(.string("contract violation: \(words)"), status: 500)
-            (spoiled.status, spoiled.headers, spoiled.body) = (
+            (checked.status, checked.headers, checked.body) = (
                 errorResponse.status, errorResponse.headers, errorResponse.body
             )
         }
-        spoiled.violations = violations
-        return spoiled
+        checked.violations = violations
+        return checked
     }
 
     private func exchange(_ call: HTTPRequest, _ response: HTTPResponse) -> Exchange {

@@ -4,7 +4,7 @@ package import WireJSON
 
 /// The document of the control API, `Control/control.json`: its routes, parameters and bodies stand there and nowhere
 /// else. Adding a control call means to describe it there and to write its handler in `Control/`; what a call may not say
-/// is refused from the document alone, and its responses are held against it.
+/// is refused from the document alone, and its responses are validated against it.
 public struct ControlDocument: Sendable {
     /// The text, byte for byte as in `control.json`.
     public var bytes: [UInt8] { Embedded.control }

@@ -40,7 +40,7 @@ public final class Differences {
     public struct Entry: Sendable {
         public let difference: Difference
         public var count: Int
-        /// The request that met it first, by its number in the record; nil when time did.
+        /// The request that met it first, by its ID in the request log; nil when time did.
         var request: Int64?
     }
 
@@ -121,7 +121,7 @@ public final class Differences {
         }
     }
 
-    /// The request that has met these is in the record by now.
+    /// The request that has met these is in the request log by now.
     func note(request: Int64, of differences: [Difference]) {
         for (index, entry) in counted.enumerated() where entry.request == nil {
             guard differences.contains(where: { $0.name == entry.difference.name }) else { continue }

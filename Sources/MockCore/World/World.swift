@@ -103,7 +103,7 @@ public final class World {
     /// What the real server would have done otherwise, as far as it was reported since the last call.
     public func takeDifferences() -> [Differences.Entry] { shared.differences.takeNews() }
 
-    /// A request that has met differences has the number `id` in the record.
+    /// A request that has met differences has the ID `id` in the request log.
     public func note(request id: Int64, of differences: [Difference]) {
         shared.differences.note(request: id, of: differences)
     }

@@ -95,7 +95,7 @@ package struct MetFault<Effect> {
 /// Chance follows from the world's seed, the fault's name and the count of its matches: the same run has the same faults.
 package struct Faults {
     package private(set) var active: [ActiveFault] = []
-    /// Something has changed since the store was last told.
+    /// Something has changed since they were last stored.
     package private(set) var hasNews = false
     /// The names of those met since `forgetMet`.
     package private(set) var met: [String] = []
@@ -128,7 +128,7 @@ package struct Faults {
         active = []
     }
 
-    /// Takes over what the store says.
+    /// Reloads cached state from the database.
     package mutating func load(_ faults: [ActiveFault]) { (active, hasNews) = (faults, false) }
 
     /// The clock has been put where it never was: what lasts some time lasts from here.

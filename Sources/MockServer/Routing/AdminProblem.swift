@@ -1,7 +1,7 @@
 import MockCore
 import WireJSON
 
-/// What can go wrong with a control call at the edges; the world's own control calls have theirs in the core.
+/// What can go wrong with a control call in the server; the world's own control calls have theirs in the core.
 enum AdminProblem {
     case noToken
     case wrongToken

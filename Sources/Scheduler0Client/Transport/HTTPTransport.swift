@@ -1,6 +1,6 @@
 package import Sockets
 
-/// Requests over HTTP/1.1. A server that cannot be reached is told at once rather than at the time-out.
+/// Requests over HTTP/1.1. A server that cannot be reached is reported at once rather than at the time-out.
 public struct HTTPTransport: Transport {
     /// The connections of this process.
     public static let shared = HTTPTransport()

@@ -9,7 +9,7 @@ enum ErrorHint: Equatable {
     case spec(String)
 }
 
-/// What a refused call probably meant, for the log and the record. The responses keep the real server's words.
+/// What a refused call probably meant, for the server's log and the request log. The responses keep the real server's words.
 extension Scheduler0 {
     func hint(_ advice: ErrorHint, _ call: HTTPRequest) -> String? {
         switch advice {

@@ -1,5 +1,5 @@
 extension Scheduler0 {
-    /// Whether to do as the real server does. Without the quirk it is told what would have happened there, so ask only
+    /// Whether to do as the real server does. Without the quirk it reports what would have happened there, so ask only
     /// where that would have been something else; what differs in form only is asked of `quirks`.
     func follows(
         _ quirk: Quirk, when condition: Differences.Condition = .taken, at pointer: String = "",
@@ -27,7 +27,7 @@ extension Scheduler0 {
         }
     }
 
-    /// Refuses as the real server does. Without the quirk the request goes on, and it is told that it would not have.
+    /// Refuses as the real server does. Without the quirk the request goes on, and a difference is reported.
     func refuse(_ quirk: Quirk, _ problem: Problem, at pointer: String = "") throws {
         let status = problem.there?.status ?? problem.status
         let words = "the real server returns \(status): \(problem.words)"

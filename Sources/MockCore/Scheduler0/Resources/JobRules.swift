@@ -68,7 +68,7 @@ struct JobRules {
 
     // MARK: Spec
 
-    /// Both readings are told when they are not the same. Read in source: server-behaviour 6.1.
+    /// Both readings are reported when they are not the same. Read in source: server-behaviour 6.1.
     private func check(spec text: String, _ said: Said, isActive: Bool) throws {
         if api.timetables.isPortable(text) { return }
         let isSent = said.body.spec != nil

@@ -34,7 +34,7 @@ struct PromptEngine {
     /// At level 1.2 the classifier speaks first, as the real server does; at 1.0 a bare schedule is answered.
     let classifiesFirst: Bool
 
-    func answer(_ body: PromptBody, now: Instant, explain: Bool) -> Outcome {
+    func generate(_ body: PromptBody, now: Instant, explain: Bool) -> Outcome {
         let request = ScheduleRequest(
             prompt: body.prompt, purposes: body.purposes, events: body.events, recipients: body.recipients,
             channels: body.channels, zone: body.zone, now: now, explain: explain)

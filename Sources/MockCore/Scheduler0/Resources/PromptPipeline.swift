@@ -29,7 +29,7 @@ struct PromptPipeline {
         models = try AIModel.all(of: request.accountID, request.db)[...]
     }
 
-    mutating func answer(_ body: PromptBody) throws -> Result {
+    mutating func run(_ body: PromptBody) throws -> Result {
         let problem = sizeProblem(of: body)
         if let problem, !comesLast(problem) { throw problem }
         try quota.check(request)
@@ -51,7 +51,7 @@ struct PromptPipeline {
         let engine = PromptEngine(classifiesFirst: classifies && request.apiLevel == .v1_2)
         let explain = request.call.header("X-Mock-Explain") == "1"
         let scripted = request.api.prompts.outcome(body.prompt, timezone: body.timezone)
-        switch try scripted ?? engine.answer(body, now: now(), explain: explain) {
+        switch try scripted ?? engine.generate(body, now: now(), explain: explain) {
         case .refused(let classified):
             // Read in source: server-behaviour 10.6.
             try PromptLog.add(

@@ -11,7 +11,7 @@ enum PromptScheduling {
         let wish = try Wish(fields)
         let body = try PromptBody(fields, createsJobs: true)
         var pipeline = try PromptPipeline(request)
-        switch try pipeline.answer(body) {
+        switch try pipeline.run(body) {
         case .refused(let response): return response
         case .answered(let configurations, let classified):
             do {

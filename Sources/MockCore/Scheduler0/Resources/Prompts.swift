@@ -8,14 +8,14 @@ enum Prompts {
     static let oldOperation = "createJobConfigurations"
 
     static let handlers: [String: Handler] = [
-        oldOperation: { try answer($0, isOldPath: true) },
-        "createJobsFromPrompt": { try answer($0, isOldPath: false) }, "classifyPrompt": classify,
+        oldOperation: { try generate($0, isOldPath: true) },
+        "createJobsFromPrompt": { try generate($0, isOldPath: false) }, "classifyPrompt": classify,
     ]
 
-    private static func answer(_ request: Request, isOldPath: Bool) throws -> HTTPResponse {
+    private static func generate(_ request: Request, isOldPath: Bool) throws -> HTTPResponse {
         let body = try PromptBody(try request.fields("PromptRequest"))
         var pipeline = try PromptPipeline(request)
-        switch try pipeline.answer(body) {
+        switch try pipeline.run(body) {
         case .refused(let response): return response
         case .answered(let jobs, let classified):
             let asList = isOldPath && request.apiLevel == .v1_0

@@ -25,7 +25,7 @@ enum TestInvocation {
         return try call(executor, invocation, request)
     }
 
-    /// Scripted or simulated at once; otherwise the edge makes the call and the world answers afterwards.
+    /// Scripted or simulated at once; otherwise the server sends the webhook and the world responds afterwards.
     private static func call(
         _ executor: StoredExecutor, _ invocation: Invocation, _ request: Request
     ) throws -> any HandlerReturn {

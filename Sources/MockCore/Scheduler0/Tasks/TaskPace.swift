@@ -6,7 +6,7 @@ enum TaskPace: Hashable {
     case immediate
     /// That long in each of the states 0 and 1.
     case after(Span)
-    /// Only when told.
+    /// Only by a control call.
     case manual
 
     /// As the control API's document has it.
@@ -26,7 +26,7 @@ enum TaskPace: Hashable {
         }
     }
 
-    /// When a task that entered a state at `instant` leaves it; nil: only when told.
+    /// When a task that entered a state at `instant` leaves it; nil: only by a control call.
     func due(from instant: Instant) -> Instant? {
         switch self {
         case .immediate: instant
