@@ -30,8 +30,8 @@ package struct InputText {
     // MARK: - JSON, piece by piece
 
     package func value(in range: Range<Int>) throws(JSONError) -> JSON {
-        do { return try JSON.parse(rejectingDuplicateKeys: Array(bytes[range])) } catch {
-            throw JSONError(message: error.message, offset: range.lowerBound + error.offset)
+        do throws(JSONError) { return try JSON.parse(rejectingDuplicateKeys: Array(bytes[range])) } catch {
+            throw error.shifted(by: range.lowerBound)
         }
     }
 
@@ -44,7 +44,7 @@ package struct InputText {
         } catch let error as JSONError {
             // The skimmer notices a missing quote or bracket late. The parser finds it, but needs more memory.
             if range.count < 16 << 20 { _ = try value(in: range) }
-            throw JSONError(message: error.message, offset: start + error.offset)
+            throw error.shifted(by: start)
         }
         var keys: Set<String> = []
         return try fields?.map { key, value in
@@ -79,14 +79,13 @@ package struct InputText {
 
     private func explained(_ error: JSONError) -> InputError {
         let offset = min(max(0, error.offset - 1), bytes.count - 1)
-        var reason = error.message
-        if reason == "exceeded max depth" {
-            reason = "nested deeper than 512 levels"
-        } else if reason.hasPrefix("invalid character") {
-            reason = "not JSON: " + (commonMistake(at: offset) ?? reason)
-        } else if !reason.hasPrefix("duplicate key") {
-            reason = "not JSON: " + reason
-        }
+        let reason =
+            switch error.kind {
+            case .tooDeep: "nested deeper than 512 levels"
+            case .invalidCharacter: "not JSON: " + (commonMistake(at: offset) ?? error.message)
+            case .duplicateKey: error.message
+            case .other: "not JSON: " + error.message
+            }
         return InputError(place: TextEncoding.place(of: offset, in: bytes), reason)
     }
 

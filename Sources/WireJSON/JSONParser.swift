@@ -22,7 +22,7 @@ extension JSON {
 
 extension JSONError {
     package static func duplicate(_ key: String, offset: Int) -> JSONError {
-        JSONError(message: "duplicate key: \(JSON.string(key).text) is there twice", offset: offset)
+        JSONError(.duplicateKey, message: "duplicate key: \(JSON.string(key).text) is there twice", offset: offset)
     }
 }
 
@@ -63,7 +63,7 @@ struct JSONParser {
     private mutating func nested(
         _ read: (inout JSONParser) throws(JSONError) -> JSON
     ) throws(JSONError) -> JSON {
-        guard depthLeft > 0 else { throw JSONError(message: "exceeded max depth", offset: position + 1) }
+        guard depthLeft > 0 else { throw JSONError(.tooDeep, message: "exceeded max depth", offset: position + 1) }
         depthLeft -= 1
         defer { depthLeft += 1 }
         return try read(&self)
@@ -165,7 +165,8 @@ struct JSONParser {
     /// The byte at `position` does not belong there.
     func unexpected(_ place: String) -> JSONError {
         guard position < bytes.count else { return endOfInput() }
-        return JSONError(message: "invalid character \(quoted(bytes[position])) \(place)", offset: position + 1)
+        return JSONError(
+            .invalidCharacter, message: "invalid character \(quoted(bytes[position])) \(place)", offset: position + 1)
     }
 
     private func quoted(_ byte: UInt8) -> String {

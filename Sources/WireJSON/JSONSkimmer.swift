@@ -42,7 +42,7 @@ public struct JSONSkimmer {
     /// The value that lies in `range`.
     public static func value(of bytes: UnsafeRawBufferPointer, in range: Range<Int>) throws -> JSON {
         do throws(JSONError) { return try JSON.parse(Array(bytes[range])) } catch {
-            throw JSONError(message: error.message, offset: range.lowerBound + error.offset)
+            throw error.shifted(by: range.lowerBound)
         }
     }
 
@@ -116,6 +116,6 @@ public struct JSONSkimmer {
     private func unexpected(_ place: String) -> JSONError {
         guard position < end else { return JSONError(message: "unexpected end of JSON input", offset: position) }
         let character = Character(UnicodeScalar(bytes[position]))
-        return JSONError(message: "invalid character '\(character)' \(place)", offset: position + 1)
+        return JSONError(.invalidCharacter, message: "invalid character '\(character)' \(place)", offset: position + 1)
     }
 }

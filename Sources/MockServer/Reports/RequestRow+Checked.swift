@@ -15,7 +15,7 @@ extension RequestRow {
         } else if let checker = Self.checker {
             var exchange = recorded
             // Like the real server, the mock reads a body as JSON whatever its Content-Type.
-            exchange.requestHeaders.removeAll { $0.name.lowercased() == "content-type" }
+            exchange.requestHeaders.remove("Content-Type")
             exchange.requestHeaders.append(.init("Content-Type", "application/json"))
             checked = checker.checkRequest(exchange)
             // The checker allows any base path. Here the API is at /api/v1 and nowhere else.

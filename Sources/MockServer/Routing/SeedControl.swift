@@ -31,7 +31,7 @@ enum SeedControl {
             let seed = try file.read { warnings.append($0) }
             return try warnings + world.replaceSeed(with: seed)
         } catch {
-            throw ControlError(status: 422, error: file.addingLine(to: "\(error)"), hint: "nothing was changed")
+            throw ControlError(status: 422, error: file.message(for: error), hint: "nothing was changed")
         }
     }
 

@@ -62,7 +62,9 @@ struct Opened {
 
     private static func reason(_ error: any Error, _ options: ServerOptions) -> StartError {
         if let error = error as? StartError { return error }
-        if let error = error as? WorldError { return StartError(error.description) }
+        if error is WorldError {
+            return StartError(options.world.seedPath.map { SeedFile(path: $0).message(for: error) } ?? "\(error)")
+        }
         let file = options.databasePath.map { "the data file \($0) cannot be used: " } ?? ""
         return StartError("\(file)\(error)")
     }

@@ -12,12 +12,11 @@ package struct SeedFile {
         .document(try InputFile(path: path, kind: .seed).json(warn: warn), name: path)
     }
 
-    /// Appends line and column to a message of the form `FILE: at POINTER: reason`. A pipe cannot be read again.
-    package func addingLine(to message: String) -> String {
-        let prefix = "\(path): at /"
-        guard message.hasPrefix(prefix), InputFile.isRegular(path), let file = try? InputFile(path: path, kind: .seed),
-            let line = file.place(of: String(message.dropFirst(prefix.count).prefix { $0 != ":" }))
-        else { return message }
-        return "\(message) (\(line))"
+    /// The error's message, with line and column if it is about a place in this file. A pipe cannot be read again.
+    func message(for error: any Error) -> String {
+        guard case WorldError.seed(path, let pointer, _) = error, !pointer.isEmpty, InputFile.isRegular(path),
+            let line = (try? InputFile(path: path, kind: .seed))?.place(of: pointer)
+        else { return "\(error)" }
+        return "\(error) (\(line))"
     }
 }
