@@ -137,9 +137,11 @@ def test_values_in_the_control_api(world):
 
 
 @pytest.mark.parametrize("path", ["/jobs/", "jobs", "/jobz", "/jobs/:id", "/jobs/1?a=b"])
-def test_a_path_that_matches_nothing_is_rejected(world, path):
+def test_a_path_that_matches_nothing_is_rejected_in_a_fault_and_warned_about_in_a_filter(world, path):
     assert admin(world, "PUT", "faults/status", {"status": 503, "where": {"path": path}}).status_code == 400
-    assert admin(world, "GET", f"requests?path={path}").status_code == 400
+    listed = admin(world, "GET", f"requests?path={path}").json()
+    assert listed["requests"] == []
+    assert path in listed["warning"]
 
 
 def test_the_job_filter_of_the_timeline(world):
