@@ -26,7 +26,7 @@ public struct HTTPResponse: Sendable {
     }
 
     public var status: Int
-    package var headers: Headers
+    public var headers: [(name: String, value: String)]
     public var body: Body { didSet { encoded = nil } }
     /// If set, the server sends this and does not encode `body`.
     package var encoded: Encoded?
@@ -41,7 +41,7 @@ public struct HTTPResponse: Sendable {
     public var differences: [Difference] = []
     public var notes = Notes()
 
-    package init(status: Int, headers: Headers = [], body: Body) {
+    public init(status: Int, headers: [(name: String, value: String)] = [], body: Body) {
         self.status = status
         self.headers = headers
         self.body = body
