@@ -31,6 +31,10 @@ DELIVERY_SECONDS = 30
 MOST_ERRORS = 100
 
 
+class _WaitEnded(Exception):
+    """The test stopped waiting before it came to a handler, which has therefore not run."""
+
+
 class Receiver:
     #: False runs every handler as an urgent one is run. A test that fails then has a handler tied to its thread.
     uses_test_thread = True
@@ -125,18 +129,21 @@ class Receiver:
         if urgency == "pair":
             with suppress(threading.BrokenBarrierError):
                 self._pair.wait(WAIT_SECONDS)
-        with self._changed:
-            if not (urgency or self._waiters or self._is_closed):
-                self._changed.wait(WAIT_SECONDS)
-            if self._is_closed:
-                return Response(503, body=b"deliver_to() has ended")
-            waiter = self._waiters[-1] if self._waiters else None
-        try:
-            return self._handle(webhook, waiter)
-        except ApplicationFailed as failure:
-            return self._failed(failure.__cause__ or failure, failure.response)
-        except BaseException as error:
-            return self._failed(error, None)
+        while True:
+            with self._changed:
+                if not (urgency or self._waiters or self._is_closed):
+                    self._changed.wait(WAIT_SECONDS)
+                if self._is_closed:
+                    return Response(503, body=b"deliver_to() has ended")
+                waiter = self._waiters[-1] if self._waiters else None
+            try:
+                return self._handle(webhook, waiter)
+            except _WaitEnded:
+                continue
+            except ApplicationFailed as failure:
+                return self._failed(failure.__cause__ or failure, failure.response)
+            except BaseException as error:
+                return self._failed(error, None)
 
     def _handle(self, webhook: Webhook, waiter: Optional[Waiter]) -> Response:
         loop, state = self._loop_and_state(waiter) if self.target.is_async else (None, {})
@@ -157,14 +164,18 @@ class Receiver:
         if not waiter or not self.uses_test_thread or self.target.is_async or (waiter.loop and self._connections):
             return None
         with self._changed:
-            if waiter.is_busy or waiter not in self._waiters:
+            if waiter not in self._waiters:
+                raise _WaitEnded
+            if waiter.is_busy:
                 return None
             waiter.is_busy = True
             result = waiter.submit(call)
         try:
             return result.result()
         except CancelledError:
-            return None
+            if result.cancelled():
+                raise _WaitEnded from None
+            raise
         finally:
             waiter.is_busy = False
 
