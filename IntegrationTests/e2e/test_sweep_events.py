@@ -75,3 +75,31 @@ def test_a_profile_file_stands_for_the_real_server(service):
     arguments = ["suite.py::test_remind", SWEEP, "--scheduler0-mock-profile-file", "profile.json"]
     result = run_pytest(service, *arguments, BUG="no-author")
     assert result.returncode == 0, result.stdout
+
+
+def test_a_race_between_duplicate_jobs_that_shows_once_does_not_make_the_test_flaky(tmp_path):
+    (tmp_path / "app.py").write_text("""
+import requests
+
+def schedule(url):
+    job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2026-01-02T00:00:00Z"}
+    login = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
+    for _ in range(2):
+        try:
+            return requests.post(f"{url}/api/v1/jobs", json=[job], headers=login).raise_for_status()
+        except requests.ConnectionError:
+            pass
+""")
+    (tmp_path / "test_race.py").write_text("""
+from app import schedule
+
+RACES = [True]
+
+def test_once(scheduler0_mock):
+    schedule(scheduler0_mock.url)
+    if scheduler0_mock.advance(days=2).fired == 2:
+        assert not (RACES and RACES.pop())
+""")
+    result = run_pytest(tmp_path, "test_race.py", SWEEP, f"{SWEEP}-budget=1")
+    assert (result.returncode, risks(result.stdout)) == (0, {"response-lost:createJobs"}), result.stdout
+    assert "it failed in only one of several reruns" in result.stdout

@@ -77,12 +77,14 @@ package struct Trial {
         guard isListed || lacksSteps && early.outcome == .notRetried else { return result(early, first) }
         // The pause before a retry is measured, so a busy machine can hide that it is missing.
         if early.outcome == .risk, first.failure == nil { return result(early, first) }
+        // Webhooks of one instant are sent at once, so any variant that leaves a second job can start a race.
+        let mayRace = variant.isRace || Set(first.trace.runs).count < first.trace.runs.count
         var again = try run(variant, index + 1)
-        for extra in 2...Self.raceTries + 1 where variant.isRace && !again.hasFailed {
+        for extra in 2...Self.raceTries + 1 where mayRace && !again.hasFailed {
             again = try run(variant, index + extra)
         }
         guard again.hasFailed else {
-            guard variant.isRace, try !run(nil).hasFailed else { return result(Verdict(.flaky), first) }
+            guard mayRace, try !run(nil).hasFailed else { return result(Verdict(.flaky), first) }
             return result(.risk("it failed in only one of several reruns"), first)
         }
         let final = try verdict(of: again)
