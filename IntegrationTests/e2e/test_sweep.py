@@ -191,6 +191,13 @@ def test_findings_are_in_the_reports_and_in_the_last_line(sweep, tmp_path):
     assert (outcomes["task-fails:createJobs"], outcomes["transient-503:createJobs"]) == ("finding", "reported")
 
 
+def test_a_finding_is_printed_once_on_ci(sweep, monkeypatch):
+    monkeypatch.setenv("CI", "true")
+    result = sweep(COUNTS_JOBS)
+    assert result.stdout.count("Accept: ") == 1, result.stdout
+    assert "[sweep task-fails:createJobs] - POST /jobs returned 202, but its task failed" in result.stdout
+
+
 def test_a_sweep_that_can_try_nothing_fails_and_says_what_to_change(sweep):
     result = sweep(
         """

@@ -75,7 +75,7 @@ def filter_hooks(manager: Any, takes_part: Callable[[str, Any], bool], patch: py
 def add_failed_case(config: pytest.Config, nodeid: str, title: str, details: str) -> None:
     """Adds a case to `--junitxml`, and to the terminal's short summary. Other plugins do not hear of it."""
     path, _, name = nodeid.partition("::")
-    text: Any = _FailureText(f"{title}\n{details}".strip())
+    text: Any = _FailureText(title, details)
     call, end = (
         pytest.TestReport(nodeid, (path, None, name), {}, "failed", text, "call"),
         pytest.TestReport(nodeid, (path, None, name), {}, "passed", None, "teardown"),
@@ -94,12 +94,15 @@ def count_added_cases(terminal: Any) -> None:
         terminal._add_stats("failed", cases)
 
 
-class _FailureText(str):
-    """pytest takes the first line of a failure from `reprcrash`."""
+class _FailureText:
+    """pytest takes a failure's summary from `reprcrash`. On CI it would print a plain string there in full."""
 
-    @property
-    def reprcrash(self) -> SimpleNamespace:
-        return SimpleNamespace(message=self.partition("\n")[0])
+    def __init__(self, title: str, details: str) -> None:
+        self.reprcrash = SimpleNamespace(message=title.partition("\n")[0])
+        self._text = f"{title}\n{details}".strip()
+
+    def __str__(self) -> str:
+        return self._text
 
 
 _ADDED_CASES = pytest.StashKey[list[pytest.TestReport]]()
