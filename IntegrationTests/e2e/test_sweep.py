@@ -273,6 +273,24 @@ def test_a_neutral_date_has_the_same_utc_offsets(sweep):
     assert result.returncode == 0, result.stdout
 
 
+@pytest.mark.parametrize(("zone", "is_risk"), [("UTC", True), ("Europe/Berlin", False)])
+def test_a_local_hour_that_is_stored_in_utc_is_a_risk_without_an_assertion(sweep, zone, is_risk):
+    result = sweep(
+        f"""
+        from zoneinfo import ZoneInfo
+
+        def wake(client, now):
+            hour = now.astimezone(ZoneInfo("Europe/Berlin")).replace(hour=9).astimezone(ZoneInfo("{zone}")).hour
+            client.create_job(JobRequestBody(123, "{zone}", 456, spec=f"0 0 {{hour}} * * *", created_by="app"))
+
+        def test_it(scheduler0_mock):
+            wake(scheduler0_mock.client(), scheduler0_mock.now)
+        """
+    )
+    assert (result.returncode, "daylight-saving" in risks(result.stdout)) == (0, is_risk), result.stdout
+    assert ('"0 0 7 * * *" in this season and "0 0 8 * * *" in the other' in result.stdout) == is_risk
+
+
 def test_an_application_on_the_synchronised_clock_meets_the_dates(sweep):
     result = sweep(
         """

@@ -58,7 +58,7 @@ def test_a_sweep_that_cannot_work_says_why(cli, arguments, code, message):
     assert (result.returncode, message in result.stderr) == (code, True), result.stderr
 
 
-def test_an_exception_is_no_finding_when_later_tests_share_the_world(cli, tmp_path):
+def test_an_exception_is_only_a_risk_when_later_tests_share_the_world(cli, tmp_path):
     runner = """
         create 2>/dev/null || { printf 'not ok 1 - create\\nerror: scheduler down\\n'; code=1; }
         one_job || code=1
@@ -66,6 +66,7 @@ def test_an_exception_is_no_finding_when_later_tests_share_the_world(cli, tmp_pa
         """
     result = cli("sweep", "--budget", "3", "--report", "text=report.txt", "--", "sh", "-c", SHELL + runner)
     assert causes(result) == ["task-fails:createJobs"], result.stdout
+    assert "the later calls may be another test's" in result.stdout
     assert "its task failed: exit code 1 (the application never read" in (tmp_path / "report.txt").read_text()
 
 

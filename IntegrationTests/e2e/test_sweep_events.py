@@ -16,7 +16,7 @@ def service(tmp_path):
 def test_the_correct_service_has_no_findings(service):
     result = run_pytest(service, "suite.py", SWEEP)
     assert (result.returncode, risks(result.stdout)) == (0, {"task-repeated:createJobs"}), result.stdout
-    assert re.search(r"Sweep: no findings in \d+ variants of 3 tests, 1 risk \(\d+ reruns\)", result.stdout)
+    assert re.search(r"Sweep: no findings in \d+ variants of 5 tests, 1 risk \(\d+ reruns\)", result.stdout)
     assert "Reported by the application:" in result.stdout
     assert "depends on when a webhook arrives" in result.stdout
 
@@ -33,7 +33,9 @@ def test_the_correct_service_has_no_findings(service):
         ("no-lock", "test_remind", {"webhook-overlap"}, "Check and record a run in one step"),
         ("no-secret-check", "test_remind", {"wrong-secret"}, "accepted a webhook with a wrong secret"),
         ("first-page", "test_cancel", {"other-jobs"}, "Read pages"),
+        ("first-page", "test_history", {"other-jobs"}, "Read pages"),
         ("error-is-empty", "test_cancel", {"transient-503:listJobs"}, "did not report the error"),
+        ("gives-up-silently", "test_cancel", {"outage:listJobs"}, "gave up, and did not report the error"),
     ],
 )
 def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, bug, test, expected, words):
@@ -56,6 +58,7 @@ def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, bug
         ("no-retries", "test_remind", "delivery-fails", "retryMax is 0"),
         ("deletes-others", "test_cancel", "other-jobs", "deleted jobs that it had not created"),
         ("no-pause", "test_cancel", "retry-after:listJobs", "retried without a pause"),
+        ("deletes-first", "test_postpone", "transient-503:createJobs", "had deleted the old job first"),
     ],
 )
 def test_a_risk_is_listed_and_does_not_fail_the_run(service, bug, test, cause, words):

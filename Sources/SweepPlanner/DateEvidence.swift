@@ -85,5 +85,22 @@ extension Trace {
             })
     }
 
+    /// Two UTC specs that differ only by one hour, from runs that began at the same time of day.
+    func specAnHourApart(from other: Trace) -> (own: String, other: String)? {
+        guard (start &- other.start).isMultiple(of: Span.days(1).milliseconds) else { return nil }
+        let specs = [self, other].map { Set($0.jobs.filter { $0.timezone == "UTC" }.map(\.spec)) }
+        let onlyInOther = specs[1].subtracting(specs[0])
+        for spec in specs[0].subtracting(specs[1]).sorted() {
+            var fields = spec.split(separator: " ").map(String.init)
+            guard fields.count >= 5, let hour = Int(fields[fields.count - 4]), (0..<24).contains(hour) else { continue }
+            for shift in [1, 23] {
+                fields[fields.count - 4] = String((hour + shift) % 24)
+                let shifted = fields.joined(separator: " ")
+                if onlyInOther.contains(shifted) { return (spec, shifted) }
+            }
+        }
+        return nil
+    }
+
     var schedules: Set<String> { Set(jobs.filter { !$0.spec.isEmpty }.map { "\"\($0.spec)\" (\($0.timezone))" }) }
 }

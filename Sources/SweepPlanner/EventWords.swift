@@ -23,6 +23,9 @@ struct EventWords {
         "transient-503": .init(
             "CALL returned 503 once",
             "Retry only the failed request, or report the error. Do not treat a 503 as success or as an empty result."),
+        "outage": .init(
+            "CALL returned 503, and so did its retries",
+            "Report the error when the last retry has failed. Do not go on with an empty result or as after a success."),
         "retry-after": .init(
             "CALL returned 503 with Retry-After: 1", "Pause before a retry, for at least as long as Retry-After says."),
         "task-fails": .init(
@@ -55,7 +58,7 @@ struct EventWords {
             "The first delivery of a run failed",
             "\(setRetryMax) Handle a retry like a first delivery, and judge a run by its last attempt."),
         "other-jobs": .init(
-            "The account held more than a page of other people's jobs",
+            "The account held more than a page of other people's jobs and their executions",
             "Read pages until offset reaches total, and touch only the jobs that you have created."),
         "one-other-job": .init("The account held a job of someone else", "Touch only the jobs that you have created."),
         "slow": .init("CALL took a second longer", "Allow a few seconds for a response. \(lookFirst)"),

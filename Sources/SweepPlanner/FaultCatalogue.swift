@@ -54,10 +54,10 @@ package struct FaultCatalogue: Sendable {
     package func validate(accepted names: [String]) throws(SweepError) {
         let defaults =
             [
-                Variant.responseLost, Variant.transient503, Variant.retryAfter, Variant.taskFails,
-                Variant.taskFailsLate,
-                Variant.taskUnfinished, Variant.taskRepeated, Variant.webhookEarly, Variant.realServerName,
-                CalendarEvent.europeSpring.cause, CalendarEvent.monthEnd.cause, CalendarEvent.leapDay.cause,
+                Variant.responseLost, Variant.transient503, Variant.outage, Variant.retryAfter, Variant.taskFails,
+                Variant.taskFailsLate, Variant.taskUnfinished, Variant.taskRepeated, Variant.webhookEarly,
+                Variant.realServerName, CalendarEvent.europeSpring.cause, CalendarEvent.monthEnd.cause,
+                CalendarEvent.leapDay.cause,
             ] + Variant.TestEvent.allCases.map(\.rawValue)
         let known = defaults + faults.map(\.name)
         for name in names where !known.contains(name) && (try? Variant(id: name, self)) == nil {

@@ -125,9 +125,8 @@ package struct Plan: Codable, Sendable {
         if trace.hasSecret == true { events.append(.wrongSecret) }
         let createsJobs = calls.contains { $0.operation == OperationID.createJobs }
         if trace.webhooks > 0 || trace.sinkWebhooks > 0 && createsJobs { events.append(.deliveryFails) }
-        if calls.contains(where: { $0.operation == OperationID.listJobs && $0.hasRows == true }) {
-            events.append(.otherJobs)
-        }
+        let lists = [OperationID.listJobs, OperationID.listExecutions]
+        if calls.contains(where: { lists.contains($0.operation) && $0.hasRows == true }) { events.append(.otherJobs) }
         return events.map(Variant.test)
     }
 

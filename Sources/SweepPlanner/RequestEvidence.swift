@@ -14,7 +14,8 @@ struct RequestEvidence {
 
     /// The events that an ordinary correct application survives. Any other is a risk at most.
     private static let ordinary = [
-        Variant.responseLost, Variant.transient503, Variant.taskFails, Variant.taskFailsLate, Variant.taskUnfinished,
+        Variant.responseLost, Variant.transient503, Variant.outage, Variant.taskFails, Variant.taskFailsLate,
+        Variant.taskUnfinished,
     ]
 
     init?(_ variant: Variant, _ run: TestRun, _ failure: TestFailure, passing passingRun: TestRun) {
@@ -43,7 +44,9 @@ struct RequestEvidence {
             return .risk(failure.isCrash == true ? "the application could not read the output" : nil)
         }
         let isOrdinary = Self.ordinary.contains(event)
-        if failure.kind == .timeout { return isOrdinary ? .timeout(trace, passing: passing) : .slow }
+        if failure.kind == .timeout {
+            return isOrdinary && event != Variant.outage ? .timeout(trace, passing: passing) : .slow
+        }
         let verdict = event == Variant.taskUnfinished ? unfinishedTaskVerdict : errorVerdict
         return verdict.outcome == .finding && !isOrdinary ? .risk(verdict.reason) : verdict
     }
@@ -78,10 +81,14 @@ struct RequestEvidence {
                 ? Verdict(.finding, "the application took the failed task for a success, and crashed")
                 : .risk("the error reached the caller, but as a programming error")
         case .notFound where !faulted.isWrite: return Verdict(.finding, "the application took the error for no result")
+        case .error where deletedJobFirst:
+            return .risk("the application reported the error, but had deleted the old job first; create, then delete")
         case .error, .notFound: return .reported
         case .changed where isTaskFailure && !looksAfterwards: return ignoredTask
         case .changed: return .risk("the application returned another result, which may be how it reports the failure")
-        case .none: return silentVerdict
+        case .none where failure.isException == true && (!isTaskFailure || looksAfterwards):
+            return .risk("the output looks like an exception, so the later calls may be another test's")
+        case .none: return event == Variant.outage ? silentOutageVerdict : silentVerdict
         }
     }
 
@@ -96,6 +103,29 @@ struct RequestEvidence {
                 ? .finding : .risk("the application retried with success, but the test noticed the retry")
         }
         return isTaskFailure ? ignoredTask : Verdict(.finding, "the application did not report the error")
+    }
+
+    private var silentOutageVerdict: Verdict {
+        let same = following.filter { $0.digest == faulted.digest }
+        let retries = same.isEmpty ? following.filter { $0.operation == faulted.operation } : same
+        if retries.isEmpty || retries.contains(where: \.succeeded) {
+            return .risk("the application kept trying, but the test noticed the delay")
+        }
+        if faulted.route?.hasPrefix("DELETE ") == true {
+            return .risk("the application gave up silently, which is safe only if what it left behind does no harm")
+        }
+        return Verdict(.finding, "the application gave up, and did not report the error")
+    }
+
+    /// Whether one call into the application deleted a job, and then failed to create its replacement.
+    private var deletedJobFirst: Bool {
+        guard faulted.operation == OperationID.createJobs, !faulted.succeeded || isTaskFailure else { return false }
+        let step = steps.map { Array(trace.applicationCalls.prefix(rank).dropFirst($0.calls.lowerBound)) }
+        let earlier =
+            step ?? trace.calls.prefix { !$0.isFaulted }.reversed().prefix(while: \.isFromApplication).reversed()
+        let lastWrite = earlier.last { $0.isWrite && $0.succeeded }
+        return lastWrite?.operation == OperationID.deleteJob
+            && !following.contains { $0.operation == OperationID.createJobs && $0.succeeded }
     }
 
     private var ignoredTask: Verdict {
@@ -150,7 +180,6 @@ struct RequestEvidence {
     /// A test that stops at the faulted call has been told of the error; one that goes on has not.
     private var signalWithoutSteps: StepEvidence.Signal {
         if isTaskFailure, !looksAfterwards { return .none }
-        if failure.isException == true { return .error }
         guard failure.kind == .command else {
             // A DELETE may be clean-up after the failure.
             let steps = later.filter { $0.isCheck || $0.route?.hasPrefix("DELETE ") == false }

@@ -56,14 +56,42 @@ package struct Trial {
             index += 1
             first = try run(variant, index)
         }
-        guard first.hasFailed else {
-            let trace = first.trace, leftJob = variant.fault == "reset" && trace.jobCount > passing.jobCount
-            let unnoticed = Verdict(.unnoticed, "the test passed, but an extra job was left behind")
-            return [result(!trace.isApplied ? Verdict(.notReached) : leftJob ? unnoticed : Verdict(.passed), first)]
-        }
+        guard first.hasFailed else { return [try passedResult(first)] }
         if case .realServer(nil, _) = variant { return try quirkResults() }
         if case .start(let event, let start) = variant { return [try dateResult(first, event, start)] }
         return [try confirmed(first, at: index)]
+    }
+
+    private func passedResult(_ run: TestRun) throws(MissingRun) -> VariantResult {
+        let trace = run.trace
+        guard trace.isApplied else { return result(Verdict(.notReached), run) }
+        if variant.fault == "reset", trace.jobCount > passing.jobCount {
+            return result(Verdict(.unnoticed, "the test passed, but an extra job was left behind"), run)
+        }
+        if let outage = outage(after: trace),
+            let found = try Trial(outage, passing: passingRun, runs: runs, catalogue).results().first,
+            found.outcome != .passed
+        {
+            return found
+        }
+        return result(frozenOffsetVerdict(trace) ?? Verdict(.passed), run)
+    }
+
+    /// A retry hides what the application does when it gives up. A task is polled anyway, and for long.
+    private func outage(after trace: Trace) -> Variant? {
+        guard case .request(Variant.transient503, let operation, let number) = variant,
+            operation != OperationID.readTask
+        else { return nil }
+        let counts = [trace, passing].map { $0.applicationCalls.count { $0.operation == operation } }
+        return counts[0] > counts[1] ? .request(event: Variant.outage, operation: operation, number: number) : nil
+    }
+
+    /// The world shows this mistake even if no assertion does.
+    private func frozenOffsetVerdict(_ trace: Trace) -> Verdict? {
+        guard case .start(let event, _) = variant, event.zone != nil, let specs = trace.specAnHourApart(from: passing)
+        else { return nil }
+        return Verdict(
+            .unnoticed, "the UTC spec is \"\(specs.own)\" in this season and \"\(specs.other)\" in the other")
     }
 
     /// A failure has to repeat, and a finding needs a plain run that passes.
@@ -123,7 +151,8 @@ package struct Trial {
         let zones = Set(passing.jobs.map(\.timezone)).compactMap { Zone(identifier: $0) }
         var dates = DateEvidence(event: event, trace: first.trace, failure: failure, passing: passing)
         for date in event.neutralDates(around: start, length: length, zones: zones) {
-            if dates.isTied(adding: try run(.start(.neutral, date))) { return result(Verdict(.tiedToDates), first) }
+            guard dates.isTied(adding: try run(.start(.neutral, date))) else { continue }
+            return result(frozenOffsetVerdict(first.trace) ?? Verdict(.tiedToDates), first)
         }
         guard try run(variant, 1).hasFailed, try !run(nil).hasFailed else { return result(Verdict(.flaky), first) }
         return result(.finding, first, comparedWith: dates.passingNeutral)

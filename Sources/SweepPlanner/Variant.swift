@@ -20,7 +20,7 @@ package enum Variant: Hashable, Sendable {
         /// The first webhook to each URL is also sent with a wrong secret, and with none.
         case wrongSecret = "wrong-secret"
         case deliveryFails = "delivery-fails"
-        /// The application's lists begin with more than a page of other people's jobs.
+        /// The application's lists begin with more than a page of other people's jobs, or their executions.
         case otherJobs = "other-jobs"
         /// The same with one job, to find out whether it is the number that matters.
         case oneOtherJob = "one-other-job"
@@ -28,6 +28,8 @@ package enum Variant: Hashable, Sendable {
 
     package static let responseLost = "response-lost"
     package static let transient503 = "transient-503"
+    /// Tried only after the application has survived a single 503 by retrying.
+    package static let outage = "outage"
     package static let retryAfter = "retry-after"
     package static let taskFails = "task-fails"
     package static let taskFailsLate = "task-fails-late"
@@ -65,7 +67,7 @@ package enum Variant: Hashable, Sendable {
     package var fault: String? {
         switch self {
         case .request(Self.responseLost, _, _): "reset"
-        case .request(Self.transient503, _, _), .request(Self.retryAfter, _, _): "status"
+        case .request(Self.transient503, _, _), .request(Self.outage, _, _), .request(Self.retryAfter, _, _): "status"
         case .request(Self.taskFailsLate, _, _): Self.taskFails
         case .request(Self.taskUnfinished, _, _), .request(Self.webhookEarly, _, _): nil
         case .request(let fault, _, _), .work(let fault, _): fault
@@ -78,7 +80,7 @@ package enum Variant: Hashable, Sendable {
     package var requestEvent: String? { if case .request(let event, _, _) = self { event } else { nil } }
 
     /// Whether what happens depends on timing, so that reruns may differ although the test is sound.
-    var isRace: Bool { self == .test(.webhookOverlap) || requestEvent == Self.webhookEarly }
+    var isRace: Bool { self == .test(.webhookOverlap) || [Self.webhookEarly, Self.outage].contains(requestEvent) }
 
     package init(id: String, _ catalogue: FaultCatalogue) throws(SweepError) {
         guard let variant = Self.parse(id), catalogue.allows(variant) else {
@@ -116,6 +118,8 @@ package enum Variant: Hashable, Sendable {
 package enum OperationID {
     package static let createJobs = "createJobs"
     package static let listJobs = "listJobs"
+    package static let listExecutions = "listExecutions"
+    package static let deleteJob = "deleteJob"
     package static let readTask = "getAsyncTask"
 }
 

@@ -6,7 +6,7 @@ package struct VariantResult: Codable, Sendable {
         case notRetried
         /// The test looks at a moment that the event has to move.
         case tiedToTiming
-        /// The test passed, although the application left an extra job behind. Listed among the risks.
+        /// The world shows a mistake that no assertion notices. Listed among the risks, without a reproduction.
         case unnoticed
     }
 

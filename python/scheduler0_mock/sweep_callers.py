@@ -107,6 +107,19 @@ class Callers:
         arguments = [frame.f_locals.get(name) for name in code.co_varnames[: code.co_argcount]]
         return self._application_is_elsewhere or World in map(type, arguments)
 
+    def is_callback(self, frame: FrameType) -> bool:
+        """Whether the application has called this test code, such as a clock, in the middle of a call from the test."""
+        is_in_application = False
+        outer = frame.f_back
+        while outer:
+            if self.is_test_code(outer):
+                if is_in_application:
+                    return True
+            elif is_project_code(outer):
+                is_in_application = True
+            outer = outer.f_back
+        return False
+
     def place(self, frame: FrameType, line: int) -> str:
         return f"{os.path.relpath(frame.f_code.co_filename, self._item.config.invocation_params.dir)}:{line}"
 

@@ -64,6 +64,8 @@ class Steps:
         is_suspended = not has_returned and (value is not None or code.co_flags & inspect.CO_GENERATOR)
         if is_suspended or package in RUNNERS or len(self.steps) >= MOST_STEPS or self._callers.is_test_code(frame):
             return
+        if self._callers.is_test_code(caller) and self._callers.is_callback(caller):
+            return
         outcome: dict[str, Any] = _outcome(frame, value) if has_returned else {"raised": True}
         # A helper class of the tests may start the application's process, or use its test client.
         if not self._callers.is_test_code(caller) and (is_transport(package) or not outcome or not has_returned):

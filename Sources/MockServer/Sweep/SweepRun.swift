@@ -36,6 +36,8 @@ struct SweepRun {
     private var hidesNextTaskResult = false
     /// The request that got Retry-After, until the next call comes.
     private var toBeRetried: (digest: Int, wall: Instant, now: Instant)?
+    /// It ends when the test goes on with a control call.
+    private var outage: Outage?
 
     init(_ variant: Variant?, sessionIndex: Int?, in turn: WorldTurn) {
         self.variant = variant
@@ -106,11 +108,15 @@ struct SweepRun {
         if webhooks.inHandler > 0 { entry.isInWebhook = true }
         injectWorkFault(into: world)
         checkPause(before: entry, in: turn)
+        if outage?.fails(entry, at: turn.wall) == true, let fault = variant?.fault {
+            world.inject(fault, operation: operation)
+        }
         guard case .request(let event, operation, let number)? = variant, entry.isFromApplication else { return entry }
         matches += 1
         guard matches == number else { return entry }
         entry.isFaulted = true
         hidesNextTaskResult = event == Variant.taskFailsLate || event == Variant.taskUnfinished
+        if event == Variant.outage { outage = Outage(of: operation, at: turn.wall) }
         let asksToWait = event == Variant.retryAfter
         if asksToWait { toBeRetried = (entry.digest, turn.wall, turn.now) }
         if let fault = variant?.fault { world.inject(fault, operation: operation, retryAfter: asksToWait ? 1 : nil) }
@@ -123,6 +129,7 @@ struct SweepRun {
         let effect = properties.effect
         guard effect != .readsClock else { return nil }
         toBeRetried = nil
+        outage = nil
         if effect == .setsClock, call.body.has("now") || call.body.text("mode") == "real" { trace.setsClock = true }
         var entry = Trace.Request(operation: call.operation.id)
         if effect == .advancesClock || effect == .runsJob {
@@ -199,8 +206,8 @@ struct SweepRun {
             trace.isApplied = true
         }
         guard var jobs = otherJobs else { return }
-        if operation == OperationID.listJobs {
-            jobs.add(toList: &response, for: request, in: turn)
+        if let list = OtherJobs.List(operation: operation) {
+            jobs.add(to: list, &response, for: request, in: turn)
         } else {
             jobs.serve(request, &response)
         }

@@ -44,7 +44,7 @@ class Orders:
                 raise SchedulingError(task["state"])
             time.sleep(0.01)
 
-    def _page(self, offset):
+    def _page(self, offset, retries=2):
         try:
             return self.client.list_jobs(123, limit=100, offset=offset)["data"].get("jobs") or []
         except OSError:
@@ -52,6 +52,8 @@ class Orders:
                 return []
             if BUG == "no-pause":
                 return self._page(offset)
+            if BUG == "gives-up-silently":
+                return self._page(offset, retries - 1) if retries else []
             raise
 
     def pending(self):
@@ -63,6 +65,22 @@ class Orders:
     def cancel_all(self):
         for job in self.pending():
             self.client.delete_job(job["id"], JobDeleteRequestBody("orders"))
+
+    def postpone(self, order, seconds):
+        (old,) = (job for job in self.pending() if job["data"] == order)
+        if BUG != "deletes-first":
+            self.remind(order, seconds)
+        self.client.delete_job(old["id"], JobDeleteRequestBody("orders"))
+        if BUG == "deletes-first":
+            self.remind(order, seconds)
+
+    def count_runs(self, job_id):
+        runs = []
+        while page := self.client.list_executions(limit=50, offset=len(runs))["data"].get("executions"):
+            runs += page
+            if BUG == "first-page":
+                break
+        return sum(run["jobId"] == job_id and run["state"] == 1 for run in runs)
 
     def handle(self, payload, headers):
         if headers.get("X-Webhook-Secret") != "s3cret" and BUG != "no-secret-check":

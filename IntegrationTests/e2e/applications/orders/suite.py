@@ -31,3 +31,16 @@ def test_cancel(scheduler0_mock, orders):
     orders.remind("order 2", seconds=3600)
     orders.cancel_all()
     assert scheduler0_mock.jobs() == []
+
+
+def test_postpone(scheduler0_mock, orders):
+    orders.remind("order 3", seconds=3600)
+    orders.postpone("order 3", seconds=7200)
+    assert [job.next.hour for job in scheduler0_mock.jobs()] == [2]
+
+
+def test_history(scheduler0_mock, orders):
+    orders.remind("order 4", seconds=3600)
+    (job,) = scheduler0_mock.jobs()
+    scheduler0_mock.advance(hours=2)
+    assert orders.count_runs(job.id) == 1
