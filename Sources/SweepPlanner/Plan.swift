@@ -70,6 +70,11 @@ package struct Plan: Codable, Sendable {
     private struct Point {
         let call: Trace.Request
         let number: Int
+        /// Whether it creates jobs, and the application's last write deleted one.
+        let replacesJob: Bool
+
+        /// Calls of one line that differ in this can fail in different ways.
+        var kind: String { "\(call.hasRows == true) \(call.createsDueJob == true) \(replacesJob)" }
 
         /// Equal for the calls of one line of the application; nil when its stack is unknown.
         var line: String? { call.caller == "application" ? nil : call.caller }
@@ -79,23 +84,27 @@ package struct Plan: Codable, Sendable {
 
     private static func points(_ calls: [Trace.Request]) -> [Point] {
         var counts: [String: Int] = [:]
+        var lastWrite: String?
         return calls.map { call in
             counts[call.operation, default: 0] += 1
-            return Point(call: call, number: counts[call.operation, default: 1])
+            let replacesJob = call.operation == OperationID.createJobs && lastWrite == OperationID.deleteJob
+            if call.isWrite { lastWrite = call.operation }
+            return Point(call: call, number: counts[call.operation, default: 1], replacesJob: replacesJob)
         }
     }
 
-    /// The first successful call of each line, and its first with rows or with a due job.
+    /// The first successful call of each line, and its first of each other kind.
     private static func sites(among points: [Point]) -> (sites: [Point], omitted: Int) {
         var seen: Set<[String]> = []
         var requests: [[String]: Int] = [:]
         let distinct = points.filter { point in
-            let call = point.call, kind = "\(call.hasRows == true) \(call.createsDueJob == true)"
-            return call.succeeded && seen.insert([call.operation, kind, point.line ?? String(call.digest)]).inserted
+            let call = point.call
+            return call.succeeded
+                && seen.insert([call.operation, point.kind, point.line ?? String(call.digest)]).inserted
         }
         let sites = distinct.filter { point in
             guard point.line == nil else { return true }
-            let key = [point.call.operation, "\(point.call.hasRows == true) \(point.call.createsDueJob == true)"]
+            let key = [point.call.operation, point.kind]
             requests[key, default: 0] += 1
             return requests[key, default: 0] <= mostRequestsPerOperation
         }
