@@ -1,7 +1,7 @@
 """Applications on real frameworks, model-written without knowledge of the planner. Each bug is a patch.
 
-auctions: asyncio and httpx. backups: a subprocess. clinic: FastAPI and SQLAlchemy. gym: Django. standup: Flask.
-docs/sweep.md names the bugs that the sweep does not find.
+asyncio with httpx: auctions, podpoller. A subprocess: backups, irrigate. FastAPI with SQLAlchemy: clinic, trials.
+Django: gym, rentroll. Flask: standup, markdowns. docs/sweep.md has the score of the second of each pair.
 """
 
 import re
@@ -12,7 +12,12 @@ from pathlib import Path
 import pytest
 
 SWEEP = "--scheduler0-mock-sweep"
-PLUGINS = {"auctions": ["pytest_asyncio.plugin"], "gym": ["pytest_django.plugin"]}
+PLUGINS = {
+    "auctions": ["pytest_asyncio.plugin"],
+    "podpoller": ["pytest_asyncio.plugin"],
+    "gym": ["pytest_django.plugin"],
+    "rentroll": ["pytest_django.plugin"],
+}
 
 
 @pytest.fixture
@@ -34,7 +39,12 @@ def sweep(tmp_path, run_pytest):
         ("backups", ["-k", "nightly", f"{SWEEP}-budget=6"]),
         ("clinic", []),
         ("gym", []),
+        ("irrigate", ["-k", "winterize"]),
+        ("markdowns", ["-k", "sale"]),
+        ("podpoller", ["-k", "dropped"]),
+        ("rentroll", []),
         ("standup", []),
+        ("trials", []),
     ],
 )
 def test_a_correct_application_passes(sweep, application, arguments):
@@ -54,6 +64,9 @@ def test_a_correct_application_passes(sweep, application, arguments):
         ("clinic", "failed-task-ignored", "day_before", 3, "task-fails:createJobs"),
         ("gym", "double-debit", "every_month", 9, "webhook-twice"),
         ("gym", "missing-secret-accepted", "every_month", 11, "wrong-secret"),
+        ("podpoller", "overlapping-refreshes", "announced", 200, "webhook-overlap"),
+        ("rentroll", "accepted-is-not-created", "monthly", 4, "task-fails:createJobs"),
+        ("trials", "stale-timer-trusted", "extension", 200, "transient-503:deleteJob"),
         ("standup", "first-page-only", "leaves_the_others", 200, "other-jobs"),
         ("standup", "list-error-means-empty", "leaves_the_others", 200, "transient-503:listJobs"),
     ],
@@ -63,3 +76,16 @@ def test_a_bug_is_a_finding(sweep, application, bug, test, budget, cause):
     result = sweep(application, bug, "-k", test, f"{SWEEP}-budget={budget}")
     assert cause in re.findall(r"^\d+\. .*\[(\S+)\]$", result.stdout, re.MULTILINE), result.stdout
     assert result.returncode == 1
+
+
+@pytest.mark.parametrize(
+    ("application", "bug", "test", "words"),
+    [
+        ("gym", "debited-after-leaving", "leaving", "gave up silently"),
+        ("standup", "utc-offset-frozen", "changing_the_hour", "in this season"),
+        ("trials", "delete-before-replace", "extension", "had deleted the old job first"),
+    ],
+)
+def test_a_bug_that_may_be_deliberate_is_a_risk(sweep, application, bug, test, words):
+    result = sweep(application, bug, "-k", test)
+    assert (result.returncode, words in result.stdout) == (0, True), result.stdout

@@ -119,7 +119,7 @@ struct RequestEvidence {
 
     /// Whether one call into the application deleted a job, and then failed to create its replacement.
     private var deletedJobFirst: Bool {
-        guard faulted.operation == OperationID.createJobs, !faulted.succeeded || isTaskFailure else { return false }
+        guard faulted.operation == OperationID.createJobs, !faulted.succeeded else { return false }
         let step = steps.map { Array(trace.applicationCalls.prefix(rank).dropFirst($0.calls.lowerBound)) }
         let earlier =
             step ?? trace.calls.prefix { !$0.isFaulted }.reversed().prefix(while: \.isFromApplication).reversed()
