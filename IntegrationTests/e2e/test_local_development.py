@@ -15,13 +15,13 @@ import requests
 
 from scheduler0_mock import Server
 
-GUIDE = (Path(__file__).parents[2] / "docs/local-development.md").read_text()
+DOCS = Path(__file__).parents[2] / "docs"
 KEY = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 LOGIN = ["--api-key", "api-key", "--api-secret", "api-secret", "--account-id", "123"]
 
 
-def blocks(language):
-    return re.findall(rf"```{language}\n(.*?)```", GUIDE, re.S)
+def blocks(language, page="local-development.md"):
+    return re.findall(rf"```{language}\n(.*?)```", (DOCS / page).read_text(), re.S)
 
 
 @pytest.fixture
@@ -84,7 +84,7 @@ def test_the_guides_webhook_is_the_one_sent(app):
         add_jobs(server.world())
         server.world().advance(days=1)
     path, headers, body, _ = app.calls[0]
-    head, shown = blocks("http")[0].split("\n\n")
+    head, shown = blocks("http", "webhooks.md")[0].split("\n\n")
     first, *lines = head.splitlines()
     assert first == f"POST {path} HTTP/1.1"
     assert dict(line.split(": ") for line in lines) == {**headers, "Host": "localhost:3000"}
@@ -218,6 +218,7 @@ def test_a_handler_sees_the_time_of_its_run(scheduler0_mock, app):
 
 def test_sync_time_ends_with_its_test_under_exec_and_xdist(cli, tmp_path):
     after = f"\ndef test_after():\n    assert datetime.now().timestamp() >= {time.time()}\n"
-    (tmp_path / "test_it.py").write_text(blocks("python")[0] + after)
+    (sample,) = [block for block in blocks("python", "python.md") if "sync_time=True" in block]
+    (tmp_path / "test_it.py").write_text(sample + after)
     result = cli("exec", "--", "pytest", "-n1")
     assert "2 passed" in result.stdout, result.stdout
