@@ -29,6 +29,7 @@ export PYTHONPATH=$SDKS/1.2.0
 export PYTEST_6=$PWD/.venv/pytest-6
 [ -e "$PYTEST_6/pytest" ] || "$python" -m pip install --quiet --no-deps --target "$PYTEST_6" \
     pytest==6.2.5 attrs==26.1.0 py==1.11.0 toml==0.10.2
+bash .ci/cache-plugins "$python"
 # test_server.py and test_wheel.py do not involve the plugin.
 "$python" -m pytest -p no:cacheprovider python/tests ${oldest:+--ignore-glob='*/test_server.py' --ignore-glob='*/test_wheel.py'} "$@"
 if [ -n "$oldest" ]; then
