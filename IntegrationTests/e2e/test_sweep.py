@@ -291,6 +291,25 @@ def test_a_local_hour_that_is_stored_in_utc_is_a_risk_without_an_assertion(sweep
     assert ('"0 0 7 * * *" in this season and "0 0 8 * * *" in the other' in result.stdout) == is_risk
 
 
+def test_a_line_that_replaces_a_job_is_swept_although_it_has_created_one_before(sweep):
+    result = sweep(
+        """
+        from scheduler0.types import JobDeleteRequestBody
+
+        def save(client):
+            for job in client.list_jobs(123)["data"].get("jobs") or []:
+                client.delete_job(job["id"], JobDeleteRequestBody("app"))
+            schedule(client)
+
+        def test_it(scheduler0_mock):
+            save(scheduler0_mock.client())
+            save(scheduler0_mock.client())
+        """
+    )
+    assert "had deleted the old job first" in result.stdout
+    assert "variant transient-503:createJobs:2" in result.stdout
+
+
 def test_an_application_on_the_synchronised_clock_meets_the_dates(sweep):
     result = sweep(
         """

@@ -23,8 +23,8 @@ struct WorldComparison {
             if calls[0].isWrite, found > usual || wasDropped && calls.count >= usual {
                 differences.append("\(route) carried out \(counted(found, "time")) instead of \(usual)")
             }
-            let statuses = Set(passing.calls.filter { $0.route == route }.map(\.status))
-            if let error = calls.first(where: { $0.status >= 400 && !$0.isFaulted && !statuses.contains($0.status) }) {
+            let statuses = Set((passing.calls.filter { $0.route == route } + calls.filter(\.isFaulted)).map(\.status))
+            if let error = calls.first(where: { $0.status >= 400 && !statuses.contains($0.status) }) {
                 differences.append("\(route) returned \(error.status)")
             }
         }
