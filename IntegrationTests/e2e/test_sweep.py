@@ -193,6 +193,8 @@ def test_findings_are_in_the_reports_and_in_the_last_line(sweep, tmp_path):
 
 def test_a_finding_is_printed_once_on_ci(sweep, monkeypatch):
     monkeypatch.setenv("CI", "true")
+    # pytest 7.0 cuts the short summary to the terminal's width even there.
+    monkeypatch.setenv("COLUMNS", "200")
     result = sweep(COUNTS_JOBS)
     assert result.stdout.count("Accept: ") == 1, result.stdout
     assert "[sweep task-fails:createJobs] - POST /jobs returned 202, but its task failed" in result.stdout
