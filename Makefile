@@ -31,14 +31,12 @@ SOCKET_TESTS  := ContractSuiteTests MockServerTests CommandTests ContractProxyTe
 	SampleTests
 SOCKET_SUITES := $(SOCKET_TESTS:%=test-%)
 # The grammar's tests with thousands of sentences: Fixtures/prompts and generated ones.
-PROMPT_TESTS  := ^ScheduleLanguageTests\.((PromptFixture|Fuzz|IntentFuzz)Tests|TaskPhraseTests/anyTask)
-# The contract suite against each of more than 60 broken servers.
-MUTATION_TEST := everySpoiltServerIsFoundOut
+PROMPT_TESTS  := ^ScheduleLanguageTests\.(PromptFixture|Fuzz|IntentFuzz)Tests
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 # The longest first, so that the cores finish together.
-SUITES        := $(E2E_SUITES) test-python $(SOCKET_SUITES) test-sdk test-unit
-EXTRA_SUITES  := test-sweep test-python-oldest test-page test-e2e-extra test-schemathesis test-prompts test-mutations \
-	test-gateways test-flask test-disk test-differences test-cron test-json-schema test-document
+SUITES        := test-python $(E2E_SUITES) test-prompts test-sdk test-unit $(SOCKET_SUITES)
+EXTRA_SUITES  := test-page test-python-oldest test-e2e-extra test-gateways test-schemathesis test-flask test-disk \
+	test-differences test-sweep test-cron test-json-schema test-document
 # One suite per core, because more would make tests with time limits fail. A suite's output is printed when it ends.
 JOBS          := $(if $(filter output-sync,$(.FEATURES)),$(shell nproc 2>/dev/null || sysctl -n hw.ncpu),1)
 RUN_SUITES     = --no-print-directory --keep-going --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
@@ -60,7 +58,7 @@ help:
 	@echo "make wheel          build the Python package with that program: dist/scheduler0_mock-….whl"
 	@echo "make check          run the quick tests: no Python, no sockets"
 	@echo "make test           run the tests that need only Swift, Python, curl and patch"
-	@echo "make test-all       also run the exhaustive ones, and those that need nginx, HAProxy, Chromium, Go or Node"
+	@echo "make test-all       also run those that need nginx, HAProxy, Chromium, Go, Node or more Python tools"
 	@echo "make test-wheel     build the release wheel and run the black-box tests on it"
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
@@ -129,11 +127,7 @@ test-sockets: $(SOCKET_SUITES)
 
 $(SOCKET_SUITES): test-%:
 	@echo "== Tests/$*"
-	@bash .ci/swift-test --no-parallel --filter '^$*\.' --skip GatewayTests --skip $(MUTATION_TEST)
-
-test-mutations:
-	@echo "== Swift tests of the contract suite on broken servers"
-	@bash .ci/swift-test --filter $(MUTATION_TEST)
+	@bash .ci/swift-test --no-parallel --filter '^$*\.' --skip GatewayTests
 
 test-gateways:
 	@echo "== Swift tests with nginx and HAProxy"
