@@ -1,14 +1,13 @@
 """`World.deliver_to`: tells the server where a world's webhooks go, and keeps the receivers of this process."""
 
-from typing import TYPE_CHECKING, Any, Optional
+from typing import TYPE_CHECKING, Any, Optional, Protocol
 
 from .control import members
 from .errors import Refused
 from .files import real_files
 
 if TYPE_CHECKING:
-    from .receiver import Receiver
-    from .world import World
+    from .receivers.receiver import Receiver
 
 __tracebackhide__ = True
 
@@ -16,7 +15,13 @@ __tracebackhide__ = True
 RECEIVERS: "dict[str, Receiver]" = {}
 
 
-def forward(world: "World", target: Any, path: Optional[str], secret: Optional[str]) -> None:
+class _World(Protocol):
+    url: str
+
+    def call(self, method: str, path: str, body: Any = None) -> Any: ...
+
+
+def forward(world: _World, target: Any, path: Optional[str], secret: Optional[str]) -> None:
     if target is None:
         world.call("DELETE", "forwarding")
         return close_receiver(world.url)
@@ -24,7 +29,7 @@ def forward(world: "World", target: Any, path: Optional[str], secret: Optional[s
         world.call("PUT", "forwarding", members({"to": target, "path": path, "webhook_secret": secret}))
         return close_receiver(world.url)
     with real_files():
-        from .receiver import Receiver
+        from .receivers.receiver import Receiver
 
     receiver = Receiver(target)
     body = members({"to": receiver.url, "path": path, "webhook_secret": secret, "in_process": True})
@@ -38,7 +43,7 @@ def forward(world: "World", target: Any, path: Optional[str], secret: Optional[s
     RECEIVERS[world.url] = receiver
 
 
-def _has_forwarded_executor(world: "World", body: dict[str, Any]) -> bool:
+def _has_forwarded_executor(world: _World, body: dict[str, Any]) -> bool:
     """A function has no routes, so it gets the webhooks of executor 456 too, if the seed has that one."""
     try:
         world.call("PUT", "forwarding", {**body, "path": "/"})

@@ -3,8 +3,14 @@
 import pytest
 
 if hasattr(pytest, "StashKey"):  # Since pytest 7.
-    from .fixtures import *  # noqa: F403
+    from .plugin.fixtures import *  # noqa: F403
 
-    pytest_plugins = [f"scheduler0_mock.{name}" for name in ("run_report", "sync_time", "recordings", "sweep_plugin")]
+    pytest_plugins = [
+        "scheduler0_mock.plugin.run_report",
+        "scheduler0_mock.plugin.other_servers",
+        "scheduler0_mock.plugin.sync_time",
+        "scheduler0_mock.plugin.recordings",
+        "scheduler0_mock.sweep.plugin",
+    ]
 else:
-    pytest_plugins = ["scheduler0_mock.unsupported_pytest"]
+    pytest_plugins = ["scheduler0_mock.plugin.unsupported_pytest"]

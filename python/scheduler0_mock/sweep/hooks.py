@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from .pytest_internals import failure_of
-from .sweep_options import RUN, SweepOptions
-from .sweep_run import VariantRun
+from ..plugin.pytest_internals import failure_of
+from .options import RUN, SweepOptions
+from .run import VariantRun
 
 
 def begin_variant(item: pytest.Item, variant: object) -> None:

@@ -10,16 +10,17 @@ from typing import Any, Dict, Optional, Set
 
 import pytest
 
-from . import control, run_report
-from .control import members, query, rfc3339
-from .errors import MockError, Refused
-from .files import read_bytes
-from .forwarding import close_receiver
+from .. import control
+from ..control import members, query, rfc3339
+from ..errors import MockError, Refused
+from ..files import read_bytes
+from ..forwarding import close_receiver
+from ..server import Server
+from ..world import World, sdk_level
+from . import run_report
 from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, marked
 from .run_servers import servers_of
-from .server import Server
 from .strict import Gate, fail_on
-from .world import World, sdk_level
 
 _USED_NAMES = pytest.StashKey[Set[str]]()
 

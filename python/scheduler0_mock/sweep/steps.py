@@ -13,8 +13,8 @@ from itertools import islice
 from types import FrameType
 from typing import Any, Optional
 
-from .sweep_callers import Callers, is_transport
-from .sweep_failures import PROGRAMMING_ERRORS
+from .callers import Callers, is_transport
+from .failures import PROGRAMMING_ERRORS
 
 MOST_STEPS = 500
 MOST_FIELDS = 40

@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from .pytest_internals import filter_hooks
+from ..plugin.pytest_internals import filter_hooks
 
 #: Hooks that would report a rerun as one more test.
 REPORTING = {

@@ -12,13 +12,12 @@ from typing import Any, Optional
 
 import pytest
 
+from ..errors import MockError
+from ..server import Server
 from . import run_report
-from .errors import MockError
-from .options import EXEC, has_gate, marked, option
+from .options import EXEC, IS_RERUN, has_gate, marked, option
 from .overlap import Overlap
-from .server import Server
 from .strict import Gate, fail_on
-from .sweep_options import RUN
 
 _SERVERS = pytest.StashKey["RunServers"]()
 #: How long a server that is about to be ended may take to hand over its findings.
@@ -148,7 +147,7 @@ class RunServers:
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
-        is_rerun = RUN in item.stash and item.stash[RUN].is_rerun
+        is_rerun = IS_RERUN in item.stash
         if is_rerun and not self._is_rerun:
             self._take_all()
         self._is_rerun, self._gate = is_rerun, None

@@ -15,8 +15,8 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from .sweep_callers import is_project_code
-from .world import World
+from ..world import World
+from .callers import is_project_code
 
 PAUSE_SECONDS = 0.002
 #: How long a thread waits for the other to take its turn, and how often in a run it does so in vain.

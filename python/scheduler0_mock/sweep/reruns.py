@@ -10,14 +10,14 @@ from typing import Any, Optional
 
 import pytest
 
-from .options import EXEC, marked, option
-from .printing import printable
-from .pytest_internals import fixture_definitions, prepare_rerun, tear_down_until
-from .recordings import folder, save
-from .sweep_isolation import isolated, steady_hypothesis
-from .sweep_options import RUN, SHARED, SweepOptions
-from .sweep_run import VariantRun
-from .world import World
+from ..plugin.options import EXEC, IS_RERUN, marked, option
+from ..plugin.pytest_internals import fixture_definitions, prepare_rerun, tear_down_until
+from ..plugin.recordings import folder, save
+from ..printing import printable
+from ..world import World
+from .isolation import isolated, steady_hypothesis
+from .options import RUN, SHARED, SweepOptions
+from .run import VariantRun
 
 #: The ID of a variant at one API call.
 AT_CALL = re.compile(r"(?!real-server)[\w-]+:[A-Za-z]\w*(:\d+)?")
@@ -152,10 +152,11 @@ class _TestSweep:
         if variant and folder(item.config):
             run.recordings = {}
         prepare_rerun(item)
+        item.stash[IS_RERUN] = True
         try:
             item.config.hook.pytest_runtest_protocol(item=item, nextitem=self._kept)
         finally:
-            del item.stash[RUN]
+            del item.stash[RUN], item.stash[IS_RERUN]
         if run.server_error:
             raise run.server_error
         return run

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
+from ..printing import printable
 from .options import accepted_differences, is_on, is_switched_on, option
-from .printing import printable
 
 
 class Gate:

@@ -6,13 +6,13 @@ from typing import Any, Optional
 
 import pytest
 
-from .errors import MockError
-from .forwarding import RECEIVERS
-from .options import EXEC, option
-from .pytest_internals import fixture_definitions
-from .server import Server
-from .sweep_options import HAS_FOREIGN_WORLD, RUN, SHARED
-from .world import World
+from ..errors import MockError
+from ..forwarding import RECEIVERS
+from ..plugin.options import EXEC, option
+from ..plugin.pytest_internals import fixture_definitions
+from ..server import Server
+from ..world import World
+from .options import HAS_FOREIGN_WORLD, RUN, SHARED
 
 
 class SharedWorlds:

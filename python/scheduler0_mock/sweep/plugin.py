@@ -6,15 +6,15 @@ from typing import TYPE_CHECKING, Any, Optional
 
 import pytest
 
-from .errors import MockError, Refused
-from .options import EXEC, fail, marked, option
-from .printing import printable
-from .pytest_internals import add_failed_case, count_added_cases, keeping_session_fixtures, raise_from_wrapper
-from .sweep_options import ACCEPT, DURATION, HAS_FOREIGN_WORLD, RUN, SHARED, SweepOptions, add_options
+from ..errors import MockError, Refused
+from ..plugin.options import EXEC, fail, marked, option
+from ..plugin.pytest_internals import add_failed_case, count_added_cases, keeping_session_fixtures, raise_from_wrapper
+from ..printing import printable
+from .options import ACCEPT, DURATION, HAS_FOREIGN_WORLD, RUN, SHARED, SweepOptions, add_options
 
 if TYPE_CHECKING:
-    from .server import Server
-    from .world import World
+    from ..server import Server
+    from ..world import World
 
 #: Whether `scheduler0-mock sweep` runs this process.
 _IS_UNDER_COMMAND = "SCHEDULER0_SWEEP" in os.environ
@@ -47,17 +47,17 @@ def pytest_collection_finish(session: pytest.Session) -> None:
 
 
 def _register_variant_hooks(config: pytest.Config) -> None:
-    from . import sweep_hooks
-    from .sweep_shared import SharedWorlds
+    from . import hooks
+    from .shared import SharedWorlds
 
-    if not config.pluginmanager.is_registered(sweep_hooks):
-        config.pluginmanager.register(sweep_hooks)
+    if not config.pluginmanager.is_registered(hooks):
+        config.pluginmanager.register(hooks)
         config.pluginmanager.register(SharedWorlds(config))
 
 
 def pytest_scheduler0_mock_configure(item: pytest.Item, options: dict[str, Any]) -> None:
     if options.get("variant"):  # Another plugin may have set it.
-        from .sweep_hooks import begin_variant
+        from .hooks import begin_variant
 
         _register_variant_hooks(item.config)
         begin_variant(item, options["variant"])
@@ -75,8 +75,8 @@ def pytest_scheduler0_mock_world_ready(item: pytest.Item, name: str, world: "Wor
         except MockError as error:
             fail(error)
     elif _IS_UNDER_COMMAND:
-        from .sweep_callers import Callers
-        from .sweep_labels import Labels
+        from .callers import Callers
+        from .labels import Labels
 
         patch = pytest.MonkeyPatch()
         item.addfinalizer(patch.undo)
@@ -136,7 +136,7 @@ class _Sweep:
         return "it is marked with a variant" if "variant" in marked(item) else None
 
     def _sweep(self, session: pytest.Session) -> None:
-        from .sweep import not_swept, sweep
+        from .reruns import not_swept, sweep
 
         obstacles = {item: self._obstacle(item) for item in self._ran}
         tests = self._output["tests"]
@@ -149,7 +149,7 @@ class _Sweep:
                 self._report(session, planner.call("POST", "sweep/summary", body))
 
     def _report(self, session: pytest.Session, summary: dict[str, Any]) -> None:
-        from . import run_report
+        from ..plugin import run_report
 
         self._lines = summary["lines"]
         nodeids = {test["name"]: test["nodeid"] for test in self._output["tests"]}
@@ -177,7 +177,7 @@ class _Sweep:
             )
 
     def _planner(self) -> "Server":
-        from .server import Server
+        from ..server import Server
 
         config = self._config
         url = config.stash[EXEC].get("url") or option(config, "url")

@@ -8,14 +8,14 @@ from typing import Any, Optional
 
 import pytest
 
-from .errors import MockError
-from .forwarding import RECEIVERS
-from .sweep_callers import Callers, is_library
-from .sweep_failures import VariantTimeout, describe_failure, describe_text, is_thread_conflict
-from .sweep_labels import Labels
-from .sweep_steps import Steps
-from .sweep_turns import Turns
-from .world import World
+from ..errors import MockError
+from ..forwarding import RECEIVERS
+from ..world import World
+from .callers import Callers, is_library
+from .failures import VariantTimeout, describe_failure, describe_text, is_thread_conflict
+from .labels import Labels
+from .steps import Steps
+from .turns import Turns
 
 
 class VariantRun:

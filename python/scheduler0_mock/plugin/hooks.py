@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any, Dict
 import pytest
 
 if TYPE_CHECKING:
-    from .world import World
+    from ..world import World
 
 
 def pytest_scheduler0_mock_configure(item: pytest.Item, options: Dict[str, Any]) -> None:

@@ -11,9 +11,9 @@ from typing import Any, Dict, List, Optional, Tuple
 
 import pytest
 
-from .files import real_files
+from ..files import real_files
+from ..printing import printable
 from .options import EXEC, accepted_differences, has_gate, is_on, option, unread_variables
-from .printing import printable
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
 _SUMMARY = pytest.StashKey[str]()
@@ -53,7 +53,12 @@ def add_finding(
 
 def is_wanted(config: pytest.Config) -> bool:
     """`scheduler0-mock exec` prints the summary itself."""
-    return not config.stash[EXEC] or bool(_arguments(config))
+    return not config.stash[EXEC] or is_requested(config)
+
+
+def is_requested(config: pytest.Config) -> bool:
+    """Whether an option asks for a report, or for a check of the whole run."""
+    return bool(_arguments(config))
 
 
 def _arguments(config: pytest.Config) -> List[str]:
@@ -77,8 +82,8 @@ def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str
     with real_files():
         import subprocess
 
-        from .binary import find_program
-        from .errors import MockError
+        from ..binary import find_program
+        from ..errors import MockError
 
         environment = {name: value for name, value in os.environ.items() if not name.startswith("SCHEDULER0_MOCK_")}
         try:
@@ -94,25 +99,11 @@ def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str
 def pytest_sessionstart(session: pytest.Session) -> None:
     """Rejects a report that cannot be written before the tests run, not after."""
     config = session.config
-    if has_gate(config) or _arguments(config):
-        _observe_all_servers(config)
     arguments = _arguments(config) + _accepting(config)
     if arguments and not hasattr(config, "workerinput"):
         code, text = _run(config, [], [*arguments, "--dry-run"])
         if code:
             raise pytest.UsageError(re.sub("--(?=report|accept-difference)", "--scheduler0-mock-", text))
-
-
-def pytest_collection_finish(session: pytest.Session) -> None:
-    marked = (item for item in session.items if "scheduler0_mock" in item.keywords)
-    if any(marker.kwargs.get("strict") for item in marked for marker in item.iter_markers("scheduler0_mock")):
-        _observe_all_servers(session.config)
-
-
-def _observe_all_servers(config: pytest.Config) -> None:
-    from .run_servers import servers_of
-
-    servers_of(config).observe_all()
 
 
 @pytest.hookimpl(optionalhook=True)

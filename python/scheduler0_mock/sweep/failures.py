@@ -5,7 +5,7 @@ import re
 from types import TracebackType
 from typing import Any
 
-from .sweep_callers import Callers, is_project_code
+from .callers import Callers, is_project_code
 
 #: What code raises by accident when data is not as it assumes.
 PROGRAMMING_ERRORS = (AttributeError, NameError, TypeError, LookupError, ValueError, StopIteration)

@@ -15,8 +15,8 @@ from urllib.parse import quote
 
 import pytest
 
-from .pytest_internals import fixture_definitions
-from .world import World
+from ..plugin.pytest_internals import fixture_definitions
+from ..world import World
 
 #: Packages that only carry a request; whoever calls them makes it.
 TRANSPORTS = {"scheduler0", "scheduler0_mock", "requests", "urllib3", "urllib", "http", "aiohttp"}

@@ -9,9 +9,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, Optional
 
-from . import control
-from .errors import MockError
-from .world import World
+from .. import control
+from ..errors import MockError
+from ..world import World
 
 
 class Overlap:

@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING
 
 import pytest
 
+from ..files import real_files
 from . import hooks
-from .files import real_files
+from .keys import TITLE, WORLDS  # noqa: F401 (both have been importable from pytest_plugin)
 from .options import (  # noqa: F401 (all have been importable from pytest_plugin)
     CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, choose, detect_exec,
     environment_lines, fail, is_strict, marked, option, read_run_settings,
@@ -17,15 +18,8 @@ from .options import (  # noqa: F401 (all have been importable from pytest_plugi
 from .pytest_internals import add_last_finalizer
 
 if TYPE_CHECKING:
-    from .lifecycle import WorldsOfTest  # noqa: F401
-    from .server import Server
-    from .world import World
-
-#: Of a report's section, before the world's URL.
-TITLE = "scheduler0-mock: "
-
-#: The worlds of the test that is running.
-WORLDS = pytest.StashKey["WorldsOfTest"]()
+    from ..server import Server
+    from ..world import World
 
 
 def pytest_addhooks(pluginmanager: pytest.PytestPluginManager) -> None:
@@ -71,7 +65,7 @@ def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]"
     """The session's server: that of `scheduler0-mock exec`, the one given by URL, or a new one per xdist worker."""
     with real_files():
         from . import lifecycle, runtest_hooks  # noqa: F401 (imported before a test can fake the file system)
-        from .errors import MockError
+        from ..errors import MockError
         from .run_servers import start_for_run
 
     _register_runtest_hooks(request.config)

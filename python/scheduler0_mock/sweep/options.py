@@ -5,10 +5,10 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from .options import marked
+from ..plugin.options import marked
 
 if TYPE_CHECKING:
-    from .sweep_run import VariantRun
+    from .run import VariantRun
 
 RUN: "pytest.StashKey[VariantRun]" = pytest.StashKey()
 #: How long the ordinary run of a test took, in seconds.

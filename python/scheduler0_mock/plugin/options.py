@@ -8,7 +8,7 @@ from typing import Any, Dict, List, NoReturn, Optional, Tuple
 
 import pytest
 
-from .printing import printable
+from ..printing import printable
 from .pytest_internals import ini_text
 
 #: The instant at which a test's world begins.
@@ -48,6 +48,8 @@ ENVIRONMENT = "scheduler0_mock_environment"
 EXEC = pytest.StashKey[Dict[str, Any]]()
 #: The settings for all worlds of the run, weakest first.
 RUN_SETTINGS = pytest.StashKey[List[Dict[str, Any]]]()
+#: Set on a test while the sweep reruns it. Such a run is left out of reports and strict mode.
+IS_RERUN = pytest.StashKey[bool]()
 
 
 def add_options(parser: pytest.Parser) -> None:

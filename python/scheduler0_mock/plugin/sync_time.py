@@ -11,7 +11,7 @@ from .options import fail, is_switched_on, marked
 from .pytest_internals import fixture_definitions
 
 if TYPE_CHECKING:
-    from .world import World
+    from ..world import World
 
 
 class SyncedClock:
@@ -57,9 +57,9 @@ class SyncedClock:
             self._is_current = False
 
     def _time_ns(self) -> int:
-        from . import control
-        from .errors import MockError
-        from .rows import Clock, read
+        from .. import control
+        from ..errors import MockError
+        from ..rows import Clock, read
 
         with self._lock:
             if not self._is_current and not self._is_reading:

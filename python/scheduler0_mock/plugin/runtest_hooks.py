@@ -6,14 +6,14 @@ from typing import Any, Optional
 
 import pytest
 
-from .control import query
-from .errors import MockError
-from .files import real_files
-from .fixtures import TITLE, WORLDS
-from .forwarding import RECEIVERS
-from .printing import printable
-from .sweep_options import RUN
-from .world import World
+from ..control import query
+from ..errors import MockError
+from ..files import real_files
+from ..forwarding import RECEIVERS
+from ..printing import printable
+from ..world import World
+from .keys import TITLE, WORLDS
+from .options import IS_RERUN
 
 _ADVICE = (
     "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
@@ -46,7 +46,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     if own and report.failed:
         own.failed = True
     # The sweep prints its own findings, not this report.
-    if report.failed and not (RUN in item.stash and item.stash[RUN].is_rerun):
+    if report.failed and IS_RERUN not in item.stash:
         texts = {world.url: _describe(world) for world in (own.worlds.values() if own else ())}
         for url in [url for url, receiver in RECEIVERS.items() if receiver.errors and url not in texts]:
             texts[url] = "\n".join(_handler_errors(url))  # Of a world that outlives the test.
@@ -81,7 +81,7 @@ def _handler_errors(url: str) -> list[str]:
     if url not in RECEIVERS:
         return []
     with real_files():
-        from . import handler_errors
+        from ..receivers import handler_errors
 
     return handler_errors.describe(RECEIVERS[url])
 

@@ -12,10 +12,10 @@ from typing import Any, Optional
 
 import pytest
 
-from .errors import MockError
-from .files import real_files
-from .printing import printable
-from .sweep_options import RUN
+from ..errors import MockError
+from ..files import real_files
+from ..printing import printable
+from .options import IS_RERUN
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -40,7 +40,7 @@ class _Saver:
         self._last: dict[str, Any] = {}
 
     def pytest_scheduler0_mock_world_ready(self, item: pytest.Item, name: str, world: Any) -> None:
-        if RUN not in item.stash or not item.stash[RUN].is_rerun:
+        if IS_RERUN not in item.stash:
             self._worlds[name] = world
 
     def pytest_scheduler0_mock_world_finished(self, name: str, world: Any) -> None:

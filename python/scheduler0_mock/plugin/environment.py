@@ -12,10 +12,10 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from .errors import MockError
+from ..errors import MockError
+from ..world import World
 from .options import ENVIRONMENT, EXEC, RUN_SETTINGS, START, fail, is_on
 from .run_servers import servers_of
-from .world import World
 
 
 class Environment:
