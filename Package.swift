@@ -92,7 +92,7 @@ let package = Package(
         module("Scheduler0API", ["CivilTime", "WireJSON"]),
         module(
             "Scheduler0Client",
-            ["HTTPSyntax", "Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
+            ["CivilTime", "HTTPSyntax", "Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
         module("MockEngine", ["CScheduler0SQLite", "CivilTime", "HTTPSyntax", "WireJSON"]),
         module(
             "MockCore",
@@ -166,7 +166,7 @@ let package = Package(
             "Scheduler0ClientTests",
             [
                 "CivilTime", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0API", "Scheduler0Client",
-                "WireJSON", logging, nioCore, nioPosix,
+                "SeededTesting", "Sockets", "WireJSON", logging, nioCore, nioPosix,
             ]),
         tests(
             "ContractSuiteTests",
