@@ -71,6 +71,21 @@ def test_under_exec_and_on_a_running_server(project):
         assert [each["name"] for each in server.world().call("GET", "worlds")["worlds"]] == ["default"]
 
 
+def test_a_job_from_an_import_in_a_modules_fixture_stays(pytester):
+    pytester.makeini(INI)
+    pytester.makeconftest("import pytest\n@pytest.fixture(scope='module')\ndef app(): import app")
+    test = """
+import pytest
+
+@pytest.mark.scheduler0_mock(now="{}")
+def test_nightly(app, scheduler0_mock):
+    assert scheduler0_mock.advance(days=1).fired == 1
+"""
+    on_time, overdue = test.format("2026-06-01"), test.format("2026-12-01")
+    pytester.makepyfile(shop=SHOP, app="import shop\nshop.subscribe()", test_1=on_time, test_2=on_time, test_3=overdue)
+    pytester.runpytest_subprocess().assert_outcomes(passed=3)
+
+
 def test_the_url_outlasts_a_restart(project):
     project.makepyfile(test_crash="def test_crash(scheduler0_mock_server): scheduler0_mock_server.kill()")
     project.runpytest_subprocess().assert_outcomes(passed=4)
