@@ -85,6 +85,15 @@ class WorldsOfTest:
             item.ihook.pytest_scheduler0_mock_world_ready(item=item, name=name, world=world)
         return self.worlds[name]
 
+    def discard(self, name: str) -> None:
+        """Deletes a world that the test has not been given yet, so that `get` sets it up anew."""
+        if world := self.worlds.pop(name, None):
+            self._item.ihook.pytest_scheduler0_mock_world_finished(
+                item=self._item, name=name, world=world, failed=False
+            )
+            self._end(name, world, keep=False)
+        self._strict.pop(name, None)
+
     def _unused_name(self, item: pytest.Item, suffix: str) -> str:
         """Readable in a URL, and never used twice. It seeds the world's IDs, so it is random only where it must be."""
         used = item.config.stash.setdefault(_USED_NAMES, {"default"})

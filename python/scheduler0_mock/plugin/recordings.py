@@ -42,6 +42,7 @@ class _Saver:
     def pytest_scheduler0_mock_world_ready(self, item: pytest.Item, name: str, world: Any) -> None:
         if IS_RERUN not in item.stash:
             self._worlds[name] = world
+            self._last.pop(name, None)
 
     def pytest_scheduler0_mock_world_finished(self, name: str, world: Any) -> None:
         if name in self._worlds:

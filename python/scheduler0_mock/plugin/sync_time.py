@@ -2,47 +2,41 @@
 
 import threading
 import time
+from collections.abc import Callable
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any, Dict, Optional
 
 import pytest
 
 from . import monotonic
+from .keys import WORLDS
 from .options import fail, is_switched_on, marked
-from .pytest_internals import fixture_definitions
+from .pytest_internals import add_last_finalizer, fixture_definitions
 
 if TYPE_CHECKING:
     from ..world import World
+    from .lifecycle import WorldsOfTest
 
 
-class SyncedClock:
-    """Makes time-machine return the world's time.
+class WorldTime:
+    """Reads the time of a world.
 
     A frozen clock's time is kept between control calls. During a call, such as an advance whose webhook handlers read
     the time, and while the clock runs, each reading is a request to the server.
     """
 
     def __init__(self, world: "World") -> None:
-        import time_machine
-
         self.world = world
         self._call = world.call
         self._lock = threading.RLock()
         self._calls = 0
         self._is_reading = False
         self._is_current = False
-        self._nanoseconds = 0
-        expected = self._time_ns()
-        self._travel = time_machine.travel(expected / 1e9 + 1e6, tick=False)
-        self._travel.start().time_ns = self._time_ns  # type: ignore[method-assign]
-        monotonic.keep_running()
+        self.last_reading = 0
         world.call = self._tracked_call  # type: ignore[method-assign]
-        if time.time_ns() != self._nanoseconds:
-            self.stop()
-            fail("sync_time=True cannot control the clock: remove other clock patches, or install 'time-machine<4'")
 
-    def stop(self) -> None:
+    def close(self) -> None:
         self.world.call = self._call  # type: ignore[method-assign]
-        self._travel.stop()
 
     def _tracked_call(self, *arguments: Any, **keywords: Any) -> Any:
         self._count(1)
@@ -56,7 +50,7 @@ class SyncedClock:
             self._calls += change
             self._is_current = False
 
-    def _time_ns(self) -> int:
+    def time_ns(self) -> int:
         from .. import control
         from ..errors import MockError
         from ..rows import Clock, read
@@ -66,25 +60,84 @@ class SyncedClock:
                 self._is_reading = True
                 try:
                     clock = read(Clock, control.call(f"{self.world.url}/__admin/clock", "GET", token=self.world._token))
-                    self._nanoseconds = round(clock.now.timestamp() * 1000) * 1_000_000
+                    self.last_reading = round(clock.now.timestamp() * 1000) * 1_000_000
                     self._is_current = clock.mode == "frozen" and not self._calls
                 except MockError:
                     pass  # pytest reads the time too, so this must not raise. The test's next call reports it.
                 finally:
                     self._is_reading = False
-            return self._nanoseconds
+            return self.last_reading
 
 
-_CLOCK = pytest.StashKey[Optional[SyncedClock]]()
+_TIME = pytest.StashKey[WorldTime]()
+_FIRST_FIXTURE = "scheduler0_mock_worlds"
+
+
+def _travel(item: pytest.Item) -> Callable[[], None]:
+    """Makes time-machine return the time of the test's world, or the real time while the test has none.
+
+    The returned function ends that. time-machine always ends its newest travel, so this one cannot end early.
+    """
+    import time_machine
+
+    def time_ns() -> int:
+        source = item.stash.get(_TIME, None)
+        return source.time_ns() if source else time_machine.escape_hatch.time.time_ns()
+
+    travel = time_machine.travel(time_ns() / 1e9 + 1e6, tick=False)
+    travel.start().time_ns = time_ns  # type: ignore[method-assign]
+    monotonic.keep_running()
+    return travel.stop
+
+
+class _EarlyWorld:
+    """A plugin that sets the world up for the fixtures that come before `scheduler0_mock`, so that they see its time.
+
+    They keep their place in the order: a marker that they apply counts, and a clock that they set gives way.
+    """
+
+    def __init__(self) -> None:
+        self._handed_out: Optional[WorldsOfTest] = None
+        self._markers: Optional[Dict[str, Any]] = None
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> None:
+        item = request.node
+        worlds = item.stash.get(WORLDS, None)
+        if not worlds or worlds is self._handed_out or "scheduler0_mock" not in item.fixturenames:
+            return
+        earlier, self._markers = self._markers, _valid_markers(item)
+        if earlier != self._markers:
+            worlds.discard("")
+        if _FIRST_FIXTURE in fixturedef.argnames:
+            self._handed_out = worlds
+            if _TIME in item.stash:
+                request.addfinalizer(_travel(item))
+        elif _may_sync(item):
+            try:
+                worlds.get("")
+            except (Exception, pytest.fail.Exception, pytest.skip.Exception):
+                # It may need this fixture, to write its seed for example. If not, the error recurs in its turn.
+                worlds.discard("")
 
 
 def pytest_collection_finish(session: pytest.Session) -> None:
-    """Sets the world up before the test's other function-scoped fixtures, so that they see its time."""
-    for item in session.items:
-        names = getattr(item, "fixturenames", [])
-        if "scheduler0_mock" in names and _may_sync(item):
-            definitions = fixture_definitions(item)
-            names.sort(key=lambda name: 1 if name == "scheduler0_mock" else _rank(definitions.get(name)))
+    synced = [item for item in session.items if "scheduler0_mock" in _fixture_names(item) and _may_sync(item)]
+    for item in synced:
+        definitions = fixture_definitions(item)
+        _fixture_names(item).sort(key=lambda name: 1 if name == _FIRST_FIXTURE else _rank(definitions.get(name)))
+    if synced:
+        session.config.pluginmanager.register(_EarlyWorld())
+
+
+def _fixture_names(item: pytest.Item) -> list[str]:
+    return getattr(item, "fixturenames", [])
+
+
+def _valid_markers(item: pytest.Item) -> Optional[Dict[str, Any]]:
+    with suppress(pytest.fail.Exception):
+        return marked(item)
+    return None
 
 
 def _may_sync(item: pytest.Item) -> bool:
@@ -108,13 +161,15 @@ def pytest_scheduler0_mock_configure(item: pytest.Item, options: Dict[str, Any])
 
 
 def pytest_scheduler0_mock_world_ready(item: pytest.Item, world: "World") -> None:
-    if is_switched_on("sync_time", marked(item), item.config) and not item.stash.get(_CLOCK, None):
-        item.stash[_CLOCK] = SyncedClock(world)
+    if is_switched_on("sync_time", marked(item), item.config) and _TIME not in item.stash:
+        source = item.stash[_TIME] = WorldTime(world)
+        add_last_finalizer(item, _travel(item))
+        if time.time_ns() != source.last_reading:
+            fail("sync_time=True cannot control the clock: remove other clock patches, or install 'time-machine<4'")
 
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_scheduler0_mock_world_finished(item: pytest.Item) -> None:
-    clock = item.stash.get(_CLOCK, None)
-    if clock:
-        item.stash[_CLOCK] = None
-        clock.stop()
+    if _TIME in item.stash:
+        item.stash[_TIME].close()
+        del item.stash[_TIME]
