@@ -123,4 +123,26 @@ def declarations(graph):
             yield f"{paths[each['source']]} is {protocol}"
 
 
-LISTERS = {"flags": flags, "routes": routes, "python": python, "swift": swift}
+def go(checkout):
+    """Exported types, fields and signatures. gofmt's layout makes them readable without the Go toolchain."""
+    source = "".join(file.read_text() for file in checkout.glob("go/*.go") if not file.name.endswith("_test.go"))
+    names = set(re.findall(r"^(?:type|const|var) ([A-Z]\w*)", source, re.MULTILINE))
+    for owner, signature in re.findall(r"^func (?:\(\w+ \*?([A-Z]\w*)\) )?([A-Z].*?) \{", source, re.MULTILINE):
+        without_result_name = re.sub(r"\) \(\w+ (\S+)\)$", r") \1", signature)
+        names.add(f"{owner}.{without_result_name}".lstrip("."))
+    for owner, body in re.findall(r"^type ([A-Z]\w*) struct \{\n(.*?)^\}", source, re.MULTILINE | re.DOTALL):
+        for fields, kind in re.findall(r"^\t([A-Z]\w*(?:, \w+)*) +(\S+)", body, re.MULTILINE):
+            names.update(f"{owner}.{field} {kind}" for field in fields.split(", "))
+    return names
+
+
+def node(checkout):
+    """The exports of the type declarations, and their members."""
+    source = "".join(file.read_text() for file in checkout.glob("node/*.d.*ts"))
+    names = set(re.findall(r"^export (?:function|class|interface|type) (\w+)", source, re.MULTILINE))
+    for owner, body in re.findall(r"^export (?:class|interface) (\w+)(.*?)^\}", source, re.MULTILINE | re.DOTALL):
+        names.update(f"{owner}.{name}" for name in re.findall(r"^  (?:readonly )?(\w+)", body, re.MULTILINE))
+    return names
+
+
+LISTERS = {"flags": flags, "routes": routes, "python": python, "swift": swift, "go": go, "node": node}

@@ -12,7 +12,7 @@ import tempfile
 from pathlib import Path
 
 import requests
-from public_names import LISTERS
+from public_names import LISTERS, output
 from record_runs import record_runs
 
 from scheduler0_mock import Server
@@ -101,7 +101,9 @@ def record_data(program, target):
 def main(name, checkout):
     target = RELEASES / name
     target.mkdir(parents=True, exist_ok=True)
-    record_data(checkout / ".build/debug/scheduler0-mock", target)
+    program = checkout / ".build/debug/scheduler0-mock"
+    (target / "version.txt").write_text(output(program, "--version"))
+    record_data(program, target)
     (target / "seed.json").write_bytes((checkout / "Fixtures/seeds/quickstart.json").read_bytes())
     record_runs(checkout, target)
     for kind, lister in LISTERS.items():

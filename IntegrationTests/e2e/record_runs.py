@@ -74,6 +74,58 @@ def test_sweep_finding(scheduler0_mock):
     scheduler0_mock.advance(days=2)
     assert len(scheduler0_mock.sink("quickstart").received()) == 2
 """
+# Each of these fails at its end, so that its recording is saved.
+EVENTS = """
+import json
+import pytest
+from application import api
+from test_release import JOB
+
+@pytest.mark.parametrize("variant", [
+    pytest.param(each, marks=pytest.mark.scheduler0_mock(variant=each))
+    for each in ("task-unfinished:getAsyncTask", "task-fails-late:createJobs", "other-jobs", "webhook-overlap",
+                 "webhook-twice", "webhook-early:createJobs", "wrong-secret", "delivery-fails")
+])
+def test_event(scheduler0_mock, variant):
+    def handle(_, headers):
+        return 204 if headers.get("X-Webhook-Secret") == "hook-secret" else 401
+
+    scheduler0_mock.deliver_to(handle, secret="hook-secret")
+    data = json.dumps({"order": "7c9e6679-7425-40de-944b-e07fc1f90ae7", "seats": 2, "day": "2026-01-02"})
+    job = {**JOB, "spec": "", "startDate": "2026-01-01T00:00:05Z", "data": data, "retryMax": 2}
+    task = api(scheduler0_mock, "POST", "jobs", [job]).json()["data"]
+    for path in (f"async-tasks/{task}", f"async-tasks/{task}", "jobs?limit=3", "jobs/9000002"):
+        api(scheduler0_mock, "GET", path)
+    api(scheduler0_mock, "PUT", "jobs/9000002", {"modifiedBy": "me"})
+    api(scheduler0_mock, "DELETE", "jobs/9000001", {"deletedBy": "me"})
+    scheduler0_mock.advance(hours=1)
+    for path in ("jobs?offset=118&projectId=123", "executions?offset=117"):
+        api(scheduler0_mock, "GET", path)
+    pytest.fail()
+
+def test_overdue_seed(scheduler0_mock):
+    api(scheduler0_mock, "POST", "jobs", [JOB])
+    state = scheduler0_mock.state()
+    scheduler0_mock.load({**state, "clock": {"mode": "frozen", "now": "2026-02-01T00:00:00Z"}})
+    scheduler0_mock.advance(days=1)
+    api(scheduler0_mock, "GET", "executions")
+    pytest.fail()
+
+@pytest.mark.scheduler0_mock(profile="server")
+def test_idle_job(scheduler0_mock):
+    api(scheduler0_mock, "POST", "jobs", [{**JOB, "startDate": "2026-01-01T09:00:00Z"}])
+    for status in ("inactive", "active"):
+        api(scheduler0_mock, "PUT", "jobs/1", {"status": status, "projectId": 123, "modifiedBy": "me"})
+        scheduler0_mock.advance(days=3)
+    scheduler0_mock.jobs()
+    scheduler0_mock.call("GET", "jobs/1/schedule")
+    pytest.fail()
+
+def test_null_under_extends(scheduler0_mock):
+    scheduler0_mock.load({"extends": "quickstart", "accounts": [{"id": 123, "tokens": None}]})
+    api(scheduler0_mock, "GET", "accounts/123/tokens")
+    pytest.fail()
+"""
 
 
 def record_tests(checkout, program, target):
@@ -84,6 +136,7 @@ def record_tests(checkout, program, target):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "application.py").write_text(APPLICATION)
         Path(folder, "test_release.py").write_text(TESTS)
+        Path(folder, "test_events.py").write_text(EVENTS)
         Path(folder, "seed.yaml").write_text(SEED)
         assert subprocess.run([*pytest, *options], cwd=folder, env=environment).returncode == 1
         (target / "recordings").mkdir(exist_ok=True)

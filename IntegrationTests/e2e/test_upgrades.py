@@ -215,3 +215,9 @@ def test_json_report(cli, tmp_path, file):
     assert result.returncode == 1, result.stderr
     del before["verdict"]  # A sentence, which may be reworded.
     assert known_fields(json.loads((tmp_path / "merged.json").read_text()), before) == before
+
+
+@each_release
+def test_the_version_was_raised_after_the_release(cli, release):
+    released, current = (release / "version.txt").read_text(), cli("--version").stdout
+    assert list(map(int, current.split("."))) > list(map(int, released.split(".")))

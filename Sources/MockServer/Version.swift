@@ -1,2 +1,2 @@
 /// The version of this server, as `--version` and `GET /__admin/health` tell it.
-public let mockServerVersion = "0.1.0"
+public let mockServerVersion = "0.2.0"
