@@ -21,7 +21,10 @@ class _World(Protocol):
     def call(self, method: str, path: str, body: Any = None) -> Any: ...
 
 
-def forward(world: _World, target: Any, path: Optional[str], secret: Optional[str]) -> None:
+def forward(world: _World, target: Any, path: Optional[str], secret: Optional[str], **about_target: Any) -> None:
+    given = [name for name, value in about_target.items() if value is not None]
+    if given and (target is None or isinstance(target, str)):
+        raise TypeError(f"deliver_to(): {given[0]}= applies only to an application or a function in this process")
     if target is None:
         world.call("DELETE", "forwarding")
         return close_receiver(world.url)
@@ -30,8 +33,9 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
         return close_receiver(world.url)
     with real_files():
         from .receivers.receiver import Receiver
+        from .receivers.targets import Target
 
-    receiver = Receiver(target)
+    receiver = Receiver(Target(target, **about_target))
     body = members({"to": receiver.url, "path": path, "webhook_secret": secret, "in_process": True})
     try:
         if not (path is None and receiver.target.is_function and _has_forwarded_executor(world, body)):

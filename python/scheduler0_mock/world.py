@@ -242,13 +242,19 @@ class World:
 
     # What is to happen
 
-    def deliver_to(self, target: Any, path: Optional[str] = None, secret: Optional[str] = None) -> None:
+    def deliver_to(
+        self, target: Any, path: Optional[str] = None, secret: Optional[str] = None, *, interface: Optional[str] = None,
+        lifespan: Any = None, host: Optional[str] = None, root_path: Optional[str] = None,
+    ) -> None:
         """Sends this world's webhooks to an ASGI or WSGI application, a function or a base URL; None ends that.
 
         Executors keep their path and query, whatever their host. With `path`, executor 456 calls that path, and with
         `secret` it sends that secret. A function gets the webhook's JSON, and its `headers` if it has that parameter.
+
+        `interface` is "asgi", "wsgi" or "function". `lifespan` is the running `TestClient`, or a pair of a state and an
+        event loop. `host` is the `Host` that the handler sees, and `root_path` the prefix that it is mounted under.
         """
-        forward(self, target, path, secret)
+        forward(self, target, path, secret, interface=interface, lifespan=lifespan, host=host, root_path=root_path)
 
     def fault(self, name: str, **parameters: Any) -> Fault:
         """Switches a fault of the catalogue on: `fault("status", status=503, times=1, where={"path": "/jobs"})`."""
@@ -265,6 +271,10 @@ class World:
         """How an executor's next runs end, in place of real calls: `outcomes(456, "failure", "timeout")`."""
         script = [{"result": result} if isinstance(result, str) else members(result) for result in _each(results)]
         self.call("PUT", f"executors/{_id(executor)}/outcomes", {"outcomes": script, "then": then})
+
+    def end_outcomes(self, executor: Any) -> None:
+        """Sends the executor's webhooks again. `outcomes(…, then="live")` does so when its results are used up."""
+        self.call("DELETE", f"executors/{_id(executor)}/outcomes")
 
     def tasks(self, mode: str, delay: Optional[Duration] = None) -> None:
         """How async tasks move: `immediate`, `after` (a delay in each state) or `manual`."""

@@ -17,6 +17,7 @@ from sqlalchemy.orm import Session
 
 from scheduler0_mock import Refused
 from scheduler0_mock.forwarding import RECEIVERS
+from scheduler0_mock.receivers.handler_errors import describe
 
 TENANT = contextvars.ContextVar("tenant")
 
@@ -228,6 +229,31 @@ async def test_advance_async_with_a_synchronous_handler_on_the_worlds_time(sched
     daily(scheduler0_mock)
     await scheduler0_mock.advance_async("2d")
     assert seen == [((day, 9), threading.current_thread()) for day in (1, 2)]
+
+
+@pytest.mark.asyncio
+async def test_a_handler_that_starts_a_loop_works_as_the_report_advises(scheduler0_mock):
+    def handle(webhook):
+        with closing(asyncio.sleep(0)) as work:
+            asyncio.run(work)
+
+    scheduler0_mock.deliver_to(handle)
+    daily(scheduler0_mock)
+    assert (await scheduler0_mock.advance_async(days=1)).failed == 1
+    assert "await asyncio.to_thread(scheduler0_mock.advance" in describe(RECEIVERS[scheduler0_mock.url])[-1]
+    assert (await asyncio.to_thread(scheduler0_mock.advance, days=1)).succeeded == 1
+
+
+def test_webhooks_resume_after_scripted_outcomes(scheduler0_mock):
+    seen = []
+    scheduler0_mock.deliver_to(seen.append)
+    daily(scheduler0_mock)
+    scheduler0_mock.outcomes(456, "failure")
+    assert (scheduler0_mock.advance(days=3).failed, len(seen)) == (1, 0)
+    scheduler0_mock.end_outcomes(456)
+    assert (scheduler0_mock.advance(days=1).failed, len(seen)) == (0, 1)
+    scheduler0_mock.outcomes(456, "failure", then="live")
+    assert (scheduler0_mock.advance(days=3).failed, len(seen)) == (1, 3)
 
 
 def test_a_pair_overlaps_on_threads(scheduler0_mock):

@@ -53,7 +53,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         _add_sections(item, report, texts)
     if call.when == "teardown":
         for receiver in RECEIVERS.values():
-            receiver.errors = []
+            receiver.forget_failures()
 
 
 def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None:

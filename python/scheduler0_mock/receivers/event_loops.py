@@ -1,14 +1,17 @@
 """Finds the event loop on which an application's resources live, and provides one where there is none."""
 
+import _socket
 import asyncio
+import socket
 import sys
 import threading
-from collections.abc import Iterator
-from concurrent.futures import Future
 from types import FrameType
-from typing import Any, Optional
+from typing import Optional
 
 Loop = asyncio.AbstractEventLoop
+#: A test may have replaced `socket.socket` before this module is imported.
+_REAL_SOCKET = next(each for each in _socket.socket.__subclasses__() if each.__module__ == "socket")
+_RUNNERS = {"run_forever", "run_until_complete"}
 
 
 def current_loop() -> Optional[Loop]:
@@ -20,50 +23,54 @@ def current_loop() -> Optional[Loop]:
 
 def running_loops() -> dict[int, Loop]:
     """By the ID of their thread. asyncio keeps no such list, so this reads the threads' stacks."""
-    loops = {}
-    for thread, innermost in sys._current_frames().items():
-        frame: Optional[FrameType] = innermost
-        while frame and frame.f_code is not asyncio.BaseEventLoop.run_forever.__code__:
-            frame = frame.f_back
-        if frame and "self" in frame.f_locals:
-            loops[thread] = frame.f_locals["self"]
-    return loops
+    return {thread: loop for thread, frame in sys._current_frames().items() if (loop := _loop_run_by(frame))}
 
 
-def running_lifespan(application: object, loops: list[Loop]) -> Optional[tuple[Loop, dict[str, Any]]]:
-    """The loop and state of an ASGI lifespan that the test has started, as `with TestClient(app)` does."""
-    for loop in loops:
-        for task in asyncio.all_tasks(loop):
-            for variables in _variables_of_callers(task.get_coro()):
-                scope = variables.get("scope")
-                if type(scope) is dict and scope.get("type") == "lifespan" and variables.get("self") is application:
-                    return loop, scope.get("state", {})
+def _loop_run_by(frame: Optional[FrameType]) -> Optional[Loop]:
+    """uvloop has no frames of its own, so this also looks at the function that has started a loop."""
+    while frame:
+        code = frame.f_code
+        if code is asyncio.BaseEventLoop.run_forever.__code__ or _RUNNERS.intersection(code.co_names):
+            variables = frame.f_locals
+            # `asyncio.Runner` keeps its loop in an attribute.
+            values = [*variables.values(), *getattr(variables.get("self"), "__dict__", {}).values()]
+            loops: list[Loop] = [each for each in values if issubclass(type(each), Loop) and each.is_running()]
+            if loops:
+                return loops[0]
+        frame = frame.f_back
     return None
 
 
-def _variables_of_callers(coroutine: Any) -> Iterator[Any]:
-    while frame := getattr(coroutine, "cr_frame", None):
-        if "scope" in frame.f_code.co_varnames + frame.f_code.co_cellvars:
-            yield frame.f_locals
-        coroutine = coroutine.cr_await
+def has_green_threads() -> bool:
+    """Whether gevent or eventlet has replaced the socket type, so that one greenlet runs while another waits."""
+    return socket.socket.__module__.startswith(("gevent", "eventlet"))
+
+
+def new_loop() -> Loop:
+    """A loop wakes itself through a pair of sockets, which must be real while a test stubs or forbids sockets."""
+    replaced = socket.socket
+    if replaced is _REAL_SOCKET or has_green_threads():
+        return asyncio.new_event_loop()
+    vars(socket)["socket"] = _REAL_SOCKET
+    try:
+        return asyncio.new_event_loop()
+    finally:
+        vars(socket)["socket"] = replaced
 
 
 class BackgroundLoop:
     """An event loop on a thread of its own."""
 
     def __init__(self) -> None:
-        started: Future[tuple[Loop, asyncio.Event]] = Future()
+        self.loop = new_loop()
+        threading.Thread(target=self._run, name="scheduler0-mock loop", daemon=True).start()
 
-        async def run() -> None:
-            stopped = asyncio.Event()
-            started.set_result((asyncio.get_running_loop(), stopped))
-            await stopped.wait()
-
-        threading.Thread(target=lambda: asyncio.run(run()), name="scheduler0-mock loop", daemon=True).start()
-        self.loop, self._stopped = started.result()
+    def _run(self) -> None:
+        self.loop.run_forever()
+        close_idle(self.loop)
 
     def close(self) -> None:
-        self.loop.call_soon_threadsafe(self._stopped.set)
+        self.loop.call_soon_threadsafe(self.loop.stop)
 
 
 def close_idle(loop: Loop) -> None:

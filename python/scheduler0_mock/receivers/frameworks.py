@@ -1,83 +1,65 @@
-"""What the test clients of Django and Flask do around a request. No framework is imported unless it is in use."""
+"""What the receivers know of Django, Flask and Quart. No framework is imported unless it is in use."""
 
+import asyncio
 import sys
-import threading
-from collections.abc import Callable, Iterator
-from contextlib import ExitStack, contextmanager
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
 from typing import Any
+
+from .handling import HANDLING
+
+
+def _instances(layers: list[Any], module: str, name: str) -> list[Any]:
+    kind = getattr(sys.modules.get(module), name, ())
+    return [each for each in layers if issubclass(type(each), kind)]
 
 
 def as_test_client_calls(application: Any) -> Any:
-    """Django's ASGI handler would run each view on a new thread, outside the test's transaction."""
-    asgi = sys.modules.get("django.core.handlers.asgi")
-    if asgi and isinstance(application, asgi.ASGIHandler):
+    """Django's ASGI handler would run each view on a new thread instead of the test's."""
+    if _instances([application], "django.core.handlers.asgi", "ASGIHandler"):
         return __import__("django.core.handlers.wsgi", fromlist=["WSGIHandler"]).WSGIHandler()
     return application
 
 
-def host_of(application: Any) -> str:
+def host_of(layers: list[Any]) -> str:
     """The `Host` that the framework's test client sends, which test settings allow."""
-    flask = sys.modules.get("flask")
-    if flask and isinstance(application, flask.Flask):
-        return str(application.config["SERVER_NAME"] or "localhost")
-    return "testserver"
+    for application in _instances(layers, "flask", "Flask") + _instances(layers, "quart", "Quart"):
+        if application.config["SERVER_NAME"]:
+            return str(application.config["SERVER_NAME"])
+    return "localhost" if _instances(layers[:1], "flask", "Flask") else "testserver"
 
 
-@contextmanager
-def reporting_exceptions(report: Callable[[BaseException], None]) -> Iterator[None]:
-    """Django and Flask turn an exception into a response. Their signals show it, here those of this thread."""
-    thread = threading.get_ident()
+@asynccontextmanager
+async def finishing_background_tasks(layers: list[Any]) -> AsyncIterator[None]:
+    """Quart's outlive the call of the application, whereas other frameworks run theirs inside it."""
 
-    def receive(sender: object = None, **details: Any) -> None:
-        error = details.get("exception") or sys.exc_info()[1]
-        if error and threading.get_ident() == thread:
-            report(error)
+    def tasks() -> set[Any]:
+        return {task for each in _instances(layers, "quart", "Quart") for task in each.background_tasks}
 
-    with ExitStack() as stack:
-        for name in ("django.core.signals", "flask.signals"):
-            module = sys.modules.get(name)
-            # Before Flask 2.3, signals need an optional package.
-            if module and getattr(module, "signals_available", True):
-                module.got_request_exception.connect(receive)
-                stack.callback(module.got_request_exception.disconnect, receive)
-        yield
+    earlier = tasks()
+    yield
+    if added := tasks() - earlier:
+        await asyncio.wait(added)
 
 
-class DjangoConnections:
-    """The database connections of the thread that creates this object; none if Django is not in use."""
+def watch_exceptions() -> None:
+    """These frameworks turn an exception into a response, but send a signal first. Connecting twice does no harm."""
+    for name, signal, receiver in [
+        ("django.core.signals", "got_request_exception", _note_exception),
+        ("flask.signals", "got_request_exception", _note_exception),
+        ("quart.signals", "got_request_exception", _note_exception_async),
+        ("quart.signals", "got_background_exception", _note_exception_async),
+    ]:
+        module = sys.modules.get(name)
+        # Before Flask 2.3, signals need an optional package.
+        if hasattr(module, signal) and getattr(module, "signals_available", True):
+            getattr(module, signal).connect(receiver)
 
-    def __init__(self) -> None:
-        is_used = "django.db" in sys.modules and sys.modules["django.conf"].settings.configured
-        self._db: Any = sys.modules["django.db"] if is_used else None
-        self._connections = list(sys.modules["django.db"].connections.all()) if is_used else []
-        self._lock = threading.Lock()
-        self._users = 0
-        self._disconnected: list[Any] = []
 
-    def __bool__(self) -> bool:
-        return bool(self._connections)
+def _note_exception(sender: object = None, **details: Any) -> None:
+    if handling := HANDLING.get(None):
+        handling.note(details.get("exception", sys.exc_info()[1]))
 
-    @contextmanager
-    def shared(self) -> Iterator[None]:
-        """Lets the current thread use them, as `LiveServerTestCase` does, and keeps a request from closing them."""
-        with ExitStack() as stack:
-            if self:
-                self._count_user(1)
-                stack.callback(self._count_user, -1)
-            for connection in self._connections:
-                own = self._db.connections[connection.alias]
-                stack.callback(self._db.connections.__setitem__, connection.alias, own)
-                self._db.connections[connection.alias] = connection
-                connection.inc_thread_sharing()
-                stack.callback(connection.dec_thread_sharing)
-            yield
 
-    def _count_user(self, change: int) -> None:
-        signals, close = sys.modules["django.core.signals"], self._db.close_old_connections
-        with self._lock:
-            self._users += change
-            if self._users:
-                both = (signals.request_started, signals.request_finished)
-                self._disconnected += [signal for signal in both if signal.disconnect(close)]
-            while self._disconnected and not self._users:
-                self._disconnected.pop().connect(close)
+async def _note_exception_async(sender: object = None, **details: Any) -> None:
+    _note_exception(sender, **details)

@@ -28,7 +28,7 @@ def describe(receiver: Receiver) -> list[str]:
             "a synchronous call blocked the test's event loop, so the handler ran on another one; "
             "use `await scheduler0_mock.advance_async(...)`"
         )
-    return lines
+    return lines + sorted(receiver.advice)
 
 
 def _traceback(error: BaseException) -> str:

@@ -2,14 +2,15 @@
 
 import asyncio
 import threading
+from collections import deque
 from collections.abc import Callable
-from concurrent.futures import Future
+from concurrent.futures import CancelledError, Future
 from contextvars import copy_context
-from queue import SimpleQueue
 from typing import Any, Optional, TypeVar
 
 from .event_loops import Loop, current_loop
 
+__tracebackhide__ = True
 Result = TypeVar("Result")
 
 
@@ -33,34 +34,95 @@ def ends_the_test(error: BaseException) -> bool:
     return not isinstance(error, (Exception, asyncio.CancelledError))
 
 
+class WaitEnded(Exception):
+    """The test stopped waiting before it came to a handler, which has therefore not run."""
+
+
 class Waiter:
     """Created by the code that waits. `is_blocking` says whether that keeps its event loop, if any, from running."""
 
     def __init__(self, is_blocking: bool) -> None:
         self.is_blocking = is_blocking
+        self.thread = threading.get_ident()
         self.loop: Optional[Loop] = current_loop()
         self.context = copy_context()
-        #: Whether a handler is using its thread.
-        self.is_busy = False
-        self._queue: SimpleQueue[Optional[tuple[Future[Any], Callable[[], Any]]]] = SimpleQueue()
+        #: The loop that its thread runs while it has no handler to call.
+        self.hosted_loop: Optional[Loop] = None
+        self._lock = threading.RLock()
+        self._is_over = False
+        self._reserved = threading.Lock()
+        self._queue: deque[tuple[Future[Any], Callable[[], Any]]] = deque()
+        #: The wait is over when all of these are done.
+        self._awaited: list[Future[Any]] = []
+        self._woken: Future[None] = Future()
 
-    def submit(self, work: Callable[[], Result]) -> "Future[Result]":
+    # The webhook's side
+
+    def reserve(self) -> bool:
+        """False if another handler is using its thread. Otherwise `call` must follow."""
+        return self._reserved.acquire(blocking=False)
+
+    def call(self, work: Callable[[], Result]) -> Result:
         future: Future[Result] = Future()
-        if self.loop and not self.is_blocking:
-            self.loop.call_soon_threadsafe(settle, future, work, context=self.context.copy())
-        else:
-            self._queue.put((future, work))
-        return future
+        try:
+            with self._lock:
+                if self._is_over:
+                    raise WaitEnded
+                if self.loop and not self.is_blocking:
+                    self.loop.call_soon_threadsafe(settle, future, work, context=self.context.copy())
+                else:
+                    self._queue.append((future, work))
+                    self._wake()
+            return future.result()
+        except CancelledError:
+            if future.cancelled():
+                raise WaitEnded from None
+            raise
+        finally:
+            self._reserved.release()
+
+    def run_loop(self, loop: Loop, until: "Future[Any]") -> bool:
+        """Prolongs the wait, since a handler on that loop would be left suspended. False if the wait is over."""
+        with self._lock:
+            if not self._is_over:
+                self.hosted_loop = loop
+                self._also_wait_for(until)
+                self._wake()
+            return not self._is_over
+
+    # The test's side
 
     def work_until(self, done: "Future[Any]") -> None:
-        done.add_done_callback(lambda _: self._queue.put(None))
-        while submitted := self._queue.get():
-            settle(*submitted)
-            error = submitted[0].exception()
-            if error and ends_the_test(error):
-                raise error
+        self._also_wait_for(done)
+        while True:
+            with self._lock:
+                self._awaited = [each for each in self._awaited if not each.done()]
+                submitted = self._queue.popleft() if self._queue else None
+                if not (submitted or self._awaited):
+                    return self.end()
+                woken = self._woken = Future()
+            if submitted:
+                settle(*submitted)
+                error = submitted[0].exception()
+                if error and ends_the_test(error):
+                    raise error
+            elif self.hosted_loop and not self.hosted_loop.is_closed():
+                self.hosted_loop.run_until_complete(asyncio.wrap_future(woken, loop=self.hosted_loop))
+            else:
+                woken.result()
 
-    def cancel_rest(self) -> None:
-        while not self._queue.empty():
-            if submitted := self._queue.get():
-                submitted[0].cancel()
+    def end(self) -> None:
+        with self._lock:
+            self._is_over = True
+            while self._queue:
+                self._queue.pop()[0].cancel()
+
+    def _also_wait_for(self, future: "Future[Any]") -> None:
+        with self._lock:
+            self._awaited.append(future)
+        future.add_done_callback(lambda _: self._wake())
+
+    def _wake(self) -> None:
+        with self._lock:
+            if not self._woken.done():
+                self._woken.set_result(None)

@@ -1,0 +1,156 @@
+"""Runs a handler where the framework's test client would: on the test's thread or event loop.
+
+A webhook that cannot wait for the test to lend those is handled on a thread or loop of our own.
+"""
+
+import asyncio
+import threading
+from collections.abc import Awaitable, Iterator
+from concurrent.futures import Future
+from contextlib import contextmanager, nullcontext, suppress
+from contextvars import copy_context
+from typing import Optional
+
+from .django_connections import DjangoConnections
+from .event_loops import BackgroundLoop, Loop, close_idle, current_loop, new_loop, running_loops
+from .handling import HANDLING, Handling, Response
+from .lifespans import Lifespan, running_lifespan
+from .targets import Target
+from .waiters import WaitEnded, Waiter, settle
+
+__tracebackhide__ = True
+
+#: How long a webhook waits for the test's thread or loop, or for its copy.
+WAIT_SECONDS = 2
+
+
+class Dispatcher:
+    """Created on the test's thread."""
+
+    def __init__(self, target: Target) -> None:
+        #: Whether a coroutine had to run on another loop, because a synchronous call blocked the test's.
+        self.met_blocked_loop = False
+        self._target = target
+        self._thread = threading.get_ident()
+        self._context = copy_context()
+        self._connections = DjangoConnections()
+        self._changed = threading.Condition()
+        self._waiters: list[Waiter] = []
+        self._is_closed = False
+        #: The loop that a synchronous test runs while it waits: ours, or that of a lifespan that nobody else runs.
+        self._foreground: Optional[Loop] = None
+        self._background: Optional[BackgroundLoop] = None
+
+    def close(self) -> None:
+        with self._changed:
+            self._is_closed = True
+            self._changed.notify_all()
+        if self._foreground and not self._foreground.is_running() and not self._target.lifespan:
+            close_idle(self._foreground)
+        if self._background:
+            self._background.close()
+        self._connections.close()
+
+    @contextmanager
+    def waiting(self, is_blocking: bool) -> Iterator[Waiter]:
+        """Lends the caller's thread or event loop to the handlers."""
+        waiter = Waiter(is_blocking)
+        with self._changed:
+            # Tasks that earlier handlers have started go on meanwhile.
+            if self._can_run_foreground(waiter):
+                waiter.hosted_loop = self._foreground
+            self._waiters.append(waiter)
+            self._changed.notify_all()
+        try:
+            yield waiter
+        finally:
+            with self._changed:
+                self._waiters.remove(waiter)
+                waiter.end()
+
+    def run(self, handling: Handling) -> None:
+        """Returns when the handler has, and raises what it raises."""
+        while True:
+            with self._changed:
+                if not (handling.is_urgent or self._waiters or self._is_closed):
+                    self._changed.wait(WAIT_SECONDS)
+                if self._is_closed:
+                    return handling.respond(Response(503, body=b"deliver_to() has ended"))
+                waiter = self._waiters[-1] if self._waiters else None
+            with suppress(WaitEnded), self._connections.shared_with(handling):
+                return self._run_with(waiter, handling)
+
+    def _run_with(self, waiter: Optional[Waiter], handling: Handling) -> None:
+        target, lifespan = self._target, self._lifespan(waiter)
+        handling.lacks_lifespan = target.interface == "asgi" and not lifespan
+
+        def call() -> Optional[Awaitable[None]]:
+            handling.is_inside_loop = current_loop() is not None
+            with handling.as_current(), nullcontext() if target.is_async else self._connections.lent():
+                return target.call(handling, lifespan.state if lifespan else {})
+
+        context = (waiter.context if waiter else self._context).copy()
+        # Django refuses queries on a thread that has an event loop.
+        if waiter and not target.is_async and not (waiter.loop and self._connections) and waiter.reserve():
+            rest = waiter.call(call)
+        else:
+            rest = context.run(call)
+        if rest is not None:
+            self._connections.lend_to_asgiref()
+            loop = self._loop_for(handling, lifespan.loop if lifespan else None, waiter)
+            context.run(self._await, rest, handling, loop, may_be_blocked=not waiter)
+
+    def _lifespan(self, waiter: Optional[Waiter]) -> Optional[Lifespan]:
+        given = self._target.lifespan
+        if given and given.loop.is_closed():
+            raise RuntimeError("the lifespan= of deliver_to() has ended; move the clock inside its `with` block")
+        if given or self._target.interface != "asgi":
+            return given
+        loops = [waiter.loop if waiter else None, *running_loops().values()]
+        return running_lifespan(self._target.layers, filter(None, dict.fromkeys(loops)))
+
+    def _can_run_foreground(self, waiter: Waiter) -> bool:
+        return waiter.thread == self._thread and not waiter.loop
+
+    def _loop_for(self, handling: Handling, of_lifespan: Optional[Loop], waiter: Optional[Waiter]) -> Loop:
+        """The loop of the application's lifespan, else the test's, else one of our own."""
+        loop = of_lifespan or (waiter and waiter.loop) or running_loops().get(self._thread)
+        if loop and waiter and loop is waiter.loop:
+            self.met_blocked_loop |= waiter.is_blocking
+            return self._background_loop() if waiter.is_blocking else loop
+        if loop and loop.is_running() and loop is not self._foreground:
+            return loop
+        with self._changed:
+            for host in filter(self._can_run_foreground, reversed(self._waiters)):
+                self._foreground = self._foreground or of_lifespan or new_loop()
+                if host.run_loop(self._foreground, until=handling.released):
+                    return self._foreground
+        return self._background_loop()
+
+    def _background_loop(self) -> Loop:
+        with self._changed:
+            self._background = self._background or BackgroundLoop()
+            return self._background.loop
+
+    def _await(self, rest: Awaitable[None], handling: Handling, loop: Loop, may_be_blocked: bool) -> None:
+        outcome: Future[None] = Future()
+
+        async def run() -> None:
+            HANDLING.set(handling)  # A task has a context of its own.
+            try:
+                await rest
+                outcome.set_result(None)
+            except BaseException as error:
+                outcome.set_exception(error)
+                if isinstance(error, KeyboardInterrupt):
+                    raise
+
+        task: Future[asyncio.Task[None]] = Future()
+        started = threading.Event()
+        task.add_done_callback(lambda _: started.set())
+        loop.call_soon_threadsafe(settle, task, lambda: asyncio.ensure_future(run()))
+        # A synchronous call of the API, such as a test invocation, may block the loop until this webhook is handled.
+        if may_be_blocked and not started.wait(WAIT_SECONDS) and task.cancel():
+            self.met_blocked_loop = True
+            asyncio.run_coroutine_threadsafe(run(), self._background_loop())
+        outcome.result()

@@ -1,0 +1,93 @@
+"""A webhook, its response, and what happened while it was handled."""
+
+import threading
+from collections.abc import Iterator
+from concurrent.futures import Future
+from contextlib import contextmanager
+from contextvars import ContextVar
+from dataclasses import dataclass, field
+from typing import Optional
+
+Headers = list[tuple[str, str]]
+
+
+@dataclass
+class Webhook:
+    """A request as the handler is to see it."""
+
+    method: str
+    path: str
+    query: str
+    #: Without `Host`.
+    headers: Headers
+    body: bytes
+    scheme: str = "http"
+    host: str = "testserver"
+
+    @property
+    def server(self) -> tuple[str, int]:
+        name, has_colon, port = self.host.rpartition(":")
+        if has_colon and port.isdecimal():
+            return name, int(port)
+        return self.host, 443 if self.scheme == "https" else 80
+
+    def take_header(self, name: str) -> Optional[str]:
+        """Removes a header that is meant for the receiver and not for the handler. `name` is in lower case."""
+        found = next((value for each, value in self.headers if each.lower() == name), None)
+        self.headers = [(each, value) for each, value in self.headers if each.lower() != name]
+        return found
+
+
+@dataclass
+class Response:
+    status: int
+    headers: Headers = field(default_factory=list)
+    body: bytes = b""
+
+
+class Handling:
+    """One call of the handler, including the background work that follows its response."""
+
+    def __init__(self, webhook: Webhook, is_urgent: bool) -> None:
+        self.webhook = webhook
+        #: Whether it cannot wait for the test to call `advance`.
+        self.is_urgent = is_urgent
+        #: None until the handler has completed it.
+        self.response: Optional[Response] = None
+        #: What the handler or its background work has raised, also if the framework made a response of it.
+        self.errors: list[BaseException] = []
+        #: Whether a synchronous handler was called on a thread that has a running event loop.
+        self.is_inside_loop = False
+        #: Whether an ASGI application was called without the state of a lifespan.
+        self.lacks_lifespan = False
+        #: Done when nobody waits for the handler any more, because it has finished or its time is over.
+        self.released: Future[None] = Future()
+        self._responded = threading.Event()
+
+    @property
+    def is_responded(self) -> bool:
+        return self.response is not None
+
+    def respond(self, response: Response) -> None:
+        """The first complete response counts, whatever happens afterwards."""
+        self.response = self.response or response
+        self._responded.set()
+
+    def wait_for_response(self, seconds: float) -> None:
+        self._responded.wait(seconds)
+
+    def note(self, error: Optional[BaseException]) -> None:
+        if error is not None and not any(error is each for each in self.errors):
+            self.errors.append(error)
+
+    @contextmanager
+    def as_current(self) -> Iterator[None]:
+        token = HANDLING.set(self)
+        try:
+            yield
+        finally:
+            HANDLING.reset(token)
+
+
+#: Set for the handler, and for the tasks and threads that inherit its context.
+HANDLING: ContextVar[Handling] = ContextVar("scheduler0_mock_handling")

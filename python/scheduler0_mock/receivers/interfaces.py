@@ -1,0 +1,47 @@
+"""Tells ASGI applications, WSGI applications and functions apart by the number of arguments that they need."""
+
+import inspect
+from collections.abc import Iterator
+from contextlib import suppress
+from typing import Any, NamedTuple
+
+INTERFACES = {"function": "a function", "wsgi": "a WSGI application", "asgi": "an ASGI application"}
+
+
+class Parameters(NamedTuple):
+    """The counts are of positional parameters other than `headers`."""
+
+    required: int = 1
+    #: Whether it takes enough optional ones to have another interface.
+    is_ambiguous: bool = False
+    has_headers: bool = False
+
+    @property
+    def interface(self) -> str:
+        return {2: "wsgi", 3: "asgi"}.get(self.required, "function")
+
+
+def parameters_of(target: Any) -> Parameters:
+    """Those of the first signature that says something. Some built-in functions have none."""
+    found = []
+    for each in _callables(target):
+        with suppress(ValueError, TypeError):
+            found.append(_read(inspect.signature(each)))
+    return next((each for each in found if each.required or each.has_headers), found[0] if found else Parameters())
+
+
+def _callables(target: Any) -> Iterator[Any]:
+    yield target
+    # Sentry's middleware keeps `__call__` in a slot, and a subclass may pass `*args` on to its framework's class.
+    for base in type(target).__mro__:
+        call = vars(base).get("__call__")
+        if inspect.isfunction(call) or inspect.ismemberdescriptor(call):
+            yield call.__get__(target, base)
+
+
+def _read(signature: inspect.Signature) -> Parameters:
+    others = [each for each in signature.parameters.values() if each.name != "headers"]
+    positional = [each for each in others if each.kind < each.VAR_POSITIONAL]
+    required = sum(each.default is each.empty for each in positional)
+    takes_more = len(positional) > max(required, 1) or any(each.kind is each.VAR_POSITIONAL for each in others)
+    return Parameters(required, takes_more and required < 3, "headers" in signature.parameters)
