@@ -45,6 +45,8 @@ public struct WorldOptions: Sendable {
     package var seedPath: String?
     /// Nil for the real server's quota.
     package var executionQuota: ExecutionQuota?
+    /// Nil for the real server's timeout.
+    package var webhookTimeout: WebhookTimeout?
     /// Keys, secrets and request ids of a world follow from this number.
     public var randomSeed: UInt64 = 0
     public var leaseTTL = Span.minutes(5)
@@ -81,6 +83,7 @@ extension WorldOptions {
             "quirks": .object(JSONObject(quirks)), "deliveries": .string(deliveries.rawValue),
         ]
         if let executionQuota { settings["executionQuota"] = executionQuota.json }
+        if let webhookTimeout { settings["webhookTimeout"] = .string(webhookTimeout.text) }
         if flaskTimezone != .utc { settings["flaskTimezone"] = .string(flaskTimezone.identifier) }
         if !flaskAuth.isEmpty { settings["flaskAuth"] = .string(flaskAuth) }
         return .object(settings)
@@ -95,6 +98,12 @@ extension WorldOptions {
         options.profile = settings.text("profile").flatMap(Profile.init(rawValue:)) ?? profile
         options.deliveries = settings.text("deliveries").flatMap(Deliveries.init(rawValue:)) ?? deliveries
         options.executionQuota = settings.json["executionQuota"].flatMap(ExecutionQuota.init) ?? executionQuota
+        if let text = settings.text("webhookTimeout") {
+            guard let timeout = WebhookTimeout(text) else {
+                throw ControlError.body("webhookTimeout \"\(text)\" is not \(WebhookTimeout.expected)")
+            }
+            options.webhookTimeout = timeout
+        }
         if let name = settings.text("flaskTimezone") {
             guard let zone = Zone(identifier: name) else {
                 throw ControlError.body(

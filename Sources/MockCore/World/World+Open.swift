@@ -151,8 +151,9 @@ extension World {
     private func resume(_ db: Database) throws {
         if case .frozen(let instant) = options.clock, !engine.clock.isFrozen { engine.clock.set(.frozen(instant)) }
         try engine.transaction(db) {
-            // The option has to lift a quota that the database has stored.
+            // An option has to lift a limit that the database has stored.
             if options.executionQuota != nil { try WorldSettings.forget("executionQuota", of: self, db) }
+            if options.webhookTimeout != nil { try WorldSettings.forget("webhookTimeout", of: self, db) }
             try Quota(api: scheduler0, db: db).applySettingIfChanged()
         }
         let faults = engine.faults.active.filter { $0.left(at: engine.clock.latest) != 0 }.map(\.name)

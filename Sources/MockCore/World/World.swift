@@ -161,6 +161,9 @@ public final class World {
 
     package var lastWebhookID: Delivery.ID { engine.deliveries.lastID }
 
+    /// How long a receiver may take to respond; nil when there is no limit.
+    package var webhookTimeout: Span? { (scheduler0.options.webhookTimeout ?? .after(Delivery.timeLimit)).limit }
+
     package var isClockFrozen: Bool { engine.clock.isFrozen }
 
     /// Whether the clock stands still until deliveries have completed.

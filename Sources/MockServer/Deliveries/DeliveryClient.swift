@@ -5,8 +5,10 @@ import MockCore
 protocol DeliveryClient: Sendable {
     /// Never throws: a receiver that cannot be reached is an outcome.
     ///
-    /// - Parameter sinkResponse: The response of the built-in sink that has the webhook already; its delay is yet to pass.
-    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered
+    /// - Parameters:
+    ///   - sinkResponse: The response of the built-in sink that has the webhook already; its delay is yet to pass.
+    ///   - timeout: How long the receiver may take; nil when there is no limit.
+    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, timeout: Span?) async -> Delivered
 }
 
 /// Decides how a world's webhooks are sent, for example twice. It sends through the world, so observers hear of each.
@@ -18,9 +20,9 @@ protocol DeliveryInterceptor: Sendable {
 
 extension HTTPDeliveryClient: DeliveryClient {
     /// Calls the receiver, unless a fault ends the delivery first.
-    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered {
+    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, timeout: Span?) async -> Delivered {
         if let sinkResponse { return await Delivered(sinkResponse) }
-        guard let fault = delivery.fault else { return await deliver(delivery) }
+        guard let fault = delivery.fault else { return await deliver(delivery, timeout: timeout) }
         do { if fault.pause > .zero { try await Task.sleep(for: fault.pause.duration) } } catch {
             return Delivered(outcome: .cancelled)
         }
@@ -28,7 +30,7 @@ extension HTTPDeliveryClient: DeliveryClient {
         case .answered(let status): return Delivered(outcome: .answered(status: status))
         case .refused: return Delivered(outcome: .failed(reason: "nothing listens there"))
         case .timedOut: return Delivered(outcome: .timedOut)
-        case nil: return await deliver(delivery)
+        case nil: return await deliver(delivery, timeout: timeout)
         }
     }
 }

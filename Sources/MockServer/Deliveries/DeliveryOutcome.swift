@@ -6,6 +6,7 @@ import MockCore
 enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
     case answered(status: Int)
     case failed(reason: String)
+    /// A fault or a sink has staged a timeout.
     case timedOut
     /// Broken off because the server stops or the world is dropped: nothing is known of the receiver.
     case cancelled

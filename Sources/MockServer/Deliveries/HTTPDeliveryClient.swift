@@ -1,4 +1,5 @@
 import BodyCoding
+import CivilTime
 import MockCore
 import Sockets
 
@@ -8,6 +9,8 @@ import Sockets
 /// Read in source: server-behaviour 6.5.
 struct HTTPDeliveryClient: Sendable {
     static let redirectLimit = 10
+    /// The most that `HTTPClient` accepts, which is over eleven days.
+    private static let longestWait = Duration.seconds(1_000_000)
     private static let bodyLimitBytes = 64 << 10
     /// The status decides, as with Go's client: a body that is long, or late, is not waited for.
     private static let reading = HTTPClient.Reading.beginning(limitBytes: bodyLimitBytes, within: .seconds(1))
@@ -20,9 +23,9 @@ struct HTTPDeliveryClient: Sendable {
     /// Ends the connections that are kept for the next delivery.
     func close() { client.close() }
 
-    func deliver(_ delivery: Delivery) async -> Delivered {
+    func deliver(_ delivery: Delivery, timeout: Span? = Delivery.timeLimit) async -> Delivered {
         do {
-            let answer = try await follow(DeliveryRequest(delivery))
+            let answer = try await follow(DeliveryRequest(delivery), within: timeout?.duration ?? Self.longestWait)
             return Delivered(
                 outcome: .answered(status: answer.status), headers: answer.headers, body: Self.readableBody(of: answer))
         } catch let error as DeliveryRequest.RequestError {
@@ -30,7 +33,8 @@ struct HTTPDeliveryClient: Sendable {
         } catch HTTPClient.Failure.unanswered(let reason) {
             return Delivered(outcome: .failed(reason: reason))
         } catch HTTPClient.Failure.timedOut {
-            return Delivered(outcome: .timedOut)
+            let remedy = "--webhook-timeout or the setting webhookTimeout allows longer"
+            return Delivered(outcome: .failed(reason: "\(DeliveryOutcome.timedOut); \(remedy)"))
         } catch {
             return Delivered(outcome: .cancelled)
         }
@@ -43,7 +47,7 @@ struct HTTPDeliveryClient: Sendable {
     }
 
     /// The last response.
-    private func follow(_ first: DeliveryRequest) async throws -> HTTPClient.Answer {
+    private func follow(_ first: DeliveryRequest, within limit: Duration) async throws -> HTTPClient.Answer {
         let clock = WallClock()
         var request = first
         for _ in 0..<Self.redirectLimit {
@@ -51,7 +55,7 @@ struct HTTPDeliveryClient: Sendable {
                 HTTPClient.Request(
                     request.method, request.url, headers: request.headersOnTheWire, body: request.body,
                     reading: Self.reading),
-                within: Delivery.timeLimit.duration - clock.uptime)
+                within: limit - clock.uptime)
             guard let next = try request.following(status: answer.status, location: answer.header("Location")) else {
                 return answer
             }

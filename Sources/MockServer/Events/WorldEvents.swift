@@ -21,6 +21,7 @@ final class WorldEvents: WorldObserver {
     private let hasRows = Atomic(false)
     private let differences = Mutex(DifferenceNews())
 
+    var isHeard: Bool { feed.isHeard }
     private var wantsRows: Bool { hasRows.load(ordering: .relaxed) }
 
     init(clock: WallClock) {
@@ -58,6 +59,8 @@ final class WorldEvents: WorldObserver {
         }
         feed.publish(name, .object(data))
     }
+
+    func publish(pending row: JSON) { feed.publish("pending", ["row": row]) }
 
     private func publish(differences rows: [JSON]) {
         for row in rows { feed.publish("difference", ["row": row]) }

@@ -1,3 +1,4 @@
+import CivilTime
 import MockCore
 import Synchronization
 
@@ -44,7 +45,7 @@ final class ReplayClient: DeliveryClient, WorldObserver {
         }
     }
 
-    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered {
+    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, timeout: Span?) async -> Delivered {
         if let sinkResponse, !state.withLock(\.isReplaying) { return await Delivered(sinkResponse) }
         return await withCheckedContinuation { waiter in
             state.withLock { state in

@@ -78,6 +78,7 @@ enum ControlTable {
         "getRequestsAsHAR": .init(.turn(RequestLog.archive), isRecorded: false),
         "forgetRequests": .init(.turn(RequestLog.clear)),
         "listDeliveries": .init(.turn(DeliveryLog.list), isRecorded: false),
+        "listPendingDeliveries": .init(.turn(PendingDeliveries.list), isObserved: false),
         "getDelivery": .init(.turn(DeliveryLog.find), isRecorded: false),
         "sendDelivery": .init(.world(DeliveryLog.sendAgain)),
         "listDifferences": .init(.core, isRecorded: false),

@@ -6,6 +6,7 @@ final class ServedWorld: Sendable {
     let actor: WorldActor
     let requests: RequestLog
     let deliveries: DeliveryLog
+    let pending: PendingDeliveries
     let reports: WorldReports
     let events: WorldEvents
     let recorder: Recorder
@@ -29,6 +30,7 @@ final class ServedWorld: Sendable {
         deliveries = DeliveryLog(in: recipe.logBudget)
         reports = WorldReports(of: name, server: recipe.statistics.liveReport, unclaimed: recipe.statistics.unclaimed)
         events = WorldEvents(clock: recipe.clock)
+        pending = PendingDeliveries(clock: recipe.clock, events: events)
         recorder = Recorder(
             world, name: name.text, isStored: path != nil, wall: began, budget: recipe.logBudget,
             archive: instruments.archive)
@@ -37,7 +39,7 @@ final class ServedWorld: Sendable {
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
         // The sweep comes first: what it does to the world before a call has to be recorded before that call.
-        var observers: [any WorldObserver] = [sweep, recorder, requests, deliveries, reports, events, log]
+        var observers: [any WorldObserver] = [sweep, recorder, requests, deliveries, pending, reports, events, log]
         var client = recipe.deliveryClient
         if instruments.replay != nil { client = replay ?? ReplayClient(isReplaying: false) }
         if let replay { observers.append(replay) }

@@ -15,6 +15,7 @@ struct FailureReport {
     let facts: WorldFacts
     let requests: [RequestRow]
     let deliveries: [CompletedDelivery]
+    let pending: [JSON]
     /// What the application's clock shows, if the test runner knows.
     let applicationTime: Instant?
     /// How to make the application follow the world's clock, in the test runner's terms.
@@ -24,7 +25,8 @@ struct FailureReport {
     var lines: [String] {
         let rows = requests.map { JSON.object($0.summary) }
         let parts = [
-            clock, otherClock, quota, lastRequests, webhooks, faults, ignored(rows), differences(rows), quirks,
+            clock, otherClock, quota, lastRequests, webhooks, pendingWebhooks, faults, ignored(rows), differences(rows),
+            quirks,
         ]
         return parts.flatMap(\.self)
     }
@@ -138,6 +140,16 @@ struct FailureReport {
         let part = failed.all.count > failures.count ? ", the last \(failures.count) of \(failed.all.count) kinds" : ""
         return (places.isEmpty ? [] : ["webhooks that arrived: \(places.joined(separator: ", "))"])
             + section("webhooks that failed\(part):", failures)
+    }
+
+    private var pendingWebhooks: [String] {
+        let items = pending.map { row in
+            let jobs = (row["jobIds"]?.arrayValue ?? []).map(\.shown).joined(separator: ", ")
+            let subject = jobs.isEmpty ? "a test invocation" : "job \(jobs)"
+            let seconds = (row["milliseconds"]?.intValue ?? 0) / 1000
+            return ["  \(row.shown("at")) \(subject) to \(row.shown("url")): no response after \(seconds) s"]
+        }
+        return section("webhooks that are still being handled:", items)
     }
 
     private var faults: [String] {

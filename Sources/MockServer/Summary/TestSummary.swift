@@ -14,6 +14,7 @@ enum TestSummary {
             let facts = await world.withTurn { WorldFacts($0) }
             let report = FailureReport(
                 facts: facts, requests: world.requests.rows.all, deliveries: world.deliveries.rows.all,
+                pending: world.pending.rows,
                 applicationTime: parameters.instant("applicationTime"), clockAdvice: parameters.text("clockAdvice"))
             let failures = world.reports.own.report.map(strictFailures) ?? []
             return ControlResponse.json([

@@ -205,7 +205,7 @@ actor WorldActor {
         // Under a frozen clock nothing about a sink depends on the outside.
         if let sinkResponse, !sinkResponse.takesRealTime { return await Delivered(sinkResponse) }
         let input = begin(.webhook(delivery))
-        let delivered = await client.deliver(delivery, sinkResponse: sinkResponse)
+        let delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
         readClock()
         for each in observers { each.didSend(input, delivered, in: turn) }
         return delivered

@@ -58,6 +58,16 @@ struct Period: ExpressibleByArgument {
     }
 }
 
+/// A duration, or `none`.
+struct TimeoutArgument: ExpressibleByArgument {
+    let timeout: WebhookTimeout
+
+    init?(argument: String) {
+        guard let timeout = WebhookTimeout(argument) else { return nil }
+        self.timeout = timeout
+    }
+}
+
 /// A whole number greater than 0.
 struct Count: ExpressibleByArgument {
     let number: Int

@@ -1,4 +1,5 @@
 import CivilTime
+import MockCore
 import UserInput
 
 /// Examples for the error message about an invalid option value.
@@ -7,6 +8,7 @@ enum ValueExamples {
         [
             (Moment.self, ["date", "rfc3339"], "a date such as \(Instant.inputExamples)"),
             (Period.self, ["duration"], "a positive duration such as \(Span.inputExamples)"),
+            (TimeoutArgument.self, ["duration|none"], WebhookTimeout.expected),
             (Count.self, ["count"], "a whole number of at least 1"),
             (QuotaArgument.self, ["runs"], "a whole number up to 1000000000, or unlimited"),
             (Seconds.self, ["seconds"], "seconds or a duration of up to a day, such as 30, 0.5 or 2m"),

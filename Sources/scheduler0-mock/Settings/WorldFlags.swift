@@ -45,6 +45,12 @@ struct WorldFlags: ParsableArguments {
             valueName: "runs"))
     var executionQuota: QuotaArgument?
 
+    @Option(
+        help: ArgumentHelp(
+            "How long a webhook's receiver may take; none lets you pause it in a debugger. (default: 30s)",
+            valueName: "duration|none"))
+    var webhookTimeout: TimeoutArgument?
+
     @Option(help: "The operator's user name. (default: username)")
     var username: String?
 
@@ -109,6 +115,10 @@ struct WorldFlags: ParsableArguments {
         if let value = try environment.value(executionQuota, "execution-quota") {
             options.executionQuota = value.quota
             options.markAsChosen(["executionQuota"])
+        }
+        if let value = try environment.value(webhookTimeout, "webhook-timeout") {
+            options.webhookTimeout = value.timeout
+            options.markAsChosen(["webhookTimeout"])
         }
         options.quirks.merge(try quirks(environment)) { $1 }
         if !options.quirks.isEmpty { options.markAsChosen(["quirks"]) }

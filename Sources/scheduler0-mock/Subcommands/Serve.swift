@@ -28,7 +28,7 @@ struct Serve: ParsableCommand {
     var readyFile: String?
 
     @Option(
-        help: ArgumentHelp("Exit when the parent process with this ID exits.", valueName: "id"))
+        help: ArgumentHelp("Exit when the process with this ID exits, such as your script.", valueName: "id"))
     var parent: Int32?
 
     @Option(help: ArgumentHelp("Threads that serve connections. (default: one per core)", valueName: "count"))

@@ -1,0 +1,61 @@
+import CivilTime
+import ContractReport
+import MockCore
+import Synchronization
+import WireJSON
+
+/// The webhooks of one world that were sent and have no response yet, for example because of a breakpoint.
+final class PendingDeliveries: WorldObserver {
+    /// Listeners hear only of webhooks that take this long, since most end within milliseconds.
+    private static let noticeDelay = Duration.seconds(1)
+
+    private struct Entry {
+        let delivery: Delivery
+        let start: Duration
+        let notice: Task<Void, any Error>?
+    }
+
+    /// By the ID of their input.
+    private let entries = Mutex<[Int: Entry]>([:])
+    private let clock: WallClock
+    private let events: WorldEvents
+
+    init(clock: WallClock, events: WorldEvents) {
+        self.clock = clock
+        self.events = events
+    }
+
+    /// As the control API shows them, the oldest first.
+    var rows: [JSON] { entries.withLock { $0 }.sorted { $0.key < $1.key }.map { row($0.value) } }
+
+    /// `GET /__admin/deliveries/pending`.
+    static func list(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
+        .response(ControlResponse.json(["pending": .array(context.world.pending.rows)]))
+    }
+
+    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+        guard case .webhook(let delivery) = input.kind else { return }
+        let notice = events.isHeard ? Task { try await self.announceLater(input.id) } : nil
+        entries.withLock { $0[input.id] = Entry(delivery: delivery, start: clock.uptime, notice: notice) }
+    }
+
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
+        entries.withLock { $0.removeValue(forKey: input.id) }?.notice?.cancel()
+    }
+
+    private func announceLater(_ id: Int) async throws {
+        try await Task.sleep(for: Self.noticeDelay)
+        // The lock keeps this event from following the one for the webhook's outcome.
+        entries.withLock { if let entry = $0[id] { events.publish(pending: row(entry)) } }
+    }
+
+    private func row(_ entry: Entry) -> JSON {
+        let cause = entry.delivery.cause
+        return [
+            "at": .string(cause.at.rfc3339()), "jobIds": .array(cause.jobs),
+            "executorId": cause.executorID.map(JSON.int) ?? .null, "attempt": .int(cause.attempt),
+            "url": .string(SecretMask.shown(url: entry.delivery.url)),
+            "milliseconds": .int(Int64((clock.uptime - entry.start) / .milliseconds(1))),
+        ]
+    }
+}
