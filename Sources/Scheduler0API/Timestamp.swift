@@ -16,13 +16,23 @@ public struct Timestamp: Codable, Hashable, Sendable {
 
     public init(text: String) { self.text = text }
 
-    /// To the millisecond, in UTC.
-    public init(_ date: Date) {
-        text = Instant(milliseconds: Int64(min(max((date.timeIntervalSince1970 * 1000).rounded(), -9e15), 9e15)))
-            .rfc3339()
-    }
+    /// To the millisecond, in UTC. For the dates of a job, name its time zone with `in:`.
+    public init(_ date: Date) { self.init(date, in: .utc) }
 
     public init(_ instant: Instant) { text = instant.rfc3339() }
+
+    /// To the millisecond, with the offset that `zone` has at that time: `2026-01-31T09:00:00-05:00`.
+    ///
+    /// The real server reads a job's date that ends in `Z` as a local time in the job's zone (`zulu-dates-are-local`).
+    public init(_ date: Date, in zone: Zone) {
+        let milliseconds = min(max((date.timeIntervalSince1970 * 1000).rounded(), -9e15), 9e15)
+        self.init(Instant(milliseconds: Int64(milliseconds)), in: zone)
+    }
+
+    /// With the offset that `zone` has at that time.
+    public init(_ instant: Instant, in zone: Zone) {
+        text = instant.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant))
+    }
 
     /// Nil when the text is no RFC 3339 date-time with an offset.
     public var instant: Instant? { Instant(rfc3339: text) }

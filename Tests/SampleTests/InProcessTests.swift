@@ -29,6 +29,27 @@ import WireJSON
         }
     }
 
+    @MainActor @Test func aServerRunsOnTheMainActor() async throws {
+        var port = 0
+        try await MockServer.withServer { server in
+            MainActor.assertIsolated()
+            port = server.port
+        }
+        #expect(port > 0)
+    }
+
+    @Test func aSinkThatLostRequestsThrows() async throws {
+        try await MockServer.withServer { server in
+            let world = try server.world("full")
+            let request = TransportRequest(
+                method: "POST", url: "\(world.baseURL)/__sink/large", headers: [],
+                body: Array(repeating: UInt8(ascii: "a"), count: 900_000))
+            for _ in 1...45 { _ = try await HTTPTransport.shared.exchange(request, timeout: .seconds(60)) }
+            let error = await #expect(throws: ControlError.self) { try await world.received(bySink: "large").count }
+            #expect(error?.error.hasPrefix("the sink received 45 requests") == true)
+        }
+    }
+
     @Test func worldsDoNotSeeEachOther() async throws {
         try await MockServer.withServer { server in
             let one = try server.world("one")

@@ -1,16 +1,16 @@
 import CivilTime
-public import WireJSON
+package import WireJSON
 
 /// Which part of a list that grows is asked for, and how long to wait for it: `limit`, `since`, `atLeast`, `within`.
-public struct ListQuery: Sendable {
+package struct ListQuery: Sendable {
     /// Rows after the one with this id, the oldest first; nil: the newest.
-    public let since: Int64?
-    public let limit: Int
+    package let since: Int64?
+    package let limit: Int
     /// How many rows have to match.
-    public let atLeast: Int
+    package let atLeast: Int
     private let within: Span
 
-    public init(_ parameters: ControlValues) {
+    package init(_ parameters: ControlValues) {
         since = parameters.number("since")
         limit = Int(parameters.number("limit") ?? 100)
         atLeast = Int(parameters.number("atLeast") ?? 0)
@@ -18,7 +18,7 @@ public struct ListQuery: Sendable {
     }
 
     /// The list, once enough rows match; else the rows there are, as soon as the time is over.
-    public func result(total: Int, _ list: JSON) -> HandlerResult {
+    package func result(total: Int, _ list: JSON) -> HandlerResult {
         guard total < atLeast else { return .response(ControlResponse.json(list)) }
         return .wait(Wait(bound: within, meanwhile: ControlResponse.json(list, status: 408)))
     }

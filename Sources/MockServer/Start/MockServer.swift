@@ -1,4 +1,3 @@
-import Logging
 import MockCore
 public import Sockets
 
@@ -8,15 +7,20 @@ public typealias StartError = Sockets.StartError
 public enum MockServer {
     /// Starts a quiet server with the world `quickstart` on any free port, for tests in this process.
     public static func start() async throws(StartError) -> RunningServer {
-        var options = ServerOptions(
-            world: WorldOptions(), logger: Logger(label: "scheduler0-mock") { _ in SwiftLogNoOpLogHandler() })
-        options.port = 0
-        return try await start(options)
+        try await start(ServerOptions())
+    }
+
+    /// Runs `test` with a server of its own. Calls prefer the overload that stays on the caller's actor.
+    @_disfavoredOverload
+    public static func withServer<Result>(
+        _ test: (RunningServer) async throws -> Result
+    ) async throws -> Result {
+        try await withServer(isolation: nil, test)
     }
 
     /// Runs `test` with a server of its own, which stops when the test is over, however it ends.
     public static func withServer<Result>(
-        _ test: (RunningServer) async throws -> Result
+        isolation: isolated (any Actor)? = #isolation, _ test: (RunningServer) async throws -> Result
     ) async throws -> Result {
         let server = try await start()
         do {

@@ -32,6 +32,12 @@ public struct ServerOptions: Sendable {
     public var logger: Logger
     package var instruments = Instruments()
 
+    /// The options for a test: any free port, no log, and the seed `quickstart`.
+    public init() {
+        self.init(world: WorldOptions(), logger: Logger(label: "scheduler0-mock") { _ in SwiftLogNoOpLogHandler() })
+        port = 0
+    }
+
     public init(world: WorldOptions, logger: Logger) {
         self.world = world
         self.logger = logger

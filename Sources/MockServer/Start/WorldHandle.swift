@@ -4,6 +4,8 @@ import OpenAPIContract
 public import WireJSON
 
 /// A world of a server in this process, and what a test does to it: the control API as calls.
+///
+/// Every method throws ``ControlError``, with the control API's status, message and hint.
 public struct WorldHandle: Sendable {
     /// What an advance of the clock has run.
     public struct Advanced: Hashable, Sendable {
@@ -25,10 +27,10 @@ public struct WorldHandle: Sendable {
         self.worlds = worlds
     }
 
-    /// Back to the seed.
+    /// Puts the world back to its seed.
     public func reset() async throws(ControlError) { _ = try await call("POST", "reset") }
 
-    /// Stops the clock at `instant`; nil: where it stands.
+    /// Stops the clock at `instant`, or at its current time if that is nil.
     public func freeze(at instant: Instant? = nil) async throws(ControlError) {
         _ = try await call(
             "PUT", "clock", ["mode": "frozen", "now": instant.map { .string($0.rfc3339()) } ?? .null])
@@ -52,8 +54,22 @@ public struct WorldHandle: Sendable {
     public func load(_ state: JSON) async throws(ControlError) { _ = try await call("PUT", "state", state) }
 
     /// The requests the built-in sink `name` has received, oldest first.
+    ///
+    /// - Throws: ``ControlError`` if the sink no longer has all of them.
     public func received(bySink name: String) async throws(ControlError) -> [JSON] {
-        try await call("GET", "sinks/\(PercentEncoding.segment(name))?limit=100000")["received"]?.arrayValue ?? []
+        try Self.allRequests(ofSink: await call("GET", "sinks/\(PercentEncoding.segment(name))?limit=100000"))
+    }
+
+    /// The requests in a response to `GET sinks/{name}`. A part of them would let a test pass or fail wrongly.
+    package static func allRequests(ofSink sink: JSON) throws(ControlError) -> [JSON] {
+        let requests = sink["received"]?.arrayValue ?? []
+        let total = (sink["total"]?.intValue ?? 0) + (sink["evicted"]?.intValue ?? 0)
+        guard total <= requests.count else {
+            throw ControlError(
+                status: 409, error: "the sink received \(total) requests, but has only the latest \(requests.count)",
+                hint: "read those with GET sinks/{name}, or empty the sink between advances with DELETE sinks/{name}")
+        }
+        return requests
     }
 
     /// Makes any call of the control API, and returns the body of its response; null if it has none.
