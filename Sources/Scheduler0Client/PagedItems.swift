@@ -2,37 +2,32 @@ public import Scheduler0API
 
 /// All rows of a list, fetched page by page as they are asked for.
 ///
-/// Rows that come or go meanwhile shift the pages, so that one may be missed or seen twice; order by `id` ascending to
-/// see at least every row that was there at the start and stayed.
+/// Every row that was there at the start and stayed is returned exactly once, even if rows are created or deleted
+/// meanwhile. A new row may or may not be returned. This holds unless the column that the list is ordered by changes.
+/// If you start at an offset and rows before it may be deleted, order by `id`.
 public struct PagedItems<Item: Listed>: AsyncSequence, Sendable {
     public typealias Element = Item
     public typealias Failure = Scheduler0Error
 
     /// Fetches the page that begins at an offset.
     let page: @Sendable (_ offset: Int64) async throws(Scheduler0Error) -> Page<Item>
-    let firstOffset: Int64
+    let id: @Sendable (Item) -> Int64
+    let start: PageCursor
 
-    public func makeAsyncIterator() -> Iterator { Iterator(page: page, offset: firstOffset) }
+    public func makeAsyncIterator() -> Iterator { Iterator(list: self, cursor: start) }
 
     public struct Iterator: AsyncIteratorProtocol {
-        let page: @Sendable (_ offset: Int64) async throws(Scheduler0Error) -> Page<Item>
-        var offset: Int64
-        private var rows: ArraySlice<Item> = []
-        private var isAtEnd = false
-
-        init(page: @escaping @Sendable (_ offset: Int64) async throws(Scheduler0Error) -> Page<Item>, offset: Int64) {
-            self.page = page
-            self.offset = offset
-        }
+        let list: PagedItems
+        var cursor: PageCursor
+        var rows: ArraySlice<Item> = []
 
         public mutating func next(
             isolation actor: isolated (any Actor)?
         ) async throws(Scheduler0Error) -> Item? {
-            if rows.isEmpty, !isAtEnd {
-                let fetched = try await page(offset)
-                rows = fetched.items[...]
-                offset += Int64(fetched.items.count)
-                isAtEnd = fetched.items.isEmpty || offset >= fetched.total
+            while rows.isEmpty, let offset = cursor.offset {
+                let page = try await list.page(offset)
+                let unseen = try cursor.advance(over: page.items.map(list.id), total: page.total)
+                rows = page.items.filter { unseen.contains(list.id($0)) }[...]
             }
             return rows.popFirst()
         }

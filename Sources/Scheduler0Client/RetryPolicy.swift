@@ -10,6 +10,7 @@ public struct RetryPolicy: Hashable, Sendable {
     public var attempts: Int
     /// The pause before the second attempt; it doubles before each further one.
     public var firstDelay: Duration
+    /// The limit of a pause, also when the server asks for a longer one with `Retry-After`.
     public var longestDelay: Duration
 
     public init(attempts: Int, firstDelay: Duration = .milliseconds(200), longestDelay: Duration = .seconds(10)) {
@@ -18,12 +19,15 @@ public struct RetryPolicy: Hashable, Sendable {
         self.longestDelay = longestDelay
     }
 
-    /// The pause after the failed attempt number `attempt`, counted from 1; nil when it was the last.
-    func pause(after error: Scheduler0Error, attempt: Int, isWrite: Bool) -> Duration? {
-        guard attempt < attempts, isPassing(error, isWrite: isWrite) else { return nil }
+    /// Attempts are counted from 1.
+    func allowsRetry(after error: Scheduler0Error, attempt: Int, isWrite: Bool) -> Bool {
+        attempt < attempts && isPassing(error, isWrite: isWrite)
+    }
+
+    func pause(afterAttempt attempt: Int, retryAfter: Duration?) -> Duration {
         var pause = firstDelay
         for _ in 1..<max(attempt, 1) where pause < longestDelay { pause = pause * 2 }
-        return min(pause, longestDelay)
+        return min(max(pause, retryAfter ?? .zero), longestDelay)
     }
 
     private func isPassing(_ error: Scheduler0Error, isWrite: Bool) -> Bool {

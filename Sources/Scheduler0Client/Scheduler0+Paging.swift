@@ -5,28 +5,32 @@ extension Scheduler0 {
     public func credentials(
         _ query: ListQuery<CredentialColumn> = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<Credential> {
-        pages(from: query) { query throws(Scheduler0Error) in try await listCredentials(query, account: account) }
+        pages(from: query, id: \.id) { query throws(Scheduler0Error) in
+            try await listCredentials(query, account: account)
+        }
     }
 
     /// All projects, or those from `query.offset` on; `query.limit` is the size of a page.
     public func projects(
         _ query: ListQuery<ProjectColumn> = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<Project> {
-        pages(from: query) { query throws(Scheduler0Error) in try await listProjects(query, account: account) }
+        pages(from: query, id: \.id) { query throws(Scheduler0Error) in try await listProjects(query, account: account)
+        }
     }
 
     /// All executors, or those from `query.offset` on; `query.limit` is the size of a page.
     public func executors(
         _ query: ListQuery<ExecutorColumn> = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<Executor> {
-        pages(from: query) { query throws(Scheduler0Error) in try await listExecutors(query, account: account) }
+        pages(from: query, id: \.id) { query throws(Scheduler0Error) in try await listExecutors(query, account: account)
+        }
     }
 
     /// All jobs, or those from `query.offset` on; `query.limit` is the size of a page.
     public func jobs(
         _ query: ListQuery<JobColumn> = .init(limit: 100), projectID: Int64? = nil, account: Int64? = nil
     ) -> PagedItems<Job> {
-        pages(from: query) { query throws(Scheduler0Error) in
+        pages(from: query, id: \.id) { query throws(Scheduler0Error) in
             try await listJobs(query, projectID: projectID, account: account)
         }
     }
@@ -39,8 +43,9 @@ extension Scheduler0 {
             page: { offset throws(Scheduler0Error) in
                 var query = query
                 query.offset = offset
+                query.limit = PageCursor.pageSize(query.limit)
                 return try await listExecutions(query, account: account)
-            }, firstOffset: query.offset ?? 0)
+            }, id: \.id, start: PageCursor(offset: query.offset))
     }
 
     /// All rows of the prompt log, or those from `query.offset` on; `query.limit` is the size of a page.
@@ -51,19 +56,22 @@ extension Scheduler0 {
             page: { offset throws(Scheduler0Error) in
                 var query = query
                 query.offset = offset
+                query.limit = PageCursor.pageSize(query.limit)
                 return try await listPromptRequests(query, account: account)
-            }, firstOffset: query.offset ?? 0)
+            }, id: \.id, start: PageCursor(offset: query.offset))
     }
 
     private func pages<Item: Listed, Column>(
-        from query: ListQuery<Column>,
+        from query: ListQuery<Column>, id: @escaping @Sendable (Item) -> Int64,
         _ list: @escaping @Sendable (ListQuery<Column>) async throws(Scheduler0Error) -> Page<Item>
     ) -> PagedItems<Item> {
-        PagedItems(
+        let idOrder = query.orderBy?.rawValue == "id" ? query.direction ?? .descending : nil
+        return PagedItems(
             page: { offset throws(Scheduler0Error) in
                 var query = query
                 query.offset = offset
+                query.limit = PageCursor.pageSize(query.limit)
                 return try await list(query)
-            }, firstOffset: query.offset ?? 0)
+            }, id: id, start: PageCursor(offset: query.offset, idOrder: idOrder))
     }
 }

@@ -1,3 +1,4 @@
+import HTTPSyntax
 public import Scheduler0API
 public import WireJSON
 
@@ -11,7 +12,7 @@ public import WireJSON
 public enum Scheduler0Error: Error, Hashable, Sendable {
     /// The server said no.
     case refused(Refusal)
-    /// Sent on to another node more often than the client follows; the place it named.
+    /// A redirect was not followed, because there were too many or its `Location` is not a usable URL.
     case redirected(to: String)
     /// The response is not what the API promises: what is wrong with it, and its first bytes.
     case undecodable(status: Int, reason: String, body: String)
@@ -33,6 +34,13 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
         public let detail: JSON?
     }
 
+    static let noLocation = "nowhere"
+
+    static func unexpected(_ response: TransportResponse, _ reason: String) -> Scheduler0Error {
+        .undecodable(
+            status: response.status, reason: reason, body: String(decoding: response.body.prefix(300), as: UTF8.self))
+    }
+
     /// The status of the response, if there was one.
     public var status: Int? {
         switch self {
@@ -50,6 +58,9 @@ extension Scheduler0Error: CustomStringConvertible, LocalizedError {
     public var description: String {
         switch self {
         case .refused(let refusal): "\(refusal.status): \(refusal.message)"
+        case .redirected(Self.noLocation): "a redirect without a Location header"
+        case .redirected(let place) where BaseURL(URLParts(place).origin) == nil:
+            "a redirect to \(place), which is not a valid http or https URL"
         case .redirected(let place): "too many redirects, the last to \(place)"
         case .undecodable(let status, let reason, let body): "\(status), but \(reason): \(body)"
         case .unreachable(let reason): "no response: \(reason)"

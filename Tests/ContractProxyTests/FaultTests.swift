@@ -55,6 +55,18 @@ struct FaultTests {
         }
     }
 
+    @Test(arguments: ["POST", "PUT", "DELETE"]) func aWriteIsSentOnceOnANewConnection(method: String) async throws {
+        try await withProxy([[.send(soundPage)], [.close], [.send(soundPage)]]) { proxy, upstream in
+            let client = try await RawClient.open(port: proxy.port)
+            try await client.send(getJobs)
+            _ = try await client.received(until: "}")
+            try await client.send("\(method) /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\nConnection: close\r\n\r\n")
+            #expect(try await client.receivedUntilClose().contains("502 Bad Gateway"))
+            #expect(upstream.requests.count == 2)
+            #expect(upstream.connectionCount == 2)
+        }
+    }
+
     @Test func whatIsNoHTTPIsA502() async throws {
         try await withProxy([[.send("SSH-2.0-OpenSSH_9.6\r\n")]]) { proxy, _ in
             let text = try await proxy.exchange(getJobs)

@@ -23,7 +23,8 @@ struct PassingTests {
             #expect(
                 upstream.requests == [
                     "POST /api/v1/jobs?x=%zz&[a]=|b HTTP/1.1\r\nHost: \(host)\r\nX-Two: a\r\nx-two: b\r\n"
-                        + "Content-Type: application/json\r\nContent-Length: \(body.utf8.count)\r\n\r\n\(body)"
+                        + "Content-Type: application/json\r\nContent-Length: \(body.utf8.count)\r\n"
+                        + "Connection: close\r\n\r\n\(body)"
                 ])
         }
     }

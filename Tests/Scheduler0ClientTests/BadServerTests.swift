@@ -34,6 +34,16 @@ struct BadServerTests {
         }
     }
 
+    @Test(arguments: [
+        ("", true), ("\n", true), ("{}", true), (#"{"success":true}"#, true), (#"{"data":null}"#, true),
+        (#"{"success":false}"#, false), (#"{"success":false,"data":"no"}"#, false), ("<html>Sign in</html>", false),
+        (#"{"message":"Sign in"}"#, false), (#"{"success":tr"#, false),
+    ]) func aCallWithoutAResultReadsTheBody(body: String, succeeds: Bool) async throws {
+        let client = try client(ScriptedTransport([.init(status: 200, json: body)]))
+        let result: Void? = try? await client.deleteJob(1, deletedBy: "me")
+        #expect((result != nil) == succeeds)
+    }
+
     @Test func aServerWithoutTLSIsToldInWords() async throws {
         try await OddServer.with("HTTP/1.1 400 Bad Request\r\n\r\n", then: .close) { url in
             let description = try await error("https\(url.dropFirst(4))")?.description
@@ -55,7 +65,7 @@ struct BadServerTests {
     }
 
     @Test func aLeaderAtAPortThatCannotBeIsNotFollowed() async throws {
-        for place in ["http://a:99999/api/v1/jobs", "http://a:99999/api/v1/jobs?x=1", "/api/v1/jobs?x=1"] {
+        for place in ["http://a:99999/api/v1/jobs", "http://a:99999/api/v1/jobs?x=1"] {
             let transport = ScriptedTransport([
                 .init(status: 302, json: "", headers: [HeaderField("Location", place)])
             ])

@@ -7,7 +7,7 @@ import WireJSON
 
 /// The methods of the client and the operations of the document are the same list.
 struct OperationListTests {
-    private static let calls: [@Sendable (Scheduler0) async throws -> Void] = [
+    static let calls: [@Sendable (Scheduler0) async throws -> Void] = [
         { _ = try await $0.getHealth() },
         { _ = try await $0.listCredentials() },
         { _ = try await $0.createCredential(CredentialCreate(createdBy: "me")) },

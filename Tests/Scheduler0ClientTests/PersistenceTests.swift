@@ -45,7 +45,48 @@ struct PersistenceTests {
         #expect(transport.requests.count == 1)
     }
 
+    @Test(.timeLimit(.minutes(1)), arguments: ["3600", "Fri, 25 Dec 2026 11:00:00 GMT"])
+    func retryAfterIsObeyedUpToTheLongestDelay(value: String) async throws {
+        let headers = [HeaderField("Retry-After", value), HeaderField("Date", "Fri, 25 Dec 2026 10:00:00 GMT")]
+        let client = try client(
+            ScriptedTransport([.init(status: 503, json: "", headers: headers), Self.job]),
+            retries: RetryPolicy(attempts: 2, firstDelay: .zero, longestDelay: .milliseconds(200)))
+        let elapsed = try await ContinuousClock().measure { _ = try await client.getJob(1) }
+        #expect(elapsed >= .milliseconds(200))
+    }
+
+    @Test func aCancelledTaskSendsNothing() async throws {
+        let transport = ScriptedTransport([Self.job])
+        let task = Task {
+            withUnsafeCurrentTask { $0?.cancel() }
+            try await client(transport).deleteJob(1, deletedBy: "me")
+        }
+        await #expect(throws: Scheduler0Error.cancelled) { try await task.value }
+        #expect(transport.requests.isEmpty)
+    }
+
     // MARK: - Redirects
+
+    @Test(arguments: ["/v2/jobs", "../../v2/jobs", "//127.0.0.1:7070/v2/jobs#top"])
+    func aRelativeLocationIsFollowed(location: String) async throws {
+        let transport = ScriptedTransport([
+            .init(status: 307, json: "", headers: [HeaderField("Location", location)]), Self.job,
+        ])
+        _ = try await client(transport).listJobs(.init(limit: 5))
+        #expect(transport.requests.last?.url == "http://127.0.0.1:7070/v2/jobs?limit=5")
+    }
+
+    @Test(arguments: [
+        (303, ["/done"], "may have been processed"), (302, [], "without a Location"),
+        (302, ["ftp://127.0.0.1/"], "not a valid http or https URL"),
+    ])
+    func aRedirectThatIsNotFollowedNamesTheCause(status: Int, locations: [String], cause: String) async throws {
+        let headers = locations.map { HeaderField("Location", $0) }
+        let transport = ScriptedTransport([.init(status: status, json: "", headers: headers)])
+        let error = await #expect(throws: Scheduler0Error.self) { try await client(transport).createJobs([]) }
+        #expect(error?.description.contains(cause) == true)
+        #expect(transport.requests.count == 1)
+    }
 
     @Test func aWriteIsCarriedToTheLeaderAsItIs() async throws {
         let transport = ScriptedTransport([
@@ -78,7 +119,9 @@ struct PersistenceTests {
             .init(
                 status: 200,
                 json: #"{"data":{"total":3,"offset":0,"limit":2,"jobs":[{"id":1},{"id":2}]},"success":true}"#),
-            .init(status: 200, json: #"{"data":{"total":3,"offset":2,"limit":2,"jobs":[{"id":3}]},"success":true}"#),
+            .init(
+                status: 200,
+                json: #"{"data":{"total":3,"offset":1,"limit":2,"jobs":[{"id":2},{"id":3}]},"success":true}"#),
         ])
         let client = try client(transport)
         var ids: [Int64] = []
@@ -87,7 +130,7 @@ struct PersistenceTests {
             if job.id == 2 { #expect(transport.requests.count == 1) }
         }
         #expect(ids == [1, 2, 3])
-        #expect(transport.requests.map { $0.url.split(separator: "?")[1] } == ["limit=2&offset=0", "limit=2&offset=2"])
+        #expect(transport.requests.map { $0.url.split(separator: "?")[1] } == ["limit=2&offset=0", "limit=2&offset=1"])
     }
 
     @Test func aListThatNeverEndsEndsAtAnEmptyPage() async throws {

@@ -17,7 +17,8 @@ import Testing
     }
 
     /// Many servers close a connection just when the next request is on its way.
-    @Test func whatDoesNothingTwiceIsSentAgainWhenItMeetsAClosingConnection() async throws {
+    @Test(arguments: ["POST", "PUT", "PATCH", "DELETE"])
+    func onlyAReadIsSentAgainWhenItsConnectionCloses(write: String) async throws {
         try await TestServer.with([Self.ok, "", Self.ok, ""]) { url, server async throws in
             let client = HTTPClient()
             #expect(try await send(.init("GET", url), by: client) == "200 ok")
@@ -25,7 +26,7 @@ import Testing
             #expect(server.seen.withLock { $0.connections } == 2)
             await #expect(
                 throws: HTTPClient.Failure.unanswered("the connection was closed before the answer was complete")
-            ) { try await client.send(.init("POST", url), within: .seconds(5)) }
+            ) { try await client.send(.init(write, url), within: .seconds(5)) }
             #expect(server.seen.withLock { $0.requests.count } == 4)
         }
     }
@@ -42,7 +43,7 @@ import Testing
             }
             // So that the request is not among what they have taken up already.
             try await Task.sleep(for: .milliseconds(20))
-            #expect(try await send(.init("POST", url), by: client) == "200 ok")
+            #expect(try await client.send(.init("GET", url), within: .seconds(5)).repeatedAfter == nil)
         }
     }
 
@@ -82,6 +83,20 @@ import Testing
             try await Task.sleep(for: .milliseconds(50))
             call.cancel()
             await #expect(throws: HTTPClient.Failure.cancelled) { try await call.value }
+        }
+    }
+
+    @Test func aCancelledTaskSendsNothing() async throws {
+        try await TestServer.with([Self.ok]) { url, server async throws in
+            let client = HTTPClient()
+            _ = try await send(.init("GET", url), by: client)
+            let call = Task {
+                withUnsafeCurrentTask { $0?.cancel() }
+                return try await send(.init("GET", url), by: client)
+            }
+            await #expect(throws: HTTPClient.Failure.cancelled) { try await call.value }
+            _ = try await send(.init("GET", url), by: client)
+            #expect(server.seen.withLock { $0.requests.count } == 2)
         }
     }
 

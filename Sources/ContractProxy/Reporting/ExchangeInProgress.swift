@@ -2,6 +2,7 @@ import CivilTime
 import ContractReport
 import NIOCore
 import NIOHTTP1
+import Sockets
 
 /// A request and its response, as far as they have come.
 struct ExchangeInProgress {
@@ -35,13 +36,10 @@ struct ExchangeInProgress {
 
     mutating func endRequest() { isRequestComplete = true }
 
-    /// Whether the whole request is at hand, to be sent a second time without doing anything twice (RFC 9110, 9.2.2).
+    /// Whether the request is a read, and all of it is at hand to be sent a second time.
     var canBeRepeated: Bool {
         guard isRequestComplete, case .hold = requestPlan else { return false }
-        switch head.method {
-        case .GET, .HEAD, .PUT, .DELETE, .OPTIONS: return true
-        default: return false
-        }
+        return head.method.isRead
     }
 
     /// The request's body, when `canBeRepeated`.

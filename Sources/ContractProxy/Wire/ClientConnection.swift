@@ -133,6 +133,7 @@ final class ClientConnection: ChannelInboundHandler {
             stage = .ownPage
         } else {
             stage = .awaitingResponse
+            if !head.method.isRead { dropUpstream() }
             forward(.head(outgoing(head)))
         }
         startTimer()

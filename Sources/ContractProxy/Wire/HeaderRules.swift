@@ -1,6 +1,7 @@
 import BodyCoding
 import HTTPSyntax
 import NIOHTTP1
+import Sockets
 
 /// What a proxy may and must change of a message's headers.
 enum HeaderRules {
@@ -31,6 +32,8 @@ enum HeaderRules {
         }
         ContentCoding.restrictOffer(in: &headers)
         if isChunked(head.headers) { headers.add(name: "Transfer-Encoding", value: "chunked") }
+        // Each write has its own connection. If the proxy closed them all, it would run out of ports under load.
+        if !head.method.isRead { headers.add(name: "Connection", value: "close") }
         return headers
     }
 

@@ -49,9 +49,12 @@ struct RowRemoval: Sendable {
     private func remove(_ row: Row) async throws {
         guard let id = row.id else { return }
         let path = "/\(row.collection)/\(id)"
-        guard let response = try await send("DELETE", path, as: row), response.status >= 300 else { return }
-        // The real server returns 400 for some rows that are already gone, but also when it refuses to delete one.
-        guard response.json?["success"] != nil, let read = try await send("GET", path, as: row) else { return }
+        if let response = try await send("DELETE", path, as: row) {
+            guard response.status >= 300, response.json?["success"] != nil else { return }
+        }
+        // Neither a lost response nor an error shows that the row is still there: the real server returns 400 for some
+        // rows that are already gone.
+        guard let read = try await send("GET", path, as: row) else { return }
         let isUnknown = [400, 404].contains(read.status) && read.json?["success"] != nil
         if isUnknown || read.data["deletedBy"]?.stringValue?.isEmpty == false { return forget(row) }
         guard row.collection == "projects" else { return }

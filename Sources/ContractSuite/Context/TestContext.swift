@@ -126,6 +126,16 @@ struct TestContext: Sendable {
         }
     }
 
+    /// The rows of consecutive pages. The SDK's sequences would hide a server's repeated rows.
+    func rowsOfAllPages<Item>(_ page: (_ offset: Int64) async throws -> Page<Item>) async throws -> [Item] {
+        var rows: [Item] = []
+        while true {
+            let next = try await page(Int64(rows.count))
+            rows += next.items
+            if next.items.isEmpty || rows.count >= next.total { return rows }
+        }
+    }
+
     func number(below limit: Int64) -> Int64 {
         Int64(random.withLock { $0.next() % UInt64(max(limit, 1)) })
     }

@@ -1,6 +1,7 @@
 package import CivilTime
 package import ContractReport
 import HTTPSyntax
+import Scheduler0Client
 
 /// Recognizes rate limiting, including a 429 in the API's own envelope.
 package enum RateLimit {
@@ -19,20 +20,7 @@ package enum RateLimit {
         return exchange.query.contains { $0.name == "limit" && !(1...100).contains(Int($0.value) ?? 1) }
     }
 
-    /// The `Retry-After` header, given in seconds or as a date (RFC 9110, 10.2.3).
     package static func retryAfter(of exchange: RecordedExchange, now: Instant) -> Duration? {
-        guard let value = exchange.responseHeaders["Retry-After"] else { return nil }
-        if let seconds = Double(value), seconds >= 0 { return .seconds(min(seconds, 1e9)) }
-        guard let date = instant(httpDate: value) else { return nil }
-        let sent = exchange.responseHeaders["Date"].flatMap(instant(httpDate:)) ?? now
-        return .milliseconds(max((date - sent).milliseconds, 0))
-    }
-
-    /// `Fri, 25 Dec 2026 10:00:00 GMT`
-    private static func instant(httpDate text: String) -> Instant? {
-        let parts = text.split(separator: " ")
-        let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")
-        guard parts.count == 6, let month = months.firstIndex(of: parts[2]) else { return nil }
-        return Instant(rfc3339: "\(parts[3])-\(month < 9 ? "0" : "")\(month + 1)-\(parts[1])T\(parts[4])Z")
+        RetryAfter.delay(in: { exchange.responseHeaders[$0] }, now: now)
     }
 }

@@ -102,6 +102,7 @@ extension Recorder {
                 }
                 throw error
             }
+            if isRecorded, let reason = response.repeatedAfter { noteRepeat(of: request, after: reason) }
             let exchange = recorded(request, response, took: ContinuousClock.now - started)
             switch step(after: exchange, isRecorded: isRecorded) {
             case .again(let pause): try await Self.pause(pause)
@@ -187,6 +188,17 @@ extension Recorder {
             state.report.exchangeCount += 1
             state.last = Recorded(exchange: exchange, operationID: operationID, json: nil)
             state.seen.findings.append(Finding(operationID: operationID, exchange: exchange, fault: fault))
+        }
+    }
+
+    /// This is only a warning, because a server may close an idle connection just as a request arrives.
+    private func noteRepeat(of request: TransportRequest, after reason: String) {
+        let finding = Finding(
+            severity: .warning, operationID: operationID(of: request), exchange: recorded(request, nil, took: .zero),
+            fault: .noAnswer(reason: "a read on a reused connection had to be repeated (\(reason))"))
+        state.withLock { state in
+            state.report.exchangeCount += 1
+            state.report.add(finding)
         }
     }
 

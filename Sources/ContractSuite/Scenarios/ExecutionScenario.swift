@@ -85,8 +85,9 @@ enum ExecutionScenario {
         }
         try await test.check("pages make up the log", "listExecutions") {
             let all = try await client.listExecutions(.init(limit: 100, jobID: job))
-            var ids: [Int64] = []
-            for try await row in client.executions(.init(limit: 3, jobID: job)) { ids.append(row.id) }
+            let ids = try await test.rowsOfAllPages {
+                try await client.listExecutions(.init(limit: 3, offset: $0, jobID: job))
+            }.map(\.id)
             try test.expectEqual(ids, all.items.map(\.id), "all rows, each once, in order:")
             let none = try await client.listExecutions(.init(limit: 3, offset: 1000, jobID: job))
             try test.expectEqual(none.items.count, 0, "rows beyond the end:")

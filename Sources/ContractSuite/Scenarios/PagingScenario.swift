@@ -142,14 +142,11 @@ enum PagingScenario {
     private static func typed(_ test: TestContext) async throws(Stop) {
         try await test.check("the client walks through all pages", "listProjects") {
             let first = try await test.client.listProjects(.init(limit: 1)).total
-            var count: Int64 = 0
-            var names: Set<String> = []
-            for try await project in test.client.projects(.init(limit: 5, orderBy: .id, direction: .ascending)) {
-                count += 1
-                names.insert(project.name)
-            }
-            try test.expectEqual(count, first, "as many projects as the total says:")
-            try test.expectEqual(Int64(names.count), first, "each name once:")
+            let names = try await test.rowsOfAllPages {
+                try await test.client.listProjects(.init(limit: 5, offset: $0, orderBy: .id, direction: .ascending))
+            }.map(\.name)
+            try test.expectEqual(Int64(names.count), first, "as many projects as the total says:")
+            try test.expectEqual(Int64(Set(names).count), first, "each name once:")
         }
         try await test.check("jobs of one project alone", "listJobs") {
             let jobs = try await test.client.listJobs(.init(limit: 100))

@@ -1,4 +1,5 @@
 import Scheduler0API
+import WireJSON
 
 #if canImport(FoundationEssentials)
     import FoundationEssentials
@@ -32,7 +33,8 @@ extension Scheduler0 {
         _ method: Method, _ path: String, query: Query = [], body: (any Encodable)? = nil, account: Int64?,
         operation: String = #function
     ) async throws(Scheduler0Error) {
-        _ = try await exchange(try request(method, path, query, body, account, isOpen: false, operation))
+        let request = try request(method, path, query, body, account, isOpen: false, operation)
+        try Self.requireSuccess(try await exchange(request))
     }
 
     /// A text as one segment of a path.
@@ -63,55 +65,15 @@ extension Scheduler0 {
         }
     }
 
-    // MARK: - Attempts
+    // MARK: - Responses
 
-    private func exchange(_ request: TransportRequest) async throws(Scheduler0Error) -> TransportResponse {
-        var attempt = 1
-        while true {
-            do throws(Scheduler0Error) {
-                return try await followed(request)
-            } catch {
-                guard let pause = retries.pause(after: error, attempt: attempt, isWrite: request.method != "GET") else {
-                    throw error
-                }
-                attempt += 1
-                do { try await Task.sleep(for: pause) } catch { throw .cancelled }
-            }
-        }
+    /// A status of 2xx is not enough: older servers send errors under it, and gateways their login pages.
+    private static func requireSuccess(_ response: TransportResponse) throws(Scheduler0Error) {
+        if response.body.allSatisfy(" \t\r\n".utf8.contains) { return }
+        let json = try? JSON.parse(response.body)
+        if json?["success"]?.boolValue == true || json?.objectValue?.isEmpty == true || json?.isNull == true { return }
+        let _: JSON = try decoded(response)
     }
-
-    private func followed(_ request: TransportRequest) async throws(Scheduler0Error) -> TransportResponse {
-        var request = request
-        let query = request.url.firstIndex(of: "?").map { String(request.url[$0...]) } ?? ""
-        for redirects in 0... {
-            let response = try await once(request)
-            switch response.status {
-            case 200..<300: return response
-            case 300..<400:
-                guard let place = response.header("Location"), BaseURL(String(place.prefix { $0 != "?" })) != nil else {
-                    throw .redirected(to: response.header("Location") ?? "nowhere")
-                }
-                guard redirects < redirectLimit else { throw .redirected(to: place) }
-                request.url = place.contains("?" as Character) ? place : place + query
-            default: throw .refused(.init(status: response.status, body: response.body))
-            }
-        }
-        throw .redirected(to: request.url)
-    }
-
-    private func once(_ request: TransportRequest) async throws(Scheduler0Error) -> TransportResponse {
-        do throws(TransportError) {
-            return try await transport.exchange(request, timeout: timeout)
-        } catch {
-            switch error {
-            case .unreachable(let reason): throw .unreachable(reason)
-            case .timedOut: throw .timedOut(after: timeout)
-            case .cancelled: throw .cancelled
-            }
-        }
-    }
-
-    // MARK: - Answers
 
     private static func decoded<Answer: Decodable>(
         _ response: TransportResponse
@@ -120,9 +82,7 @@ extension Scheduler0 {
         do {
             envelope = try JSONDecoder().decode(Envelope<Answer>.self, from: Data(response.body))
         } catch {
-            throw .undecodable(
-                status: response.status, reason: DecodingWords.words(for: error),
-                body: String(decoding: response.body.prefix(300), as: UTF8.self))
+            throw .unexpected(response, DecodingWords.words(for: error))
         }
         switch envelope {
         case .content(let answer): return answer

@@ -1,6 +1,8 @@
 package import Sockets
 
 /// Requests over HTTP/1.1. A server that cannot be reached is reported at once rather than at the time-out.
+///
+/// A write is sent once, on a new connection. A read is sent again if a reused connection closes before its response.
 public struct HTTPTransport: Transport {
     /// The connections of this process.
     public static let shared = HTTPTransport()
@@ -29,9 +31,11 @@ public struct HTTPTransport: Transport {
                 HTTPClient.Request(
                     request.method, request.url, headers: headers, body: request.body,
                     reading: .whole(limitBytes: Self.responseLimitBytes)), within: timeout)
-            return TransportResponse(
+            var response = TransportResponse(
                 status: answer.status, headers: answer.headers.map { HeaderField($0.name, $0.value) },
                 body: answer.body)
+            response.repeatedAfter = answer.repeatedAfter
+            return response
         } catch {
             switch error {
             case .timedOut: throw .timedOut

@@ -1,5 +1,11 @@
 import HTTPSyntax
 
+#if canImport(FoundationEssentials)
+    public import FoundationEssentials
+#else
+    public import Foundation
+#endif
+
 /// Carries one request and brings back its response: HTTP by default, anything else in tests.
 public protocol Transport: Sendable {
     /// Returns the response whatever its status, and follows no redirect.
@@ -32,6 +38,8 @@ public struct TransportResponse: Hashable, Sendable {
     public var status: Int
     public var headers: [HeaderField]
     public var body: [UInt8]
+    /// Why the first attempt failed, if the transport had to repeat a read.
+    package var repeatedAfter: String?
 
     public init(status: Int, headers: [HeaderField], body: [UInt8]) {
         self.status = status
@@ -62,7 +70,9 @@ public enum TransportError: Error, Hashable, Sendable {
     case cancelled
 }
 
-extension TransportError: CustomStringConvertible {
+extension TransportError: CustomStringConvertible, LocalizedError {
+    public var errorDescription: String? { description }
+
     public var description: String {
         switch self {
         case .unreachable(let reason): reason

@@ -14,6 +14,7 @@ final class ClientExchange {
     private var connection: ExchangeConnection?
     /// Whether the connection has carried another call before: its end may then only mean that the server had closed it.
     private var isOnKeptConnection = false
+    private var repeatedAfter: String?
     /// There once the head of the response is.
     private var answer: HTTPClient.Answer?
     private var isOver = false
@@ -108,7 +109,8 @@ final class ClientExchange {
         case 100, 102..<200: break
         default:
             answer = HTTPClient.Answer(
-                status: Int(head.status.code), headers: head.headers.map { (name: $0.name, value: $0.value) })
+                status: Int(head.status.code), headers: head.headers.map { (name: $0.name, value: $0.value) },
+                repeatedAfter: repeatedAfter)
             if case .beginning(_, let limit) = reading { end(after: TimeAmount(limit)) { self.whatIsHere } }
         }
     }
@@ -135,16 +137,15 @@ final class ClientExchange {
         if let answer { end(.success(answer)) }
     }
 
-    /// The connection has closed. RFC 9110, 9.2.2: what does nothing twice is sent again when it met an old connection's
-    /// end.
+    /// Sends the request again if it met the end of a reused connection. Only reads are given such a connection.
     func connectionClosed(_ error: (any Error)?) {
         connection = nil
         guard !isOver else { return }
         if answer != nil, case .beginning = reading { return end(whatIsHere) }
-        let mayBeRepeated = [.GET, .HEAD, .PUT, .DELETE, .OPTIONS].contains(head.method)
-        if isOnKeptConnection, answer == nil, mayBeRepeated { return connect() }
         let words = error.map(NetworkErrorWords.describe) ?? "the connection was closed before the answer was complete"
-        end(.failure(.unanswered(words)))
+        guard isOnKeptConnection, answer == nil else { return end(.failure(.unanswered(words))) }
+        repeatedAfter = words
+        connect()
     }
 
     /// The first end counts. A connection that still belongs to the call is closed: the rest of the response is in it.

@@ -3,8 +3,10 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// Calls other servers over HTTP/1.1. Redirects are answers like any other; a connection is kept for a moment for the
-/// next call to the same server.
+/// Calls other servers over HTTP/1.1, and follows no redirect.
+///
+/// A write is sent once, on a connection of its own. Reads share connections, and a read is sent again if a reused
+/// connection closes before its response.
 public final class HTTPClient: Sendable {
     public struct Request: Sendable {
         public var method: String
@@ -47,6 +49,8 @@ public final class HTTPClient: Sendable {
         public var status: Int
         public var headers: [(name: String, value: String)]
         public var body: [UInt8] = []
+        /// Why the first attempt failed, if this is the response to a repeated read.
+        package var repeatedAfter: String?
 
         /// The first header `name`, compared without case.
         public func header(_ name: String) -> String? {
@@ -77,8 +81,7 @@ public final class HTTPClient: Sendable {
 
     public convenience init(_ dialer: Dialer = Dialer()) { self.init(dialer, reusesConnections: true) }
 
-    /// - Parameter reusesConnections: A request can meet a reused connection just as the server closes it, and the client
-    ///   cannot know whether it was read. Pass false for requests that must be neither lost nor sent twice.
+    /// - Parameter reusesConnections: Pass false if a GET must not be sent twice either, as with webhooks.
     package init(_ dialer: Dialer, reusesConnections: Bool) {
         self.dialer = dialer
         pacer = reusesConnections ? nil : ConnectionPacer()
@@ -91,11 +94,13 @@ public final class HTTPClient: Sendable {
     ///
     /// - Parameter limit: From now to the end of the response.
     public func send(_ request: Request, within limit: Duration) async throws(Failure) -> Answer {
+        guard !Task.isCancelled else { throw .cancelled }
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
-        guard let head = request.head(to: address, closes: pacer != nil) else {
+        let sharesConnection = pacer == nil && HTTPMethod(rawValue: request.method).isRead
+        guard let head = request.head(to: address, closes: !sharesConnection) else {
             throw .unanswered("the method or a header holds a character that is not allowed there")
         }
-        let kept = idle.take(address.server)
+        let kept = sharesConnection ? idle.take(address.server) : nil
         let eventLoop = kept?.eventLoop ?? MultiThreadedEventLoopGroup.singleton.any()
         let promise = eventLoop.makePromise(of: Answer.self)
         let limit = TimeAmount(min(limit, .seconds(1_000_000)))
