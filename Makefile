@@ -267,7 +267,7 @@ test-packages:
 
 all-packages:
 	@echo "These tests need nginx, HAProxy, Chromium, Go and Node. Missing ones are installed with apt, Python tools in .venv."
-	@bash .ci/packages headers python curl patch gateways browser node go
+	@bash .ci/packages headers python curl patch gateways browser node go go-libraries
 
 $(CXX_MODULE):
 	@mkdir -p $(@D)

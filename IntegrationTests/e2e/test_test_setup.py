@@ -93,3 +93,24 @@ def test_a_world_has_its_seed_after_a_failed_setup():
         status, _ = world.send("PUT", "/__admin/test", {"clock": CLOCK, "settings": [{"quirks": {"none": True}}]})()
         assert status == 400
         assert world.api("GET", "projects/123")["id"] == 123
+
+
+def test_a_test_can_be_ended_through_an_alias():
+    with Server() as server:
+        world, alias = (server.world(name) for name in ["one", "current"])
+        world.call("PUT", "test")
+        world.call("PUT", "aliases/current")
+        alias.call("DELETE", "test")
+        assert RawWorld(world.url).send("GET", "/__admin/clock")()[0] == 410
+        assert alias.call("GET", "clock")["mode"] == "real"
+
+
+def test_a_test_with_a_seed_faults_and_a_variant_replays(replays):
+    with Server() as server:
+        world = RawWorld(server.world("one").url)
+        options = {"faults": {"slow": {"delay": "1ms"}}, "variant": "delivery-fails"}
+        world.admin("PUT", "test", {"options": options, "seedFollows": True})
+        world.admin("PUT", "test/seed", {"jobs": [DAILY]})
+        assert world.advance("P2D")["fired"] == 2
+        assert "slow: applied" in world.admin("POST", "test/verdict", {"outcome": "failed"})["report"]
+        replays(world)

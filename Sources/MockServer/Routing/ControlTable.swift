@@ -14,6 +14,9 @@ enum ControlTable {
 
         // Test runners
         "beginTest": .init(.server(TestControl.begin)),
+        "loadTestSeed": .init(.server(TestControl.loadSeed)),
+        "resolveTestSettings": .init(.server(TestControl.settings)),
+        "judgeTest": .init(.server(TestVerdict.respond)),
         "getTestReport": .init(.server(TestControl.testReport)),
         "getTestSummary": .init(.server(TestSummary.respond)),
         "endTest": .init(.server(TestControl.end)),

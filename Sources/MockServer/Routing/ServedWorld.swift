@@ -10,6 +10,7 @@ final class ServedWorld: Sendable {
     let reports: WorldReports
     let events: WorldEvents
     let recorder: Recorder
+    let test = RunningTest()
     let sweep: SweepObserver
     /// Of the default world, in a server that was started with a recording.
     let replay: ReplayClient?

@@ -10,8 +10,14 @@ enum SharedWorldControl {
             guard let name = WorldName(text) else { return AdminProblem.badWorldName(text).response }
             worlds.append(name)
         }
+        let options = context.call.body.json["options"] ?? [:], environment = try TestEnvironment(context.call.body)
+        let strictMode = try StrictMode(options: options, environment)
         let reports = try context.worlds.statistics.unclaimed.take(context.call.body.has("worlds") ? worlds : [nil])
-        return ControlResponse.json(["reports": .array(reports.map { JSONReport($0).partial })])
+        return ControlResponse.json([
+            "reports": .array(reports.map { JSONReport($0).partial }),
+            "findings": .array(reports.flatMap { strictMode.failures(in: $0) }.map(\.json)),
+            "warnings": TestSummary.printableList(environment.warnings),
+        ])
     }
 
     static func setAlias(_ context: ServerCall) async throws -> HTTPResponse {

@@ -51,6 +51,7 @@ final class Worlds: Sendable {
 
     /// Whether the seed is loaded in the time of an ordinary request: to hand that to another thread would double it.
     let loadsSeedQuickly: Bool
+    let unnamedTests = UnnamedTests()
     private let recipe: Recipe
     private let registry = Mutex(Registry())
     private let givesMemoryBack = Atomic(false)
@@ -66,6 +67,9 @@ final class Worlds: Sendable {
 
     /// The world of that name, if there is one.
     func find(_ name: WorldName) -> ServedWorld? { registry.withLock { $0.places[$0.aliases[name] ?? name] }?.world }
+
+    /// The name that an alias leads to. Any other name is returned as it is.
+    func resolve(_ name: WorldName) -> WorldName { registry.withLock { $0.aliases[name] ?? name } }
 
     /// Until `world` is dropped, `alias` leads to it. With nil, `alias` names its own world again.
     func setAlias(_ alias: WorldName, of world: WorldName?) {

@@ -9,34 +9,29 @@ enum TestSummary {
         guard let world = context.worlds.find(context.name) else {
             return AdminProblem.unknownWorld(context.name.text).response
         }
-        let parameters = context.call.parameters
-        return await LongWork.run {
+        let lines = await report(of: world, context.call.parameters)
+        let accepted = (try? world.test.setUp())?.strictMode.acceptedDifferences ?? []
+        let strictMode = StrictMode(rules: [.strict], acceptedDifferences: accepted)
+        let failures = strictMode.failures(in: world.reports.own.report).map(\.line)
+        return ControlResponse.json(["text": .string(printable(lines)), "strictFailures": printableList(failures)])
+    }
+
+    /// The lines of the failure report, not escaped yet. `runner` has `applicationTime` and `clockAdvice`.
+    static func report(of world: ServedWorld, _ runner: ControlValues) async -> [String] {
+        await LongWork.run {
             let facts = await world.withTurn { WorldFacts($0) }
             let report = FailureReport(
                 facts: facts, requests: world.requests.rows.all, deliveries: world.deliveries.rows.all,
                 pending: world.pending.rows,
-                applicationTime: parameters.instant("applicationTime"), clockAdvice: parameters.text("clockAdvice"))
-            let failures = world.reports.own.report.map(strictFailures) ?? []
-            return ControlResponse.json([
-                "text": .string(printable(report.lines)),
-                "strictFailures": .array(failures.map { .string(printable([$0])) }),
-            ])
+                applicationTime: runner.instant("applicationTime"), clockAdvice: runner.text("clockAdvice"))
+            return report.lines
         }
     }
 
-    private static func strictFailures(in report: Report) -> [String] {
-        let forbidden = [Finding.Kind.difference, .request, .response].map(\.rawValue)
-        return (JSONReport(report).partial["findings"]?.arrayValue ?? []).compactMap { finding in
-            guard forbidden.contains(finding.shown("kind")),
-                finding.shown("severity") != Finding.Severity.accepted.rawValue
-            else { return nil }
-            let isDifference = finding.shown("kind") == Finding.Kind.difference.rawValue
-            return (isDifference ? "\(finding.shown("cause")): " : "") + finding.shown("sentence")
-        }
-    }
+    static func printableList(_ lines: [String]) -> JSON { .array(lines.map { .string(printable([$0])) }) }
 
     /// Users' text can neither start a line nor give a command to a terminal or a CI system.
-    private static func printable(_ lines: [String]) -> String {
+    static func printable(_ lines: [String]) -> String {
         PlainText.printable(lines.map { $0.replacing("\n", with: " ") }.joined(separator: "\n"))
     }
 }

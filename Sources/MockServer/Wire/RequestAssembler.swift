@@ -75,7 +75,9 @@ struct RequestAssembler {
 
     /// What `GET /__admin/state` gives, PUT takes, whatever its size; everything else is short.
     private func limit(of head: HTTPRequestHead) -> Int {
-        let loadsState = head.method == .PUT && head.uri.prefix { $0 != "?" }.hasSuffix("/__admin/state")
+        guard head.method == .PUT else { return bodyLimitBytes }
+        let path = head.uri.prefix { $0 != "?" }
+        let loadsState = path.hasSuffix("/__admin/state") || path.hasSuffix("/__admin/test/seed")
         return loadsState ? stateLimitBytes : bodyLimitBytes
     }
 

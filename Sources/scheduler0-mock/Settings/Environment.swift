@@ -1,5 +1,6 @@
 import ArgumentParser
 import MockCore
+import MockServer
 
 #if canImport(Glibc)
     import Glibc
@@ -9,7 +10,7 @@ import MockCore
 
 /// Where a setting comes from: a flag beats its environment variable, which beats the default.
 struct Environment: Sendable {
-    static let prefix = "SCHEDULER0_MOCK_"
+    static let prefix = MockVariables.prefix
     /// Not from `ProcessInfo`: a server that starts without Foundation's code has less resident memory.
     static var ofProcess: Environment {
         let entries = sequence(first: environ) { $0 + 1 }.prefix { $0.pointee != nil }.compactMap(\.pointee)
@@ -63,12 +64,7 @@ struct Environment: Sendable {
         }
     }
 
-    /// Whether Kubernetes set this variable, as it does for every Service whose name starts with `scheduler0-mock`.
-    private func isServiceLink(_ name: String) -> Bool {
-        let isAddress = ["tcp://", "udp://", "sctp://"].contains { variables[name]?.hasPrefix($0) == true }
-        return name.hasSuffix("_PORT") && isAddress
-            || name.contains(/_(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT_\d+_(TCP|UDP|SCTP)(_PROTO|_PORT|_ADDR)?)$/)
-    }
+    private func isServiceLink(_ name: String) -> Bool { MockVariables.isServiceLink(name, variables[name] ?? "") }
 
     private static let ofThePythonPackage = ["BINARY", "STRICT", "SYNC_TIME", "TOKEN"].map { prefix + $0 }
 

@@ -106,7 +106,10 @@ struct Exec: ParsableCommand {
         if case .document(let document, _) = options.seed { seed = document }
         let mode = try environment.value(world.clock, "clock"), now = try environment.value(world.now, "now")
         let command = CommandLine.ownArguments(without: ["--report", "--save", "--min-coverage"])
+        let read = environment.variables.filter { $0.key.hasPrefix(Environment.prefix) }.sorted { $0.key < $1.key }
+        let variables = JSONObject(read.map { (key: $0.key, value: JSON.string($0.value)) })
         return [
+            "variables": .object(variables),
             "command": .array(command.map(JSON.string)),
             "url": .string(server.baseURL), "settings": options.chosenSettings,
             "apiLevel": options.chosenSettings["apiLevel"] ?? seed["settings"]?["apiLevel"] ?? .null,

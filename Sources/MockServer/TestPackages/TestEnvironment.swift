@@ -1,0 +1,153 @@
+import MockCore
+import UserInput
+import WireJSON
+
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+#else
+    import Foundation
+#endif
+
+/// What a test run asks of all its tests: the variables of its process, and its runner's command line.
+struct TestEnvironment: Sendable {
+    /// The variables that every test package obeys.
+    enum Variable: String, CaseIterable {
+        case url = "URL"
+        case token = "TOKEN"
+        case binary = "BINARY"
+        case save = "SAVE"
+        case profileFile = "PROFILE_FILE"
+        case profile = "PROFILE"
+        case executionQuota = "EXECUTION_QUOTA"
+        case webhookTimeout = "WEBHOOK_TIMEOUT"
+        case strict = "STRICT"
+        case failOnIgnored = "FAIL_ON_IGNORED"
+        case acceptDifference = "ACCEPT_DIFFERENCE"
+
+        var name: String { MockVariables.prefix + rawValue }
+    }
+
+    private static let settingNames: [(variable: Variable, setting: String)] = [
+        (.profile, "profile"), (.executionQuota, "executionQuota"), (.webhookTimeout, "webhookTimeout"),
+    ]
+
+    /// What `exec` or `sweep` says of its server in SCHEDULER0_EXEC.
+    let exec: JSON?
+    private let variables: [String: String]
+    private let commandLine: [String: String]
+    private let encodedProfileFile: String?
+
+    init(_ body: ControlValues) throws(ControlError) {
+        variables = Self.nonEmptyStrings(body.json["environment"])
+        commandLine = Self.nonEmptyStrings(body.json["commandLine"])
+        encodedProfileFile = body.text("profileFile")
+        do { exec = try variables["SCHEDULER0_EXEC"].map { try JSON.parse($0) } } catch {
+            throw ControlError(
+                status: 400, error: "SCHEDULER0_EXEC was not set by `scheduler0-mock exec`", hint: "unset it")
+        }
+    }
+
+    private static func nonEmptyStrings(_ object: JSON?) -> [String: String] {
+        let pairs = (object?.objectValue ?? [:]).map { ($0.key, $0.value.shown) }
+        return Dictionary(pairs) { $1 }.filter { !$0.value.isEmpty }
+    }
+
+    subscript(variable: Variable) -> String? { commandLine[variable.name] ?? variables[variable.name] }
+
+    /// A misspelt value is an error, because it must not turn a check off.
+    func isOn(_ variable: Variable) throws(ControlError) -> Bool {
+        guard let value = self[variable] else { return false }
+        if ["1", "true", "yes", "on"].contains(value.lowercased()) { return true }
+        if ["0", "false", "no", "off"].contains(value.lowercased()) { return false }
+        throw ControlError(
+            status: 400, error: "\(variable.name) must be 1 or 0, not \"\(value)\"",
+            hint: "true, yes, on, false, no and off work too")
+    }
+
+    var acceptedDifferences: [String] {
+        let listed = (self[.acceptDifference] ?? "").split { $0 == "," || $0.isWhitespace }
+        return listed.map(String.init) + (exec?.strings("acceptDifferences") ?? [])
+    }
+
+    /// Whether the server outlives the run, so that a failed test's world can be inspected afterwards.
+    var hasExternalServer: Bool { exec == nil && self[.url] != nil }
+
+    /// Where a package saves the recording of a failed test. `exec` and `sweep` save their own.
+    var recordingFolder: String? { wasReadByExec(Variable.save.name) ? nil : self[.save] }
+
+    /// A script between `exec` and the test runner can set variables that `exec` has never seen.
+    private func wasReadByExec(_ name: String) -> Bool {
+        commandLine[name] == nil && exec?["variables"]?[name]?.stringValue == variables[name]
+    }
+
+    // MARK: Settings
+
+    /// The layers of settings, weakest first: the variables, the options of `exec`, the runner's command line.
+    func settings() throws(ControlError) -> [JSON] {
+        let weakest = variables.filter { commandLine[$0.key] == nil && !wasReadByExec($0.key) }
+        return [try settings(in: weakest), exec?["settings"] ?? [:], try settings(in: commandLine)]
+    }
+
+    private func settings(in source: [String: String]) throws(ControlError) -> JSON {
+        var layers: [JSON] = []
+        if let path = source[Variable.profileFile.name] {
+            layers.append(try validated(try profileFile(path), from: path))
+        }
+        for (variable, setting) in Self.settingNames {
+            guard let text = source[variable.name] else { continue }
+            let number = variable == .executionQuota ? Int64(text) : nil
+            layers.append(try validated([setting: number.map(JSON.int) ?? .string(text)], from: variable.name))
+        }
+        return SettingsLayers.resolve(layers)
+    }
+
+    /// The package sends the file's bytes, since the server may run on another machine.
+    private func profileFile(_ path: String) throws(ControlError) -> JSON {
+        guard let data = encodedProfileFile.flatMap({ Data(base64Encoded: $0) }) else {
+            throw ControlError(
+                status: 400, error: "\(Variable.profileFile.name): cannot read \(path)",
+                hint: "a relative path starts in the folder that the test runs in")
+        }
+        do { return try InputFile(bytes: Array(data), name: path, kind: .profile).json() } catch {
+            throw ControlError(status: 400, error: "\(error)", hint: #"for example {"profile": "server"}"#)
+        }
+    }
+
+    private func validated(_ settings: JSON, from source: String) throws(ControlError) -> JSON {
+        var options = WorldOptions()
+        do { try options.choose(settings) } catch {
+            throw ControlError(status: 400, error: "\(source): \(error.error)", hint: error.hint)
+        }
+        return options.chosenSettings
+    }
+
+    // MARK: Variables without effect
+
+    var warnings: [String] {
+        variables.sorted { $0.key < $1.key }.compactMap { name, value in
+            guard name.hasPrefix(MockVariables.prefix), !MockVariables.isServiceLink(name, value) else { return nil }
+            return whyIgnored(name).map { "\(name) is ignored: \($0)" }
+        }
+    }
+
+    private func whyIgnored(_ name: String) -> String? {
+        if name == MockVariables.prefix + "SYNC_TIME" {
+            return "only pytest can set the clock of its process; give the application the world's time"
+        }
+        if name == Variable.url.name, let exec, exec["url"]?.stringValue != variables[name] {
+            return "under exec and sweep, tests use that command's server"
+        }
+        let known = Variable.allCases.map(\.name)
+        if known.contains(name) || wasReadByExec(name) { return nil }
+        let word = String(name.dropFirst(MockVariables.prefix.count))
+        if let guess = Spelling.nearest(to: word, among: Variable.allCases.map(\.rawValue)) {
+            return "did you mean \(MockVariables.prefix)\(guess)?"
+        }
+        return "tests do not read it; give options of the server or of reports to `scheduler0-mock exec`"
+    }
+}
+
+extension JSON {
+    /// The strings in a field that is a list.
+    func strings(_ field: String) -> [String] { self[field]?.arrayValue?.compactMap(\.stringValue) ?? [] }
+}

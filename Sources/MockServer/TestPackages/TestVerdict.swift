@@ -1,0 +1,45 @@
+import CivilTime
+import MockCore
+import SweepPlanner
+import WireJSON
+
+/// `POST test/verdict`: whether a test has failed, and everything that its package has to print and do.
+enum TestVerdict {
+    static func respond(_ context: ServerCall) async throws -> HTTPResponse {
+        guard let world = context.worlds.find(context.name) else {
+            return AdminProblem.unknownWorld(context.name.text).response
+        }
+        let body = context.call.body, setUp = try world.test.setUp()
+        let hasPassed = body.text("outcome") == "passed", isUnfinished = body.text("outcome") == "unfinished"
+        let met = isUnfinished ? [] : world.test.takeNew(setUp.strictMode.failures(in: world.reports.own.report))
+        let findings = hasPassed ? met : []
+        var failure = StrictMode.lines(findings), warnings: [String] = []
+
+        if let variant = setUp.variant, hasPassed, !body.flag("continues") {
+            let trace = await world.withTurn { world.sweep.endRun(in: $0) }
+            if let violation = trace?.violation { failure.append("\(variant.id): \(violation)") }
+            if trace?.isApplied != true { warnings.append("the variant \(variant.id) never occurred in this test") }
+        }
+
+        let hasFailed = body.text("outcome") == "failed" || !failure.isEmpty
+        var report: [String] = []
+        if hasFailed || isUnfinished {
+            report = await TestSummary.report(of: world, body)
+            report += body.list("handlerErrors").flatMap(describe)
+        }
+        let now = await world.withTurn { $0.now }
+        return ControlResponse.json([
+            "failed": .bool(hasFailed), "failure": .string(TestSummary.printable(failure)),
+            "findings": .array(findings.map(\.json)), "report": .string(TestSummary.printable(report)),
+            "warnings": TestSummary.printableList(warnings),
+            "saveTo": .string(report.isEmpty ? "" : setUp.environment.recordingFolder ?? ""),
+            "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
+        ])
+    }
+
+    private static func describe(handlerError error: ControlValues) -> [String] {
+        let count = error.number("count") ?? 1
+        let lines = (error.text("text") ?? "").replacing("\t", with: "    ").split(whereSeparator: \.isNewline)
+        return ["the webhook handler failed\(count > 1 ? ", \(count) times" : ""):"] + lines.map { "  | \($0)" }
+    }
+}
