@@ -10,7 +10,11 @@ enum StateControl {
             let wall = request.engine.clock.wall
             return try request.world.take(
                 request.world.load(request.rawBody, overrides: request.parameters.text("settings"), wall: wall).read(),
-                wall: wall)
+                mutingJobs: request.parameters.flag("mute"), wall: wall)
+        },
+        "unmuteJobs": { request in
+            try request.access { db in try Muting(api: request.scheduler0, db: db).end() }
+            return ControlResponse.done
         },
     ]
 

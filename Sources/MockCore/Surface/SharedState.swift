@@ -9,6 +9,7 @@ final class SharedState {
     /// Advice for the server's log, which prints each once.
     var hints: [String] = []
     var forwarding: Forwarding?
+    var muted = MutedJobs()
 
     init(_ options: WorldOptions) {
         quirks = options.chosenQuirks

@@ -71,9 +71,16 @@ extension World {
 
     /// Puts a state in place of all the world holds.
     public func take(_ state: LoadedState, wall: Instant) throws(ControlError) -> HTTPResponse {
+        try take(state, mutingJobs: false, wall: wall)
+    }
+
+    package func take(_ state: LoadedState, mutingJobs: Bool, wall: Instant) throws(ControlError) -> HTTPResponse {
         engine.clock.observe(wall)
         try mustNotAdvance()
-        do { try replaceContents(with: state.world.engine.store) } catch { throw .ours(error) }
+        do {
+            try replaceContents(with: state.world.engine.store)
+            if mutingJobs { try engine.store.access { db in try Muting(api: scheduler0, db: db).begin() } }
+        } catch { throw .ours(error) }
         shared.differences.add(state.world.shared.differences.entries)
         shared.hints += state.world.shared.hints
         engine.catchUp()

@@ -12,6 +12,7 @@ struct Correction {
     private static let quotaReason = "the reason stays quota after the renewal"
     private static let prompts = "some prompts that were refused get a schedule"
     private static let renumbered = "deliveries are numbered in the order in which they start"
+    private static let keptSink = "a sink keeps its webhooks under any of its URLs"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
     static let all = [
@@ -25,6 +26,8 @@ struct Correction {
         Correction(revision: 1, "POST /api/v1/prompt", .status, prompts),
         Correction(revision: 1, "POST /api/v1/ai/schedule", .status, prompts),
         Correction(revision: 1, "POST /__admin/sentence", .status, prompts),
+        Correction(revision: 2, "GET /__admin/deliveries", .body("/deliveries/*/url"), keptSink),
+        Correction(revision: 2, "GET /__admin/deliveries/*", .body("/url"), keptSink),
     ]
 
     /// The first `Recording.revision` with the corrected result.

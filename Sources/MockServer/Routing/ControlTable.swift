@@ -53,6 +53,7 @@ enum ControlTable {
         "forgetSink": .init(.core),
         "setForwarding": .init(.core),
         "endForwarding": .init(.core),
+        "unmuteJobs": .init(.core),
 
         // Faults
         "listFaults": .init(.core),

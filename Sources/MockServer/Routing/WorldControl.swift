@@ -31,7 +31,7 @@ enum WorldControl {
             let load = try world.load(context.call.rawBody, overrides: overrides, wall: actor.turn.wall)
             let state = try await LongWork.run { Result { () throws(ControlError) in try load.read() } }.get()
             guard world.generation == generation else { throw ControlError.superseded }
-            return try world.take(state, wall: actor.turn.wall)
+            return try world.take(state, mutingJobs: context.parameters.flag("mute"), wall: actor.turn.wall)
         } catch {
             if error.status == 500 { world.failures.append(error.error) }
             return error.response

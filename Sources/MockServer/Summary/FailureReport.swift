@@ -25,8 +25,8 @@ struct FailureReport {
     var lines: [String] {
         let rows = requests.map { JSON.object($0.summary) }
         let parts = [
-            clock, otherClock, quota, lastRequests, webhooks, pendingWebhooks, faults, ignored(rows), differences(rows),
-            quirks,
+            clock, otherClock, quota, lastRequests, webhooks, pendingWebhooks, unsentWebhooks, faults, ignored(rows),
+            differences(rows), quirks,
         ]
         return parts.flatMap(\.self)
     }
@@ -150,6 +150,10 @@ struct FailureReport {
             return ["  \(row.shown("at")) \(subject) to \(row.shown("url")): no response after \(seconds) s"]
         }
         return section("webhooks that are still being handled:", items)
+    }
+
+    private var unsentWebhooks: [String] {
+        section("runs without a webhook:", facts.unsentWebhookNotices.map { ["  \($0)"] })
     }
 
     private var faults: [String] {

@@ -46,6 +46,7 @@ struct WorldFacts: Sendable {
     let faults: [JSON]
     let differences: [JSON]
     let quotaNotice: String?
+    let unsentWebhookNotices: [String]
     let metQuirks: [Quirk]
     /// Those that are on, of the quirks that show in nearly every response.
     let dateQuirks: [Quirk]
@@ -67,6 +68,7 @@ struct WorldFacts: Sendable {
         wall = turn.wall
         clock = turn.world.clockOverview
         quotaNotice = turn.world.quotaNotice
+        unsentWebhookNotices = turn.world.unsentWebhookNotices
         metQuirks = turn.world.metQuirks
         dateQuirks = [Quirk.zeroDates, .lastExecutionUnset].filter { turn.world.isOn($0) }
     }

@@ -39,7 +39,9 @@ enum TestControl {
             return AdminProblem.unknownWorld(context.name.text).response
         }
         let setUp = try world.test.setUp()
-        var request = HTTPRequest(method: "PUT", path: "/state", query: [("settings", setUp.settings.text)])
+        var query: [(name: String, value: String)] = [("settings", setUp.settings.text)]
+        if context.call.parameters.flag("mute") { query.append(("mute", "true")) }
+        var request = HTTPRequest(method: "PUT", path: "/state", query: query)
         switch context.call.rawBody {
         case .bytes(let bytes): request.body = bytes
         case .file(let file): request.file = file

@@ -140,6 +140,7 @@ final class JobRuns: JobSource {
             return .ends(outcome, after: delay)
         }
         guard type == .webhookURL, api.options.deliveries == .live else { return .ends(.success, after: .zero) }
+        if Muting(api: api, db: db).mutes(run) { return .ends(.success, after: .zero) }
         return .calls(shared: run.job.aggregates ? executor : nil)
     }
 

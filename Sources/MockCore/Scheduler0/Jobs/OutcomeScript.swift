@@ -34,6 +34,15 @@ enum OutcomeScript {
         }
     }
 
+    /// The scripts after which no webhook is sent any more.
+    static func endless(_ db: Database) throws -> [(executor: Int64, then: String)] {
+        let scripts = try db.all("SELECT executor_id, script FROM outcome_scripts ORDER BY executor_id") { row in
+            let script = ControlValues(try JSON.parse(row[1] as String))
+            return (executor: row[0] as Int64, then: script.text("then") ?? usual)
+        }
+        return scripts.filter { $0.then != "live" }
+    }
+
     /// The next step of the executor's script; nil when it has none.
     static func take(_ executor: Int64, _ db: Database) throws -> Step? {
         guard let (json, position) = try find(executor: executor, db) else { return nil }

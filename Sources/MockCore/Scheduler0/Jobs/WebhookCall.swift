@@ -22,11 +22,22 @@ struct WebhookCall {
         headers.append(("User-Agent", "Go-http-client/1.1"))
         if method != "HEAD" { headers.append(("Accept-Encoding", "gzip")) }
         let isInProcess = isForwarded && forwarding?.isInProcess == true
-        if isInProcess, isAwaited || !api.engine.clock.isFrozen { headers.append((Delivery.urgentHeader, "true")) }
+        if isInProcess { headers += headersForTestPackage(isAwaited: isAwaited) }
         var delivery = Delivery(
             id: id, method: method, url: url, headers: headers, body: body.serialized(),
             cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))
         delivery.isInProcess = isInProcess
         return delivery
+    }
+
+    /// What a test package needs in order to call the handler as production would, and to respond in time.
+    private func headersForTestPackage(isAwaited: Bool) -> Headers {
+        var headers: Headers = []
+        if isAwaited || !api.engine.clock.isFrozen { headers.append((Delivery.urgentHeader, "true")) }
+        if let origin = api.origin(of: executor) { headers.append(("X-Mock-Origin", origin)) }
+        if let timeout = api.options.webhookTimeout {
+            headers.append(("X-Mock-Timeout", timeout.limit.map { String($0.milliseconds) } ?? "none"))
+        }
+        return headers
     }
 }

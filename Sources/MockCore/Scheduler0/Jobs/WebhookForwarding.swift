@@ -12,10 +12,35 @@ extension Scheduler0 {
         // An exported executor keeps its original path and query after the name of its sink.
         let original = url.hasPrefix(sinks) ? url.dropFirst(sinks.count).drop { $0 != "/" && $0 != "?" } : ""
         if original.hasPrefix("/") { return (base + original, forwarding != nil) }
-        if forwarding != nil, url.hasPrefix(sinks) { return (url, false) }
+        if forwarding != nil, isSink(url) { return (url, false) }
         let parts = URLParts(url)
         var destination = URLParts(base)
         if let login = parts.userInfo { destination.authority = "\(login)@\(destination.hostAndPort ?? "")" }
         return (destination.origin + destination.path + parts.path + parts.querySuffix, forwarding != nil)
+    }
+
+    /// Whether an executor's webhooks are neither forwarded nor kept by a sink.
+    func callsOwnURL(_ executor: StoredExecutor) -> Bool {
+        shared.forwarding == nil && options.forwardTo == nil && !isSink(engine.absolute(executor.webhookURL))
+    }
+
+    /// The scheme and host under which an executor's webhooks reach their handler in production. A sink has none.
+    func origin(of executor: StoredExecutor) -> String? {
+        let url = engine.absolute(executor.webhookURL), parts = URLParts(url)
+        guard !isSink(url), let scheme = parts.scheme?.lowercased(), ["http", "https"].contains(scheme) else {
+            return nil
+        }
+        // The API accepts URLs that could not stand in a header.
+        let host = (parts.hostAndPort ?? "").filter { $0.isASCII && ("!"..."~").contains($0) }
+        return "\(scheme)://\(host)"
+    }
+
+    /// Whether a URL leads to a sink on this machine, in any world and under any of that world's names.
+    private func isSink(_ url: String) -> Bool {
+        if url.hasPrefix(engine.absolute("/__sink/")) { return true }
+        let parts = URLParts(url), segments = parts.path.split(separator: "/")
+        let inWorld = segments.dropFirst(segments.first == "worlds" ? 2 : 0)
+        guard inWorld.first == "__sink", inWorld.count > 1, let host = parts.host else { return false }
+        return host == URLParts(engine.absolute("/")).host || ["localhost", "127.0.0.1", "[::1]"].contains(host)
     }
 }

@@ -1,0 +1,14 @@
+extension World {
+    /// Why runs of this world end without a webhook, for the report of a failed test.
+    package var unsentWebhookNotices: [String] {
+        let scripts = (try? engine.store.access(OutcomeScript.endless)) ?? []
+        let scripted = scripts.map { script in
+            "executor \(script.executor) has scripted outcomes, and after them every run is a \(script.then); "
+                + "with then=\"live\" its webhooks resume"
+        }
+        let muted = shared.muted.haveRun.sorted().map { job in
+            "job \(job) was copied into this world and fell due during the test's set-up"
+        }
+        return scripted + muted
+    }
+}
