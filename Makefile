@@ -36,7 +36,7 @@ E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 # The longest first, so that the cores finish together.
 SUITES        := test-python $(E2E_SUITES) test-prompts test-sdk test-unit $(SOCKET_SUITES)
 EXTRA_SUITES  := test-page test-python-oldest test-e2e-extra test-gateways test-schemathesis test-flask test-disk \
-	test-differences test-sweep test-cron test-json-schema test-document
+	test-differences test-sweep test-receivers test-cron test-json-schema test-document
 # One suite per core, because more would make tests with time limits fail. A suite's output is printed when it ends.
 JOBS          := $(if $(filter output-sync,$(.FEATURES)),$(shell nproc 2>/dev/null || sysctl -n hw.ncpu),1)
 RUN_SUITES     = --no-print-directory --keep-going --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
@@ -183,6 +183,13 @@ test-sweep:
 	@echo "== IntegrationTests/sweep, with $(PROGRAM)"
 	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 \
 		SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" $$python -m pytest -p no:cacheprovider IntegrationTests/sweep
+
+# `deliver_to` with each supported framework, middleware and event loop.
+test-receivers:
+	@echo "== IntegrationTests/receivers, with $(PROGRAM)"
+	@python=$$(bash .ci/venv receivers IntegrationTests/receivers/requirements.txt) && \
+		PYTHONPATH="$(CURDIR)/python" SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" \
+		$$python -m pytest -p no:cacheprovider -p scheduler0_mock.pytest_plugin IntegrationTests/receivers
 
 # The released SDKs against the program.
 test-sdk:

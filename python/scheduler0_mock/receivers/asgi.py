@@ -27,7 +27,7 @@ async def call(application: Any, handling: Handling, root_path: str, state: Mapp
             response.status = int(message["status"])
             pairs = message.get("headers", [])
             response.headers = [(name.decode("latin-1"), value.decode("latin-1")) for name, value in pairs]
-            # Litestar and most error middleware respond from an `except` clause, and do not raise again.
+            # Error middleware responds from an `except` clause, and need not raise again.
             if response.status >= 500 and sys.exc_info()[1] is not error_of_test:
                 handling.note(sys.exc_info()[1])
         elif message["type"] == "http.response.body" and response.status:

@@ -1,4 +1,4 @@
-"""What the receivers know of Django, Flask and Quart. No framework is imported unless it is in use."""
+"""What the receivers know of Django, Flask, Litestar and Quart. No framework is imported unless it is in use."""
 
 import asyncio
 import sys
@@ -42,8 +42,11 @@ async def finishing_background_tasks(layers: list[Any]) -> AsyncIterator[None]:
         await asyncio.wait(added)
 
 
-def watch_exceptions() -> None:
-    """These frameworks turn an exception into a response, but send a signal first. Connecting twice does no harm."""
+def watch_exceptions(layers: list[Any]) -> None:
+    """These frameworks turn an exception into a response, but announce it first. Connecting twice does no harm."""
+    for application in _instances(layers, "litestar", "Litestar"):
+        if _note_server_error not in application.after_exception:
+            application.after_exception.append(_note_server_error)
     for name, signal, receiver in [
         ("django.core.signals", "got_request_exception", _note_exception),
         ("flask.signals", "got_request_exception", _note_exception),
@@ -63,3 +66,9 @@ def _note_exception(sender: object = None, **details: Any) -> None:
 
 async def _note_exception_async(sender: object = None, **details: Any) -> None:
     _note_exception(sender, **details)
+
+
+async def _note_server_error(error: Exception, scope: object) -> None:
+    """Litestar also raises in order to respond with a status such as 404."""
+    if getattr(error, "status_code", None) not in range(500):
+        _note_exception(exception=error)

@@ -26,7 +26,7 @@ Result = TypeVar("Result")
 _URGENT = "x-mock-urgent"
 #: The scheme and host of the executor's own URL.
 _ORIGIN = "x-mock-origin"
-#: The milliseconds that the server waits for a response, or `none`.
+#: The milliseconds that the server waits for a response, or `none`, if the world has such a setting.
 _TIMEOUT = "x-mock-timeout"
 _USUAL_TIMEOUT = 30_000
 #: The newest exceptions are kept.
@@ -111,7 +111,7 @@ class Receiver:
     def handle(self, handling: Handling) -> None:
         """Every call of the handler passes here. It returns after the background work, and leaves a response."""
         try:
-            frameworks.watch_exceptions()
+            frameworks.watch_exceptions(self.target.layers)
             self._dispatcher.run(handling)
             if not handling.is_responded:
                 raise RuntimeError(no_response(self.target))

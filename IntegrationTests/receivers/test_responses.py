@@ -1,0 +1,110 @@
+"""The completed response decides a webhook's outcome, and the clock waits for the work that follows it."""
+
+import asyncio
+import threading
+import time
+from http import HTTPStatus
+from types import SimpleNamespace
+
+import fastapi
+import flask
+import litestar
+import pytest
+import quart
+from django.http import HttpResponse
+from webhooks import daily, next_status, report
+
+from scheduler0_mock.receivers.handling import HANDLING
+
+
+@pytest.mark.parametrize("result, status", [
+    (fastapi.Response(status_code=401), 401),
+    (flask.Response(status=401), 401),
+    (quart.Response(status=401), 401),
+    (litestar.Response("", status_code=401), 401),
+    (HttpResponse(status=401), 401),
+    (("no", 401), 401),
+    (({"error": "no"}, HTTPStatus.UNAUTHORIZED, {}), 401),
+    (("no", "401 UNAUTHORIZED"), 401),
+    ((flask.Response(), 401), 401),
+    ((flask.Response(status=401), {"Retry-After": "1"}), 401),
+    (litestar.Response(""), 200),
+    (("sent", 3), 200),
+    ((7, 404), 200),
+    (SimpleNamespace(status=500), 200),
+    (False, 200),
+])
+def test_the_status_of_a_functions_result(scheduler0_mock, result, status):
+    daily(scheduler0_mock)
+    for function in [lambda _: result, lambda _: asyncio.sleep(0, result)]:
+        scheduler0_mock.deliver_to(function)
+        assert next_status(scheduler0_mock) == status
+
+
+def after_fastapi(work):
+    app = fastapi.FastAPI()
+
+    @app.post("/due", status_code=202)
+    def due(tasks: fastapi.BackgroundTasks):
+        tasks.add_task(work)
+
+    return app
+
+
+def after_flask(work):
+    app, response = flask.Flask("shop"), flask.Response(status=202)
+    response.call_on_close(work)
+    app.post("/due")(lambda: response)
+    return app
+
+
+def after_quart(work):
+    app = quart.Quart("shop")
+
+    @app.post("/due")
+    async def due():
+        app.add_background_task(work)
+        return "", 202
+
+    return app
+
+
+in_the_background = pytest.mark.parametrize("after", [after_fastapi, after_flask, after_quart])
+
+
+@in_the_background
+def test_the_clock_waits_for_background_work_and_its_exception_fails_no_run(scheduler0_mock, after):
+    seen = []
+
+    def work():
+        HANDLING.get().wait_for_response(30)
+        time.sleep(0.05)
+        seen.append((scheduler0_mock.now.day, HANDLING.get().is_responded))
+        raise LookupError("no card")
+
+    scheduler0_mock.deliver_to(after(work), "/due")
+    daily(scheduler0_mock)
+    assert (scheduler0_mock.advance(days=2).succeeded, seen) == (2, [(1, True), (2, True)])
+    assert "raised 2 times" in report(scheduler0_mock)
+
+
+@in_the_background
+def test_background_work_that_outlasts_the_timeout_is_no_failure(scheduler0_mock, after):
+    finished = threading.Event()
+
+    def work():
+        while not scheduler0_mock.deliveries():
+            time.sleep(0.1)
+        finished.set()
+
+    scheduler0_mock.settings(webhook_timeout="4s")
+    scheduler0_mock.deliver_to(after(work), "/due")
+    daily(scheduler0_mock)
+    assert (next_status(scheduler0_mock), finished.wait(30)) == (202, True)
+
+
+def test_a_handler_that_never_responds_times_out(scheduler0_mock):
+    scheduler0_mock.settings(webhook_timeout="1s")
+    scheduler0_mock.deliver_to(lambda _: asyncio.sleep(3600))
+    daily(scheduler0_mock)
+    assert scheduler0_mock.advance(days=1).failed == 1
