@@ -5,11 +5,11 @@ public import WireJSON
 /// A webhook to send: a value, sent by the server, whose outcome comes back to the world.
 public struct Delivery: Sendable, Identifiable {
     /// Counts up in the order of launch.
-    public let id: Int64
+    public package(set) var id: Int64
     public let method: String
     public let url: String
     public package(set) var headers: [(name: String, value: String)]
-    public let body: [UInt8]
+    public package(set) var body: [UInt8]
     public package(set) var cause = Cause()
     /// What a test has put in its way.
     public package(set) var fault: WebhookFault?
@@ -21,6 +21,17 @@ public struct Delivery: Sendable, Identifiable {
     package static let urgentHeader = "X-Mock-Urgent"
     /// Whether its receiver runs in the test's process. Such webhooks are sent one at a time.
     package var isInProcess = false
+    /// Whether it goes to a target of `deliver_to`.
+    package var isForHandler = false
+    /// Whether it goes there or to `--forward-to`, in place of the executor's own URL.
+    package var isForwarded = false
+    /// The copies that a fault adds.
+    package var copies: WebhookCopies?
+    /// Whether it is one of those copies.
+    package var isCopy = false
+    package static let secretHeader = "X-Webhook-Secret"
+
+    package var isForSink: Bool { url.contains("/__sink/") }
 
     /// What a delivery is sent for. Nothing of it goes over the wire.
     public struct Cause: Sendable {

@@ -97,9 +97,26 @@ struct Firing<Source: JobSource> {
         switch run.fault?.effect {
         case .missed: try finish(run, nil, next: following(run))
         case .late(let delay): try schedules.postpone(job: run.jobID, until: run.dueAt + delay)
-        case .repeated, .unrecorded, nil: return false
+        case .repeated, .unrecorded: return false
+        case nil: return try isDelayedAtMidnight(run, subject)
         }
         return true
+    }
+
+    private func isDelayedAtMidnight(_ run: Run<Source.Job>, _ subject: FaultSubject) throws -> Bool {
+        guard let timezone = source.plan(of: run.job).webhookTimezone,
+            let midnight = MidnightFault.midnight(after: run.dueAt, in: timezone)
+        else { return false }
+        let met = engine.meet(MidnightFault.self, subject) { fault in
+            let arrival = midnight + fault.offset
+            // A later arrival would swallow the job's next run.
+            guard arrival > run.dueAt, following(run).map({ arrival < $0 }) ?? true else { return false }
+            guard fault.staysInAdvance else { return true }
+            guard let advance = engine.advance, arrival <= advance.target else { return false }
+            return (try? source.delivery(0, of: [run]))?.isForHandler == true
+        }
+        if let met { try schedules.postpone(job: run.jobID, until: midnight + met.effect.offset) }
+        return met != nil
     }
 
     // MARK: Ending

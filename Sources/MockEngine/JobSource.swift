@@ -81,8 +81,14 @@ struct Alike<Value> {
 package struct JobPlan {
     package let spec: String
     package let executorID: Int64?
+    /// The zone in which `webhook-late` looks for midnight; nil for a job that sends no webhook.
+    let webhookTimezone: String?
 
-    package init(spec: String, executorID: Int64?) { (self.spec, self.executorID) = (spec, executorID) }
+    package init(spec: String, executorID: Int64?, webhookTimezone: String? = nil) {
+        self.spec = spec
+        self.executorID = executorID
+        self.webhookTimezone = webhookTimezone
+    }
 }
 
 /// How an attempt is carried out.

@@ -1,34 +1,45 @@
 import CivilTime
 
-/// Decides what the runs of one variant mean, or which run is needed to decide.
+/// Asks for the runs that the rules need in order to judge one variant, and checks that a failure repeats.
 package struct Trial {
     /// Either `next` or `result` is set.
     package struct Step: Codable, Sendable {
         /// The ID of the variant to run next; empty for a plain run.
         package var next: String?
+        /// Whether that run is judged by what the application returns to the test.
+        var watchesSteps: Bool?
         package var result: VariantResult?
-        /// Further results: a test can fail under several quirks.
+        /// Further results: other quirks under which the test fails, or a handler that crashed.
         package var others: [VariantResult]?
     }
 
-    /// Interrupts the judgement until the front end has made this run.
-    struct MissingRun: Error { let id: String }
+    /// Interrupts the judgement until the front end has made this run. Nil is the plain test.
+    struct MissingRun: Error { let variant: Variant? }
 
     /// How often a race is tried before it counts as passed, and again to see a failure repeat.
     private static let raceTries = 3
 
-    let variant: Variant
+    private let planned: Variant
+    private let runs: [TestRun]
     let passingRun: TestRun
     let passing: Trace
-    let runs: [TestRun]
+    let earlier: [VariantResult]
+    let skipped: Causes
     let catalogue: FaultCatalogue
 
-    /// - Parameter runs: Those that earlier steps of this trial asked for.
-    package init(_ variant: Variant, passing: TestRun, runs: [TestRun], _ catalogue: FaultCatalogue) {
-        self.variant = variant
+    /// - Parameters:
+    ///   - runs: Those that earlier steps of this trial asked for.
+    ///   - earlier: The results of the test's earlier variants.
+    package init(
+        _ variant: Variant, passing: TestRun, runs: [TestRun], earlier: [VariantResult] = [],
+        skipping skipped: Causes = Causes(), _ catalogue: FaultCatalogue
+    ) {
+        planned = variant
         passingRun = passing
         self.passing = passing.trace
         self.runs = runs
+        self.earlier = earlier
+        self.skipped = skipped
         self.catalogue = catalogue
     }
 
@@ -37,142 +48,120 @@ package struct Trial {
             let results = try results()
             return Step(result: results.first, others: results.count > 1 ? Array(results.dropFirst()) : nil)
         } catch {
-            return Step(next: error.id)
+            return Step(next: error.variant?.id ?? "", watchesSteps: error.variant?.requestEvent != nil)
         }
     }
 
-    /// The run of that variant with this index; nil is the plain test.
+    /// The run of that variant with this index. A busy machine can cause one timeout, so it counts only if it repeats.
     func run(_ variant: Variant?, _ index: Int = 0) throws(MissingRun) -> TestRun {
-        let id = variant?.id ?? ""
-        guard let run = runs.filter({ $0.variant == id }).dropFirst(index).first else { throw MissingRun(id: id) }
-        return run
+        var made = runs.filter { $0.variant == variant?.id ?? "" }
+        if made.count(where: \.hasTimedOut) == 1 { made.removeAll(where: \.hasTimedOut) }
+        guard index < made.count else { throw MissingRun(variant: variant) }
+        return made[index]
     }
 
     private func results() throws(MissingRun) -> [VariantResult] {
-        var first = try run(variant), index = 0
-        // A front end that watches the test's steps also makes threads take turns, so luck matters less.
-        let tries = variant == .test(.webhookOverlap) ? Self.raceTries - (passingRun.steps == nil ? 0 : 1) : 1
-        while !first.hasFailed, first.trace.isApplied, index + 1 < tries {
+        if let verdict = verdictWithoutRun { return [VariantResult(planned, verdict)] }
+        if case .realServer(nil, _) = planned { return try quirkResults() }
+        let results = try results(of: planned)
+        // A retry hides what the application does when it gives up.
+        guard results[0].outcome == .passed, results[0].wasRetried == true, let outage = planned.outage,
+            !skipped.contains(outage)
+        else { return results }
+        let worse = try self.results(of: outage).filter { $0.outcome != .passed }
+        return worse.isEmpty ? results : worse + results.dropFirst()
+    }
+
+    /// What the test's earlier variants have settled already.
+    private var verdictWithoutRun: Verdict? {
+        switch planned {
+        case .start(let event, let start): return isKnownToFail(on: start, event) ? .namesItsDates : nil
+        case .request(Variant.retryAfter, let operation, let number):
+            let plain = Variant.request(event: Variant.transient503, operation: operation, number: number)
+            return earlier.contains { $0.variant == plain.id && $0.wasRetried == false } ? .neverRetries : nil
+        default: return nil
+        }
+    }
+
+    /// The result for the test, and one for its handler if that lost a run.
+    func results(of variant: Variant) throws(MissingRun) -> [VariantResult] {
+        // Where threads take turns, luck matters less.
+        let tries = variant != .test(.webhookOverlap) ? 1 : passingRun.steps == nil ? Self.raceTries : 2
+        var index = 0
+        while index + 1 < tries, try !run(variant, index).hasFailed, try run(variant, index).trace.isApplied {
             index += 1
-            first = try run(variant, index)
         }
-        guard first.hasFailed else { return [try passedResult(first)] }
-        if case .realServer(nil, _) = variant { return try quirkResults() }
-        if case .start(let event, let start) = variant { return [try dateResult(first, event, start)] }
-        return [try confirmed(first, at: index)]
-    }
-
-    private func passedResult(_ run: TestRun) throws(MissingRun) -> VariantResult {
-        let trace = run.trace
-        guard trace.isApplied else { return result(Verdict(.notReached), run) }
-        if variant.fault == "reset", trace.jobCount > passing.jobCount {
-            return result(Verdict(.unnoticed, "the test passed, but an extra job was left behind"), run)
-        }
-        if let outage = outage(after: trace),
-            let found = try Trial(outage, passing: passingRun, runs: runs, catalogue).results().first,
-            found.outcome != .passed
-        {
-            return found
-        }
-        return result(frozenOffsetVerdict(trace) ?? Verdict(.passed), run)
-    }
-
-    /// A retry hides what the application does when it gives up. A task is polled anyway, and for long.
-    private func outage(after trace: Trace) -> Variant? {
-        guard case .request(Variant.transient503, let operation, let number) = variant,
-            operation != OperationID.readTask
-        else { return nil }
-        let counts = [trace, passing].map { $0.applicationCalls.count { $0.operation == operation } }
-        return counts[0] > counts[1] ? .request(event: Variant.outage, operation: operation, number: number) : nil
-    }
-
-    /// The world shows this mistake even if no assertion does.
-    private func frozenOffsetVerdict(_ trace: Trace) -> Verdict? {
-        guard case .start(let event, _) = variant, event.zone != nil, let specs = trace.specAnHourApart(from: passing)
-        else { return nil }
-        return Verdict(
-            .unnoticed, "the UTC spec is \"\(specs.own)\" in this season and \"\(specs.other)\" in the other")
+        let (verdict, shown) = try confirmedVerdict(of: variant, at: index)
+        let result = self.result(variant, verdict, shown)
+        guard ![.finding, .flaky, .notReached].contains(verdict.outcome), let crash = try handlerResult(of: variant)
+        else { return [result] }
+        return [result, crash]
     }
 
     /// A failure has to repeat, and a finding needs a plain run that passes.
-    private func confirmed(_ first: TestRun, at index: Int) throws(MissingRun) -> VariantResult {
-        // It failed before anything was different.
-        guard first.trace.isApplied else { return result(Verdict(.flaky), first) }
-        let early = try verdict(of: first)
-        // A front end that can watch the test's steps does so in a repeated run.
-        let lacksSteps = passingRun.steps != nil && first.steps == nil && first.failure?.kind == .test
-        let isListed = early.outcome == .finding || early.outcome == .risk && first.failure?.kind != .timeout
-        guard isListed || lacksSteps && early.outcome == .notRetried else { return result(early, first) }
-        // The pause before a retry is measured, so a busy machine can hide that it is missing.
-        if early.outcome == .risk, first.failure == nil { return result(early, first) }
+    private func confirmedVerdict(of variant: Variant, at index: Int) throws(MissingRun) -> (Verdict, TestRun) {
+        let first = try run(variant, index), verdict = try self.verdict(of: variant, first)
+        let lacksSteps = verdict.outcome == .reported && passingRun.steps != nil && first.steps == nil
+        // The plugin of 0.1.0 watches a test's steps only in a repeated run.
+        guard verdict.needsRepeat || lacksSteps && variant.requestEvent != nil else { return (verdict, first) }
         // Webhooks of one instant are sent at once, so any variant that leaves a second job can start a race.
         let mayRace = variant.isRace || Set(first.trace.runs).count < first.trace.runs.count
-        var again = try run(variant, index + 1)
-        for extra in 2...Self.raceTries + 1 where mayRace && !again.hasFailed {
-            again = try run(variant, index + extra)
+        for repetition in 1...(mayRace ? Self.raceTries + 1 : 1) {
+            let again = try run(variant, index + repetition)
+            guard again.hasFailed else { continue }
+            let final = try self.verdict(of: variant, again)
+            if final.outcome == .finding, try run(nil).hasFailed { return (.flaky, again) }
+            return (final, again)
         }
-        guard again.hasFailed else {
-            guard mayRace, try !run(nil).hasFailed else { return result(Verdict(.flaky), first) }
-            return result(.risk("it failed in only one of several reruns"), first)
-        }
-        let final = try verdict(of: again)
-        if final.outcome == .finding, try run(nil).hasFailed { return result(Verdict(.flaky), again) }
-        return result(final, again)
+        guard mayRace, try !run(nil).hasFailed else { return (.flaky, first) }
+        return (.failedOnce, first)
     }
 
-    private func verdict(of run: TestRun) throws(MissingRun) -> Verdict {
-        let trace = run.trace
-        guard let failure = run.failure else {
-            return Verdict(variant == .test(.wrongSecret) ? .finding : .risk, trace.violation)
-        }
-        switch variant {
-        case .request(Variant.webhookEarly, _, _): return earlyVerdict(run, failure)
-        case .request: return RequestEvidence(variant, run, failure, passing: passingRun)?.verdict ?? Verdict(.flaky)
-        case .test(.webhookTwice), .test(.webhookOverlap): return duplicateVerdict(run, failure)
-        case .test(.wrongSecret):
-            return trace.violation.map { Verdict(.finding, $0) }
-                ?? .risk("the handler rejected the webhook, but the test noticed it")
-        case .test(.deliveryFails): return try failedDeliveryVerdict(trace)
-        case .test(.otherJobs):
-            guard try self.run(.test(.oneOtherJob)).failure == nil else {
-                return .risk(trace.violation ?? "the test fails with one such job too, so paging is not the cause")
-            }
-            if failure.kind == .timeout { return .timeout(trace, passing: passing) }
-            return trace.calls.last?.effect == .readsRequests ? Verdict(.countsRequests) : .finding
-        case .work, .test(.oneOtherJob), .realServer, .start: return failure.kind == .timeout ? .slow : .risk(nil)
-        }
+    private func verdict(of variant: Variant, _ run: TestRun) throws(MissingRun) -> Verdict {
+        let facts = Facts(variant, run, passing: passingRun, catalogue)
+        let verdict = try Rule.precedence.verdict(on: facts) { () throws(MissingRun) in try control(of: variant, run) }
+        return verdict ?? .risk()
     }
 
-    private func dateResult(
-        _ first: TestRun, _ event: CalendarEvent, _ start: Instant
-    ) throws(MissingRun) -> VariantResult {
-        guard let failure = first.failure else { return result(Verdict(.passed), first) }
-        let length = Instant(milliseconds: passing.stops.max() ?? passing.start) - Instant(milliseconds: passing.start)
-        let zones = Set(passing.jobs.map(\.timezone)).compactMap { Zone(identifier: $0) }
-        var dates = DateEvidence(event: event, trace: first.trace, failure: failure, passing: passing)
-        for date in event.neutralDates(around: start, length: length, zones: zones) {
-            guard dates.isTied(adding: try run(.start(.neutral, date))) else { continue }
-            return result(frozenOffsetVerdict(first.trace) ?? Verdict(.tiedToDates), first)
-        }
-        guard try run(variant, 1).hasFailed, try !run(nil).hasFailed else { return result(Verdict(.flaky), first) }
-        return result(.finding, first, comparedWith: dates.passingNeutral)
+    private func control(of variant: Variant, _ failed: TestRun) throws(MissingRun) -> Facts.Control {
+        if case .start(let event, let start) = variant { return try dateControl(failed, event, start) }
+        // Without calls of its own, the test cannot be spared anything.
+        if case .realServer = variant, passing.testCalls.isEmpty { return .fails }
+        return try run(variant.control).failure == nil ? .passes : .fails
     }
 
-    /// - Parameter found: The variant to name, if it is not the planned one.
-    func result(
-        _ verdict: Verdict, _ run: TestRun, as found: Variant? = nil, comparedWith reference: Trace? = nil
-    ) -> VariantResult {
-        let variant = found ?? variant, trace = run.trace
-        let call = trace.calls.first(where: \.isFaulted)
-        var result = VariantResult(variant: variant.id, cause: variant.cause, outcome: verdict.outcome)
-        guard [.finding, .risk, .notRetried, .unnoticed].contains(verdict.outcome) else { return result }
+    private func handlerResult(of variant: Variant) throws(MissingRun) -> VariantResult? {
+        let check = Variant.checkingHandler(variant), first = try run(variant)
+        guard let lost = first.trace.lostRuns.first, !skipped.contains(check) else { return nil }
+        let facts = Facts(variant, first, passing: passingRun, catalogue)
+        let found = try Rule.handlerPrecedence.verdict(on: facts) { () throws(MissingRun) in
+            try losesRunOnNeutralDate(near: variant) ? .fails : .passes
+        }
+        guard var verdict = found, verdict.outcome == .finding || verdict.outcome == .risk else { return nil }
+        if verdict.needsRepeat {
+            if try run(nil).trace.hasRaisingHandler { return nil }
+            if try run(variant, 1).trace.lostRuns.first?.ending != lost.ending { verdict = .failedOnce }
+        }
+        var result = self.result(check, verdict, first)
+        result.failure = lost.failure
+        return result
+    }
+
+    func result(_ variant: Variant, _ verdict: Verdict, _ run: TestRun) -> VariantResult {
+        let trace = run.trace, call = trace.calls.first(where: \.isFaulted)
+        var result = VariantResult(variant, verdict)
+        result.run = runs.lastIndex { $0.variant == run.variant && $0.hasFailed == run.hasFailed }
+        result.wasRetried = call.map { trace.repeats($0, unlike: passing) }
+        result.failsFrom = firstFailingDate(of: variant, verdict, among: runs)
+        guard [.finding, .risk, .reported, .unnoticed].contains(verdict.outcome) else { return result }
         result.event = variant.words(route: call?.route, catalogue)
         result.reason = verdict.reason
         result.remedy = variant.remedy(route: call?.route, catalogue)
-        let caller = call?.caller ?? callMeetingQuirk(of: variant)?.caller
+        let caller = call?.caller ?? trace.failedDependency?.call.caller ?? callMeetingQuirk(of: variant)?.caller
         result.caller = caller == "application" ? nil : caller
         result.failure = run.failure
-        result.differences = WorldComparison(trace, passing: passing, neutral: reference, variant).differences
+        let neutral = runs.first { $0.isOnNeutralDate && !$0.hasFailed }?.trace
+        result.differences = WorldComparison(trace, passing: passing, neutral: neutral, variant).differences
         return result
     }
 }

@@ -160,11 +160,16 @@ import WireJSON
     /// Each fault is switched on as the catalogue has it, and a busy day is led: none may find nothing to do.
     @Test(arguments: FaultEntry.all.map(\.name))
     func noFaultOfTheCatalogueIsIdle(_ name: String) throws {
-        let job = daily()
+        let job = daily(["spec": "45 23 * * *"])
         on(name)
         _ = test.call("POST", "/projects", ["name": "n", "description": "d", "createdBy": "t"])
         _ = prompt()
-        _ = test.call("POST", "/jobs", [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *", "executorId": 456]])
+        let dueSoon: JSON = ["projectId": 123, "timezone": "UTC", "spec": "5 0 0 * * *", "executorId": 456]
+        let created = test.call("POST", "/jobs", [dueSoon])
+        _ = test.world.earlyWebhook(before: created)
+        if name != "task-stuck" { _ = test.call("GET", "/async-tasks/\(created.data.stringValue ?? "none")") }
+        _ = test.call("GET", "/jobs")
+        _ = test.call("PUT", "/jobs/\(job)", ["modifiedBy": "t"])
         _ = try sent(by: "P1D")
         let row = test.control("GET", "faults").json["faults"]?[0]
         #expect((row?["applied"]?.intValue ?? 0) > 0, "\(job): \(row?.text ?? "")")

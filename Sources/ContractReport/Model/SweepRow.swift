@@ -10,13 +10,16 @@ package struct SweepRow: Sendable, Hashable {
     let text: String
     /// Runs the test under the variant.
     let command: String?
+    /// The name of the rule that gave the outcome.
+    let rule: String?
 
-    package init(test: String, variant: String, outcome: String, text: String, command: String?) {
+    package init(test: String, variant: String, outcome: String, text: String, command: String?, rule: String?) {
         self.test = test
         self.variant = variant
         self.outcome = outcome
         self.text = text
         self.command = command
+        self.rule = rule
     }
 }
 
@@ -25,13 +28,13 @@ extension SweepRow {
         func text(_ name: String) -> String { json[name]?.stringValue ?? "" }
         self.init(
             test: text("test"), variant: text("variant"), outcome: text("outcome"), text: text("text"),
-            command: json["command"]?.stringValue)
+            command: json["command"]?.stringValue, rule: json["rule"]?.stringValue)
     }
 
     var json: JSON {
         [
             "test": .string(test), "variant": .string(variant), "outcome": .string(outcome), "text": .string(text),
-            "command": command.map(JSON.string) ?? .null,
+            "command": command.map(JSON.string) ?? .null, "rule": rule.map(JSON.string) ?? .null,
         ]
     }
 }

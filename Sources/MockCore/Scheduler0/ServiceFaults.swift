@@ -48,3 +48,15 @@ enum TaskFault: FaultEffect {
     /// Its jobs are made twice.
     case repeated
 }
+
+/// The fault `task-unfinished`. It changes only what a read of the task returns.
+struct UnfinishedTaskFault: FaultEffect {
+    static let conditions: [FaultCondition] = [.task]
+}
+
+/// The fault `job-gone`.
+struct GoneJobFault: RequestFaultEffect {
+    static let conditions: [FaultCondition] = [.method, .path, .operation, .job]
+
+    func canMeet(_ route: Route) -> Bool { route.operation.id == "updateJob" }
+}

@@ -69,6 +69,8 @@ public struct Notes: Sendable {
     package var isBeyondTheDocument = false
     /// What was probably meant, when a call was refused; for people, in one line.
     public internal(set) var hint: String?
+    /// The jobs that exist already when `POST /jobs` responds.
+    var createdJobs: [Int64] = []
 
     public init(at: Instant = .epoch, hint: String? = nil) {
         self.at = at

@@ -40,6 +40,25 @@ extension FaultEntry {
             "task-repeated", .task, sees: "Each job is created twice; the output is `{\"data\":[ids],…}`.",
             there: "when the leader is lost before the task has ended"
         ) { _ in TaskFault.repeated },
+        FaultEntry(
+            "task-unfinished", .task,
+            sees: "GET returns a finished task in state 1, without output. Set `times` to the number of such reads.",
+            there: "while the task is running"
+        ) { _ in UnfinishedTaskFault() },
+    ]
+
+    static let jobs: [FaultEntry] = [
+        FaultEntry(
+            "other-jobs", .job, ["count": 120],
+            sees: "Lists of jobs begin with `count` jobs of other people, and so do lists of executions that are not "
+                + "empty. Their data has the form of yours. They can be read and deleted, but never change or run.",
+            there: "when services share an account"
+        ) { OtherJobsFault(count: $0.number("count") ?? 0, needsModel: $0.flag("injected")) },
+        FaultEntry(
+            "job-gone", .job,
+            sees: "The job is deleted just before PUT /jobs/{id} updates it. `where` also takes `job`.",
+            there: "when another client has deleted the job"
+        ) { _ in GoneJobFault() },
     ]
 
     static let runs: [FaultEntry] = [
@@ -78,6 +97,41 @@ extension FaultEntry {
             let delay = values.span("delay") ?? .zero
             return delay < Delivery.timeLimit
                 ? WebhookFault(pause: delay) : WebhookFault(pause: Delivery.timeLimit, end: .timedOut)
+        },
+    ]
+
+    /// These webhooks do reach their receiver.
+    static let unusualWebhooks: [FaultEntry] = [
+        FaultEntry(
+            "webhook-twice", .webhook, sees: "The webhook is sent again after the receiver has accepted it.",
+            there: "when the leader is lost while runs are in flight"
+        ) { _ in WebhookChange { $0.copies = .repeated } },
+        FaultEntry(
+            "webhook-overlap", .webhook, sees: "Two copies arrive at once. The run succeeds if either is accepted.",
+            there: "when the leader is lost while runs are in flight"
+        ) { _ in WebhookChange { $0.copies = .overlapping } },
+        FaultEntry(
+            "wrong-secret", .webhook,
+            sees: "The receiver also gets a copy with a wrong secret and, if it refuses that, one without any.",
+            there: "never, but anyone can call a public URL"
+        ) { _ in WebhookChange { $0.copies = .forged } },
+        FaultEntry(
+            "webhook-early", .webhook,
+            sees: "The webhook of a new job that is due within 10 s arrives before POST /jobs has returned.",
+            there: "when the response is slow"
+        ) { _ in EarlyWebhookFault() },
+        FaultEntry(
+            "webhook-late", .webhook,
+            sees:
+                "A run that is due from 23:30 in its job's time zone arrives at 00:01, unless the next run is due by then."
+        ) { values in
+            let offset = values.flag("beforeMidnight") ? Span.seconds(-1) : .minutes(1)
+            return MidnightFault(offset: offset, staysInAdvance: values.flag("injected"))
+        },
+        FaultEntry(
+            "webhook-new-field", .webhook, sees: "The body and its `job` have one more field; `data` is unchanged.",
+            there: "possible after an upgrade"
+        ) { _ in WebhookChange { $0.body = Payload.addingField(to: (try? JSON.parse($0.body)) ?? .null).serialized() }
         },
     ]
 }

@@ -11,6 +11,7 @@ public struct FaultEntry: Sendable {
         case cluster = "The cluster"
         case ai = "AI"
         case task = "Tasks"
+        case job = "Jobs"
         case run = "Runs"
         case webhook = "Webhooks"
     }
@@ -42,9 +43,13 @@ public struct FaultEntry: Sendable {
     }
 
     /// What `where` may name.
-    public var conditions: [FaultCondition] { type(of: effect(ControlValues(.object(parameters)))).conditions }
+    public var conditions: [FaultCondition] { type(of: defaultEffect).conditions }
 
-    public static let all = answers + wire + cluster + ai + tasks + runs + webhooks
+    var defaultEffect: any FaultEffect { effect(ControlValues(.object(parameters))) }
+
+    public static let all = answers + wire + cluster + ai + tasks + jobs + runs + webhooks + unusualWebhooks
+
+    static func named(_ name: String) -> FaultEntry? { all.first { $0.name == name } }
 
     var json: JSON {
         [

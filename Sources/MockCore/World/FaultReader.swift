@@ -57,7 +57,7 @@ struct FaultReader {
     }
 
     private func entry(_ name: String) throws(ControlError) -> FaultEntry {
-        if let fault = FaultEntry.all.first(where: { $0.name == name }) { return fault }
+        if let fault = FaultEntry.named(name) { return fault }
         let guess = Spelling.nearest(to: name, among: FaultEntry.all.map(\.name)).map { "did you mean \($0)? " } ?? ""
         throw .body(
             "unknown fault \"\(name)\"",

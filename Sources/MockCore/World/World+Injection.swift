@@ -1,4 +1,4 @@
-package import CivilTime
+import CivilTime
 import OpenAPIContract
 package import WireJSON
 
@@ -7,21 +7,27 @@ package import WireJSON
 extension World {
     private static let injectedName = "sweep"
 
-    /// Switches a fault of the catalogue on for one match, unless one is injected already.
-    package func inject(_ fault: String, operation: String? = nil, after: Int = 0, retryAfter: Int64? = nil) {
-        guard injected == nil, let entry = FaultEntry.all.first(where: { $0.name == fault }) else { return }
-        var setting: JSONObject = ["fault": .string(fault), "times": 1, "after": .int(Int64(after))]
-        if let operation, entry.conditions.contains(.operation) { setting["where"] = ["operation": .string(operation)] }
+    /// Switches a fault of the catalogue on for one match. Returns false if one is injected already.
+    ///
+    /// Its effect also gets the flag `injected`, by which it can keep out of the test's own way.
+    @discardableResult
+    package func inject(_ fault: String, _ parameters: JSONObject = [:], operation: String? = nil, after: Int = 0)
+        -> Bool
+    {
+        guard injected == nil, let entry = FaultEntry.named(fault) else { return false }
+        var values = entry.parameters, rule = FaultRule()
+        for (key, value) in parameters { values[key] = value }
+        values["injected"] = JSON.bool(true)
         // The redirect must lead back here, not to another server.
-        if fault == "follower" { setting["leader"] = .string(baseURL) }
-        if let retryAfter { setting["retryAfter"] = .int(retryAfter) }
-        if fault == "drip" { setting["delay"] = "PT0.001S" }
-        do {
-            let active = try FaultReader(world: self).read(ControlValues(.object(setting)), name: Self.injectedName)
-            engine.faults.switchOn(active)
-        } catch {
-            failures.append("cannot inject \(fault): \(error.error)")
-        }
+        if fault == "follower" { values["leader"] = JSON.string(baseURL) }
+        if fault == "drip" { values["delay"] = JSON.string("PT0.001S") }
+        (rule.times, rule.after) = (1, Int64(after))
+        if let operation, entry.conditions.contains(.operation) { rule.place[.operation] = JSON.string(operation) }
+        engine.faults.switchOn(
+            ActiveFault(
+                name: Self.injectedName, effect: entry.effect(ControlValues(.object(values))), rule: rule,
+                setting: ["fault": .string(fault), "times": 1, "after": .int(rule.after)], since: engine.clock.latest))
+        return true
     }
 
     package func endInjection() { if injected != nil { engine.faults.switchOff(Self.injectedName) } }
@@ -47,24 +53,7 @@ extension World {
         return Quirk.allCases.filter { chosen.contains($0) || options.quirks[$0.name] == false }.map(\.name)
     }
 
-    package var newestJobID: Int64? {
-        try? engine.store.access { db in try DueWebhook(api: scheduler0, db: db).newestJobID() }
-    }
-
-    /// The webhook that a job newer than `jobID` will send within `span`. Its ID is 0, and the world does not await it.
-    package func dueWebhook(ofJobAfter jobID: Int64, within span: Span) -> Delivery? {
-        try? engine.store.access { db in try DueWebhook(api: scheduler0, db: db).first(after: jobID, within: span) }
-    }
-
-    /// The highest of the delivery's jobs.
-    package func retryMax(of delivery: Delivery) -> Int64 {
-        let jobs = try? engine.store.access { db in
-            try delivery.cause.jobs.compactMap(\.intValue).compactMap {
-                try StoredJob.find($0, in: db, evenDeleted: true)
-            }
-        }
-        return jobs?.map { $0.retryMax }.max() ?? 0
-    }
+    package var hasDeletedOtherJobs: Bool { !scheduler0.quirkState.otherJobs.deleted.isEmpty }
 
     /// The operation that a call of either API asks for, and its method and path template.
     package func route(of call: HTTPRequest) -> (operation: String, route: String)? {
@@ -83,12 +72,22 @@ extension World {
     }
 }
 
+extension Delivery {
+    /// This webhook under a fault of the catalogue that changes or copies webhooks.
+    package func changed(by fault: String) -> Delivery {
+        var changed = self
+        (FaultEntry.named(fault)?.defaultEffect as? WebhookChange)?.apply(&changed)
+        return changed
+    }
+}
+
 extension FaultEntry {
     /// The operations that this fault can affect; nil for a fault of runs or webhooks.
     package var operations: Set<String>? {
-        if kind == .task { return ["createJobs"] }
+        if defaultEffect is UnfinishedTaskFault { return ["getAsyncTask"] }
+        if kind == .task || defaultEffect is EarlyWebhookFault { return ["createJobs"] }
         guard conditions.contains(.operation), let document = try? APIDocument.builtIn.get() else { return nil }
-        if let gate = effect(ControlValues(.object(parameters))) as? any RequestFaultEffect {
+        if let gate = defaultEffect as? any RequestFaultEffect {
             return Set(document.routes.byID.filter { gate.canMeet($0.value) }.keys)
         }
         let flask = (try? FlaskAPScheduler.document.get())?.operations ?? []

@@ -139,6 +139,7 @@ public final class World {
         copy.cause.at = engine.clock.latest
         copy.headers = delivery.headers.map { $0.name == Delivery.timeHeader ? ($0.name, "\(copy.cause.at)") : $0 }
         (copy.fault, copy.cause.faults) = (nil, [])
+        (copy.copies, copy.isCopy) = (nil, false)
         return engine.withFaults(copy)
     }
 

@@ -13,10 +13,16 @@ extension Engine {
 
     /// The webhook as it leaves: with what a test has put in its way.
     package func withFaults(_ delivery: Delivery) -> Delivery {
-        let cause = delivery.cause
-        let subject: FaultSubject = [.job: cause.jobs, .executor: cause.executorID.map { [.int($0)] } ?? []]
-        guard let met = meet(WebhookFault.self, subject) else { return delivery }
+        guard !faults.isEmpty else { return delivery }
         var delivery = delivery
+        let met = meet(WebhookFault.self, delivery.faultSubject)
+        if met?.effect.end == nil {
+            for change in faults.meetAll(WebhookChange.self, at: clock.now, delivery.faultSubject) {
+                delivery.cause.faults.append(change.name)
+                change.effect.apply(&delivery)
+            }
+        }
+        guard let met else { return delivery }
         delivery.cause.faults.append(met.name)
         delivery.fault = met.effect
         if clock.isFrozen {

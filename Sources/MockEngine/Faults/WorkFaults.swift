@@ -1,4 +1,5 @@
 public import CivilTime
+import WireJSON
 
 /// What can go wrong with a run when its time comes.
 package enum RunFault: FaultEffect, Hashable {
@@ -33,4 +34,27 @@ public struct WebhookFault: FaultEffect {
         self.pause = pause
         self.end = end
     }
+}
+
+/// A change to a webhook that is still sent.
+package struct WebhookChange: FaultEffect {
+    package static let conditions: [FaultCondition] = [.job, .executor]
+
+    package let apply: @Sendable (inout Delivery) -> Void
+
+    package init(_ apply: @escaping @Sendable (inout Delivery) -> Void) { self.apply = apply }
+}
+
+/// The copies that the server sends beside a webhook.
+package enum WebhookCopies: Sendable {
+    /// One copy, after the receiver has accepted the webhook.
+    case repeated
+    /// One copy, at the same moment.
+    case overlapping
+    /// One with a wrong secret and, if that is refused, one without any. They come first.
+    case forged
+}
+
+extension Delivery {
+    package var faultSubject: FaultSubject { [.job: cause.jobs, .executor: cause.executorID.map { [.int($0)] } ?? []] }
 }

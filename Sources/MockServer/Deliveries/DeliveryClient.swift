@@ -11,13 +11,6 @@ protocol DeliveryClient: Sendable {
     func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, timeout: Span?) async -> Delivered
 }
 
-/// Decides how a world's webhooks are sent, for example twice. It sends through the world, so observers hear of each.
-protocol DeliveryInterceptor: Sendable {
-    func deliver(_ delivery: Delivery, through world: isolated WorldActor) async -> Delivered
-    /// A request to an API has been carried out. Its response leaves when this returns, so a webhook can overtake it.
-    func willRespond(to input: WorldInput, through world: isolated WorldActor) async
-}
-
 extension HTTPDeliveryClient: DeliveryClient {
     /// Calls the receiver, unless a fault ends the delivery first.
     func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, timeout: Span?) async -> Delivered {

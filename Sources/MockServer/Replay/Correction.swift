@@ -1,8 +1,12 @@
+import WireJSON
+
 /// A result that a release corrected. A recording from before that release may differ there and still replay.
 struct Correction {
     enum Place: Equatable {
         /// A value of the body and everything inside it, such as `/jobs/*/label`. `""` is the whole body.
         case body(String)
+        /// Any recorded string that contains this text.
+        case text(String)
         /// The status. The world may then differ from the recorded one, so the next difference ends the replay.
         case status
         /// Anything from this step on. The next difference ends the replay.
@@ -12,6 +16,7 @@ struct Correction {
     private static let quotaReason = "the reason stays quota after the renewal"
     private static let prompts = "some prompts that were refused get a schedule"
     private static let renumbered = "deliveries are numbered in the order in which they start"
+    private static let otherData = "the values in other people's jobs keep their form"
     private static let keptSink = "a sink keeps its webhooks under any of its URLs"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
@@ -28,6 +33,9 @@ struct Correction {
         Correction(revision: 1, "POST /__admin/sentence", .status, prompts),
         Correction(revision: 2, "GET /__admin/deliveries", .body("/deliveries/*/url"), keptSink),
         Correction(revision: 2, "GET /__admin/deliveries/*", .body("/url"), keptSink),
+        Correction(revision: 2, "GET /api/v1/jobs", .text("other-9000"), otherData),
+        Correction(revision: 2, "GET /api/v1/jobs/*", .text("other-9000"), otherData),
+        Correction(revision: 2, "PUT /api/v1/jobs/*", .text("other-9000"), otherData),
     ]
 
     /// The first `Recording.revision` with the corrected result.
@@ -48,6 +56,7 @@ struct Correction {
     }
 
     func covers(_ difference: BodyDifference) -> Bool {
+        if case .text(let text) = place { return difference.recorded?.stringValue?.contains(text) == true }
         guard case .body(let pointer) = place else { return false }
         return Self.matches(pointer.split(separator: "/"), difference.path)
     }

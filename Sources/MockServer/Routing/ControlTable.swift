@@ -106,6 +106,8 @@ enum ControlTable {
         "beginSweepRun": .init(.turn(SweepControl.beginRun), isObserved: false),
         "getSweepProgress": .init(.turn(SweepControl.progress), isObserved: false),
         "endSweepRun": .init(.turn(SweepControl.endRun), isObserved: false),
+        "reportFirstFailure": .init(.turn(SweepControl.noteFailure), isObserved: false),
+        "reportDependency": .init(.turn(SweepControl.noteDependency), isObserved: false),
         "planSweep": .init(.server(SweepControl.plan)),
         "judgeSweepVariant": .init(.server(SweepControl.judge)),
         "summarizeSweep": .init(.server(SweepControl.summarize)),

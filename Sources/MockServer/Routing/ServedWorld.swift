@@ -11,7 +11,7 @@ final class ServedWorld: Sendable {
     let events: WorldEvents
     let recorder: Recorder
     let test = RunningTest()
-    let sweep: SweepObserver
+    let sweep: WorldSweep
     /// Of the default world, in a server that was started with a recording.
     let replay: ReplayClient?
 
@@ -35,18 +35,17 @@ final class ServedWorld: Sendable {
         recorder = Recorder(
             world, name: name.text, isStored: path != nil, wall: began, budget: recipe.logBudget,
             archive: instruments.archive)
-        sweep = SweepObserver(of: name, session: instruments.sweep, recorder: recorder, clock: recipe.clock)
+        sweep = WorldSweep(of: name, session: instruments.sweep, recorder: recorder)
         replay = replayed.map { _ in ReplayClient(isReplaying: true) }
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
-        // The sweep comes first: what it does to the world before a call has to be recorded before that call.
         var observers: [any WorldObserver] = [sweep, recorder, requests, deliveries, pending, reports, events, log]
         var client = recipe.deliveryClient
         if instruments.replay != nil { client = replay ?? ReplayClient(isReplaying: false) }
         if let replay { observers.append(replay) }
         actor = WorldActor(
             world, wall: began, clock: recipe.clock, followsClock: instruments.replay == nil, client: client,
-            interceptor: sweep, observers: observers, lastDeliveryID: replayed?.lastDeliveryID ?? 0)
+            middleware: sweep, observers: observers, lastDeliveryID: replayed?.lastDeliveryID ?? 0)
     }
 
     /// Reports and logs a request whose response is ready. This rarely needs a turn of the actor.

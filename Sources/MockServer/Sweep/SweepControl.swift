@@ -16,12 +16,29 @@ enum SweepControl {
         let id = context.call.body.text("variant") ?? ""
         let variant = try checked { id.isEmpty ? nil : try Variant(id: id, .builtIn) }
         context.world.sweep.beginRun(variant, in: turn)
+        context.world.sweep.allow(context.call.body.json["hosts"].map(Hosts.init))
         return .response(ControlResponse.done)
     }
 
     static func progress(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
-        let count = context.world.sweep.run.withLock { $0?.applicationCalls ?? 0 }
-        return .response(ControlResponse.json(["applicationCalls": .int(Int64(count))]))
+        context.world.sweep.joinSession(in: turn)
+        let (count, variant) = context.world.sweep.run.withLock { ($0?.applicationCalls ?? 0, $0?.stage.variant) }
+        let overlaps = variant == .test(.webhookOverlap)
+        return .response(ControlResponse.json(["applicationCalls": .int(Int64(count)), "overlaps": .bool(overlaps)]))
+    }
+
+    static func noteFailure(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        let failure: TestFailure = try checked { try context.call.body.json.decoded() }
+        context.world.sweep.run.withLock { $0?.noteFailure(failure, in: turn) }
+        return .response(ControlResponse.done)
+    }
+
+    static func noteDependency(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
+        let body = context.call.body
+        // The name becomes part of a variant's ID, and of a list of causes.
+        let name = String((body.text("name") ?? "").map { $0.isLetter || $0.isNumber || "._".contains($0) ? $0 : "-" })
+        let fails = context.world.sweep.run.withLock { $0?.noteDependency(name, caller: body.text("caller")) }
+        return .response(ControlResponse.json(["fails": .bool(fails == true)]))
     }
 
     static func endRun(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
@@ -30,24 +47,30 @@ enum SweepControl {
 
     static func plan(_ context: ServerCall) async -> HTTPResponse {
         await compute(context) { body in
-            try FaultCatalogue.builtIn.validate(accepted: try body.decode("accept"))
+            let skip = body.json.strings("skip")
+            try FaultCatalogue.builtIn.validate(accepted: body.json.strings("accept"), skipped: skip)
             let budget = body.number("budget").map { Int($0) } ?? Plan.defaultBudget
-            return Plan(try body.decode("passing"), all: body.flag("all"), budget: budget, .builtIn)
+            return Plan(
+                try body.decode("passing"), all: body.flag("all"), budget: budget, skipping: Causes(skip), .builtIn)
         }
     }
 
     static func judge(_ context: ServerCall) async -> HTTPResponse {
         await compute(context) { body in
             let variant = try Variant(id: body.text("variant") ?? "", .builtIn)
-            return Trial(variant, passing: try body.decode("passing"), runs: try body.decode("runs"), .builtIn).step
+            return Trial(
+                variant, passing: try body.decode("passing"), runs: try body.decode("runs"),
+                earlier: try body.decode("earlier"), skipping: Causes(body.json.strings("skip")), .builtIn
+            ).step
         }
     }
 
     static func summarize(_ context: ServerCall) async -> HTTPResponse {
         await compute(context) { body in
-            SweepSummary(
-                try body.decode("tests"), acceptOption: body.text("acceptOption") ?? "--accept", all: body.flag("all"),
-                .builtIn)
+            let style = SummaryStyle(
+                acceptOption: body.text("acceptOption") ?? "--accept", isVerbose: body.flag("verbose"),
+                width: body.number("width").map { Int($0) }, notes: body.json.strings("notes"))
+            return SweepSummary(try body.decode("tests"), style: style, all: body.flag("all"), .builtIn)
         }
     }
 
@@ -78,6 +101,22 @@ enum SweepControl {
 
 extension ControlValues {
     fileprivate func decode<Value: Decodable>(_ name: String) throws -> Value {
-        try JSONDecoder().decode(Value.self, from: Data((json[name] ?? []).serialized()))
+        try (json[name] ?? []).checkNumbers(field: name)
+        return try (json[name] ?? []).decoded()
+    }
+}
+
+extension JSON {
+    func decoded<Value: Decodable>() throws -> Value { try JSONDecoder().decode(Value.self, from: Data(serialized())) }
+
+    /// The planner adds and subtracts these numbers, and an overflow would end the server.
+    fileprivate func checkNumbers(field: String) throws(SweepError) {
+        for element in arrayValue ?? [] { try element.checkNumbers(field: field) }
+        for (key, value) in objectValue ?? [:] { try value.checkNumbers(field: key) }
+        guard let number = doubleValue, !["exitCode", "retryMax", "status"].contains(field) else { return }
+        let isTime = ["start", "stops", "runs", "next", "failsFrom"].contains(field)
+        guard !(isTime ? -6.3e13...2.6e14 : 0...Double(UInt32.max)).contains(number) else { return }
+        let expected = isTime ? "milliseconds since 1970 within the years 1 to 9999" : "0 to \(UInt32.max)"
+        throw SweepError("\(field) is \(text); expected \(expected)")
     }
 }

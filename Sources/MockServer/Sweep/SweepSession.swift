@@ -4,12 +4,15 @@ import Synchronization
 
 /// One run of a command under a sweep.
 package final class SweepSession: Sendable {
+    /// Where the passing run sent webhooks; nil allows every host.
+    let hosts: Hosts?
     private let variant: Variant?
     private let selector: TestSelector?
     private let all = Mutex<[WorldUse]>([])
 
     /// - Parameter selector: The test to apply the variant to; nil for all.
-    package init(_ variant: Variant?, in selector: TestSelector?) {
+    package init(_ variant: Variant?, in selector: TestSelector?, hosts: Hosts?) {
+        self.hosts = hosts
         self.variant = variant
         self.selector = selector
     }

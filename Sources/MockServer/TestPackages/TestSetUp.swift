@@ -46,15 +46,15 @@ struct TestSetUp: Sendable {
         guard body.has("options") else { return }
         let level = environment.exec?["apiLevel"]?.stringValue ?? "1.2"
         defaults = SettingsLayers.resolve([["apiLevel": .string(level)], defaults])
-        if clock == nil { chooseClock(options) }
+        if clock == nil { chooseClock(options, under: try variant ?? Self.variant(in: body.json["sweep"] ?? [:])) }
         checkAcceptedCauses(options.strings("accept"))
         lastCalls = try Self.calls(faults: options["faults"]?.objectValue ?? [:], variant: variant)
     }
 
-    private mutating func chooseClock(_ options: JSON) {
+    private mutating func chooseClock(_ options: JSON, under variant: Variant?) {
         let mode = options["clock"] ?? "frozen"
         var now = options["now"]
-        if case .start(_, let start)? = variant { now = .string(start.rfc3339()) }
+        if let start = variant?.startDate { now = .string(start.rfc3339()) }
         if mode == "real" {
             if options["now"] != nil { warnings.append("the option now is ignored: the clock is real") }
             clock = ["mode": mode]

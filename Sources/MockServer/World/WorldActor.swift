@@ -5,28 +5,27 @@ import Synchronization
 /// One world and its turn-taking: calls are served one after the other, and other worlds run beside it.
 ///
 /// The core decides. This actor gives it the time, waits where the core says to wait, sends its webhooks and wakes it
-/// when something falls due. Everything else is an observer.
+/// when something falls due. Everything else is the middleware or an observer.
 actor WorldActor {
     private let world: World
     private let clock: WallClock
     /// Without it the time moves only through ``setWall(_:)``, and no alarm rings.
     private let followsClock: Bool
     private let client: any DeliveryClient
-    private let interceptor: (any DeliveryInterceptor)?
-    private let observers: [any WorldObserver]
+    private var hooks: WorldHooks
 
     private var wall: Instant
     private let polls = LongPolls()
     private let moves: ClockMoves
+    private let extraWebhooks: ExtraWebhooks
     private var deliveries = DeliveryQueue()
     private var alarm = Alarm()
-    private var lastInputID = 0
     private var numbers: DeliveryNumbers
     private let chosenLane = Mutex<LongWork?>(nil)
 
     init(
         _ world: sending World, wall: Instant, clock: WallClock, followsClock: Bool, client: any DeliveryClient,
-        interceptor: (any DeliveryInterceptor)?, observers: [any WorldObserver], lastDeliveryID: Int64
+        middleware: any WorldMiddleware, observers: [any WorldObserver], lastDeliveryID: Int64
     ) {
         numbers = DeliveryNumbers(after: lastDeliveryID)
         self.world = world
@@ -35,8 +34,8 @@ actor WorldActor {
         self.clock = clock
         self.followsClock = followsClock
         self.client = client
-        self.interceptor = interceptor
-        self.observers = observers
+        extraWebhooks = ExtraWebhooks(clock: clock)
+        hooks = WorldHooks(middleware: middleware, observers: observers)
     }
 
     /// After changing the world through this, call ``worldChanged()``.
@@ -57,8 +56,10 @@ actor WorldActor {
         } afterTimeout: {
             world.giveUp(request, after: $0, wall: wall)
         }
-        await interceptor?.willRespond(to: input, through: self)
-        return finish(input, response)
+        if let early = world.earlyWebhook(before: response) {
+            await extraWebhooks.sendEarly(hooks.middleware.prepare(early, in: turn), through: self)
+        }
+        return hooks.finish(input, response, in: turn)
     }
 
     /// Runs the handler of a control call between the observers' hooks.
@@ -69,8 +70,8 @@ actor WorldActor {
         readClock()
         guard properties.isObserved else { return await handler(self) }
         let input = begin(.control(call, properties))
-        let response = finish(input, await handler(self))
-        if properties.effect == .resets, response.status < 400 { for each in observers { each.didReset(in: turn) } }
+        let handled = await handler(self), response = hooks.finish(input, handled, in: turn)
+        if properties.effect == .resets, response.status < 400 { hooks.didReset(in: turn) }
         return response
     }
 
@@ -78,7 +79,7 @@ actor WorldActor {
     func receive(_ request: HTTPRequest, atSink sink: String) -> SinkResponse {
         let input = begin(.sink(request))
         let received = world.receive(sink: sink, call: request, wall: wall)
-        _ = finish(input, received.response)
+        _ = hooks.finish(input, received.response, in: turn)
         worldChanged()
         return received
     }
@@ -114,15 +115,7 @@ actor WorldActor {
 
     private func begin(_ kind: WorldInput.Kind) -> WorldInput {
         if case .webhook = kind {} else { readClock() }
-        lastInputID += 1
-        let input = WorldInput(id: lastInputID, kind: kind)
-        for each in observers { each.willHandle(input, in: turn) }
-        return input
-    }
-
-    private func finish(_ input: WorldInput, _ response: consuming HTTPResponse) -> HTTPResponse {
-        for each in observers { each.didHandle(input, &response, in: turn) }
-        return response
+        return hooks.begin(kind, in: turn)
     }
 
     // MARK: Time
@@ -194,20 +187,21 @@ actor WorldActor {
     /// Sends a webhook that a response waits for, and reports it unless the world was replaced meanwhile (ID 0).
     func deliverNow(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> CompletedDelivery {
         let generation = world.generation, start = clock.uptime, number = numbers.next()
-        let delivered = await deliver(delivery, sinkResponse: sinkResponse)
+        let delivery = hooks.middleware.prepare(delivery, in: turn)
+        let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
         guard world.generation != generation else { return report(delivery, delivered, since: start, number: number) }
         numbers.close(number)
         return CompletedDelivery(id: 0, delivery: delivery, delivered: delivered, took: clock.uptime - start)
     }
 
-    /// One exchange with a receiver, past the interceptor.
+    /// One exchange with a receiver.
     func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
         // Under a frozen clock nothing about a sink depends on the outside.
         if let sinkResponse, !sinkResponse.takesRealTime { return await Delivered(sinkResponse) }
         let input = begin(.webhook(delivery))
         let delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
         readClock()
-        for each in observers { each.didSend(input, delivered, in: turn) }
+        for each in hooks.observers { each.didSend(input, delivered, in: turn) }
         return delivered
     }
 
@@ -219,13 +213,8 @@ actor WorldActor {
         let id = number ?? numbers.next()
         numbers.close(id)
         let completed = CompletedDelivery(id: id, delivery: delivery, delivered: delivered, took: clock.uptime - start)
-        for each in observers { each.didComplete(completed, in: turn) }
+        for each in hooks.observers { each.didComplete(completed, in: turn) }
         return completed
-    }
-
-    private func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?) async -> Delivered {
-        if let interceptor, sinkResponse == nil { return await interceptor.deliver(delivery, through: self) }
-        return await send(delivery, sinkResponse: sinkResponse)
     }
 
     private func complete(_ webhook: PendingWebhook) async -> HTTPResponse {
@@ -240,14 +229,20 @@ actor WorldActor {
         if deliveries.generation != world.generation {
             deliveries.generation = world.generation
             deliveries.drop { !world.awaits($0) }
+            extraWebhooks.forgetEarlyOutcomes()
             numbers.drop { !world.awaits($0) }
         }
         let launched = world.takeDeliveries()
         numbers.launch(launched)
         deliveries.append(launched)
-        while !isStopped, let delivery = deliveries.popStartable() {
-            let start = clock.uptime, sinkResponse = world.handToSink(delivery, wall: wall)
-            let task = Task { settle(delivery, await deliver(delivery, sinkResponse: sinkResponse), since: start) }
+        while !isStopped, let next = deliveries.popStartable() {
+            let delivery = hooks.middleware.prepare(next, in: turn), start = clock.uptime
+            let sinkResponse = extraWebhooks.wasSentEarly(delivery) ? nil : world.handToSink(delivery, wall: wall)
+            let task = Task {
+                let (sent, delivered) = await extraWebhooks.complete(
+                    delivery, sinkResponse: sinkResponse, through: self)
+                settle(sent, delivered, since: start)
+            }
             deliveries.started(delivery, task)
         }
     }
@@ -282,8 +277,8 @@ actor WorldActor {
             polls.worldChanged()
         }
         let differences = world.takeDifferences()
-        if !differences.isEmpty { for each in observers { each.didMeet(differences) } }
-        for each in observers { each.didChange(in: turn) }
+        if !differences.isEmpty { for each in hooks.observers { each.didMeet(differences) } }
+        for each in hooks.observers { each.didChange(in: turn) }
         if world.isLarge != (lane != nil) { chosenLane.withLock { $0 = world.isLarge ? .nextLane() : nil } }
     }
 
@@ -292,7 +287,7 @@ actor WorldActor {
 
     /// Ends what waits: long polls return at once, moves of the clock get `response`, and deliveries are cancelled.
     func stop(with response: HTTPResponse, isDeleted: Bool) {
-        for each in observers { each.willStop(isDeleted: isDeleted, in: turn) }
+        hooks.willStop(isDeleted: isDeleted, in: turn)
         moves.stop(with: response)
         polls.stop()
         alarm.cancel()

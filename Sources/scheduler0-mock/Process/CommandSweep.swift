@@ -7,6 +7,7 @@ import UserInput
 struct CommandSweep {
     private var runner: SweepRunner
     private let folder: RecordingFolder?
+    private let skipped: Causes
     private let passing: SweepRunner.Run
     private let selectors: [TestSelector]
     /// For each variant, the run that applied it to all tests at once. A test that passed there has passed.
@@ -16,13 +17,15 @@ struct CommandSweep {
     private var reruns = 1
 
     /// Runs the command twice without a variant.
-    init(_ runner: SweepRunner, saving folder: RecordingFolder?) throws {
+    init(_ runner: SweepRunner, skipping skipped: Causes, saving folder: RecordingFolder?) throws {
         self.runner = runner
         self.folder = folder
+        self.skipped = skipped
         let began = ContinuousClock.now
         passing = try Self.passed(runner.run(), "the command fails without any variant; a sweep needs passing tests")
         let usualLimit = Duration.seconds(10 + ((ContinuousClock.now - began) * 5).components.seconds)
         self.runner.limit = runner.limit ?? usualLimit
+        self.runner.hosts = Trace(merging: passing.uses.map(\.trace)).hosts
         let again = try Self.passed(self.runner.run(), "the command is flaky: it passed, then failed on a plain rerun")
         guard !passing.uses.isEmpty, !again.uses.isEmpty else {
             throw CommandFailure.cannotStart(
@@ -41,7 +44,7 @@ struct CommandSweep {
         let plans = selectors.map { selector in
             var baseline = view(of: passing, selector, variant: "")
             baseline.hasProfileFile = hasProfileFile
-            return (selector: selector, plan: Plan(baseline, all: all, budget: budget, .builtIn))
+            return (selector: selector, plan: Plan(baseline, all: all, budget: budget, skipping: skipped, .builtIn))
         }
         let total = plans.reduce(0) { $0 + $1.plan.variants.count }
         var tests: [SweptTest] = []
@@ -49,11 +52,11 @@ struct CommandSweep {
         for (selector, plan) in plans {
             // A script often touches a world only to reset it, or to see whether the server is up.
             if case .world = selector, !plan.usesMock { continue }
-            var test = SweptTest(name: "\(selector)", accept: accept, plan: plan)
+            var test = SweptTest(name: "\(selector)", accept: accept + (announced(selector)?.accept ?? []), plan: plan)
             for id in plan.variants where test.results.last?.outcome != .flaky {
                 number += 1
                 Standard.error.write("sweep [\(number)/\(total)] \(PlainText.oneLine("\(selector)")): \(id)\n")
-                test.results += try judge(Variant(id: id, .builtIn), selector)
+                test.results += try judge(Variant(id: id, .builtIn), selector, earlier: test.results)
             }
             (test.reruns, reruns) = (reruns, 0)
             tests.append(test)
@@ -64,20 +67,26 @@ struct CommandSweep {
         return tests
     }
 
-    private mutating func judge(_ variant: Variant, _ selector: TestSelector) throws -> [VariantResult] {
+    private mutating func judge(_ variant: Variant, _ selector: TestSelector, earlier: [VariantResult]) throws
+        -> [VariantResult]
+    {
         let baseline = view(of: passing, selector, variant: "")
-        var runs: [TestRun] = []
-        var failed: [String: SweepRunner.Run] = [:]
-        var step = Trial(variant, passing: baseline, runs: runs, .builtIn).step
-        while let id = step.next {
+        var runs: [(whole: SweepRunner.Run, ofTest: TestRun)] = []
+        var step: Trial.Step
+        while true {
+            step =
+                Trial(
+                    variant, passing: baseline, runs: runs.map(\.ofTest), earlier: earlier, skipping: skipped, .builtIn
+                ).step
+            guard let id = step.next else { break }
             let next = try id.isEmpty ? nil : Variant(id: id, .builtIn)
-            let outcome = try (runs.isEmpty ? passedTogether(variant, selector) : nil) ?? run(next, selector)
-            if outcome.exitCode != 0 || failed[id] == nil { failed[id] = outcome }
-            runs.append(view(of: outcome, selector, variant: id))
-            step = Trial(variant, passing: baseline, runs: runs, .builtIn).step
+            let isFirst = runs.isEmpty && next == variant
+            let outcome = try (isFirst ? passedTogether(variant, selector) : nil) ?? run(next, selector)
+            runs.append((outcome, view(of: outcome, selector, variant: id)))
         }
         return try ([step.result].compactMap(\.self) + (step.others ?? [])).map { found in
-            guard found.isReproducible, let run = failed[found.variant] else { return found }
+            guard found.isReproducible, let index = found.run else { return found }
+            let run = runs[index].whole
             var result = found
             result.command = reproduction(of: found.variant, selector, timedOut: run.exitCode == nil)
             let worlds = selector.indices(in: run.uses).map { run.uses[$0].world }
@@ -98,6 +107,8 @@ struct CommandSweep {
         }
         guard let all = together[variant] else { return nil }
         let own = selector.indices(in: all.uses).map { all.uses[$0] }
+        // A result needs a run of the test alone, for its reproduction and its recording.
+        guard own.allSatisfy({ $0.trace.violation == nil && $0.trace.lostRuns.isEmpty }) else { return nil }
         let othersFailed = all.uses.contains { $0.hasFailed == true }
         guard all.exitCode == 0 || othersFailed && !own.isEmpty && own.allSatisfy({ $0.hasFailed == false }) else {
             return nil
@@ -114,10 +125,13 @@ struct CommandSweep {
         return try runner.run(variant, in: selector, command: commands[selector]?.words)
     }
 
+    private func announced(_ selector: TestSelector) -> WorldUse.Test? {
+        selector.indices(in: passing.uses).first.flatMap { passing.uses[$0].test }
+    }
+
     /// The command that the test has offered, if the test passes under it.
     private mutating func commandForOneTest(_ selector: TestSelector) throws -> (words: [String], output: String)? {
-        let test = selector.indices(in: passing.uses).first.flatMap { passing.uses[$0].test }
-        for words in test?.alone(insteadOf: runner.command) ?? [] {
+        for words in announced(selector)?.alone(insteadOf: runner.command) ?? [] {
             reruns += 1
             let run = try runner.run(command: words)
             if run.exitCode == 0, !selector.indices(in: run.uses).isEmpty { return (words, run.output) }
@@ -128,21 +142,24 @@ struct CommandSweep {
     /// A run of the command as a run of one of its tests.
     private func view(of run: SweepRunner.Run, _ selector: TestSelector, variant: String) -> TestRun {
         let usualOutput = commands[selector]?.output ?? passing.output
-        var failure: TestFailure? =
+        let worlds = selector.indices(in: run.uses).map { run.uses[$0].trace }
+        let reported = worlds.compactMap(\.failure).first
+        let failure: TestFailure? =
             switch run.exitCode {
             case 0?: nil
-            case let code?: TestFailure(exitCode: code, output: run.output, passingOutput: usualOutput)
+            case let code?:
+                TestFailure(exitCode: code, output: run.output, passingOutput: usualOutput, reported: reported)
             case nil: TestFailure(kind: .timeout, message: "the command did not finish in time (see --timeout)")
             }
-        // No later test shares a named test's world, so its calls show how far it came.
-        if case .named = selector { failure?.isException = nil }
-        return TestRun(
-            variant: variant, worlds: selector.indices(in: run.uses).map { run.uses[$0].trace }, failure: failure)
+        var test = TestRun(variant: variant, worlds: worlds, failure: failure)
+        let usesOfAPI = passing.uses.count { $0.trace.calls.contains { $0.route != nil } }
+        test.mayShareWorld = reported == nil && announced(selector) == nil && usesOfAPI == 1
+        return test
     }
 
     /// This command line, with one variant in place of the options of a whole sweep.
     private func reproduction(of variant: String, _ selector: TestSelector, timedOut: Bool) -> String {
-        let dropped = ["--budget", "--accept", "--report", "--save"]
+        let dropped = ["--budget", "--accept", "--skip", "--report", "--save"]
         var words = CommandLine.ownArguments(without: dropped).filter { $0 != "--all" }
         if timedOut, let limit = runner.limit, !words.contains(where: { $0.hasPrefix("--timeout") }) {
             words += ["--timeout", "\(limit.components.seconds)s"]

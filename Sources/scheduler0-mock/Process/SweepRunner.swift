@@ -27,13 +27,15 @@ struct SweepRunner {
     /// Where the command's output is collected; nil shows it.
     var outputFile: String?
     var limit: Duration?
+    /// Where the passing run sent webhooks.
+    var hosts: Hosts?
 
     /// - Parameter replacement: What to run in place of the command.
     func run(
         _ variant: Variant? = nil, in selector: TestSelector? = nil, command replacement: [String]? = nil
     ) throws -> Run {
         let command = replacement ?? command
-        let session = SweepSession(variant, in: selector)
+        let session = SweepSession(variant, in: selector, hosts: hosts)
         var options = options
         options.instruments.sweep = session
         options.instruments.archive = keepsRecordings ? RecordingArchive() : nil

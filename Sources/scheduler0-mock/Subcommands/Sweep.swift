@@ -33,6 +33,12 @@ struct Sweep: ParsableCommand {
     @Option(help: ArgumentHelp("Accept a known finding, such as webhook-twice. Repeatable.", valueName: "cause"))
     var accept: [String] = []
 
+    @Option(help: ArgumentHelp("Do not try this cause, such as daylight-saving. Repeatable.", valueName: "cause"))
+    var skip: [String] = []
+
+    @Flag(name: .shortAndLong, help: "List the failures that the application reported.")
+    var verbose = false
+
     @Option(help: ArgumentHelp("Run once under this variant, and exit with the command's exit code.", valueName: "id"))
     var variant: String?
 
@@ -91,27 +97,33 @@ struct Sweep: ParsableCommand {
     }
 
     private func sweep(_ runner: SweepRunner, _ folder: RecordingFolder?, _ environment: Environment) throws {
-        let listed: String = try environment.value(nil, "accept") ?? ""
-        let accepted = (accept.isEmpty ? [listed] : accept).flatMap { $0.split(separator: ",") }.map(String.init)
-        try FaultCatalogue.builtIn.validate(accepted: accepted)
+        func causes(_ given: [String], _ option: String) throws -> [String] {
+            let listed: String = try environment.value(nil, option) ?? ""
+            return (given.isEmpty ? [listed] : given).flatMap { $0.split(separator: ",") }.map(String.init)
+        }
+        let accepted = try causes(accept, "accept"), skipped = try causes(skip, "skip")
+        try FaultCatalogue.builtIn.validate(accepted: accepted, skipped: skipped)
         let destinations = try reports.destinations(environment)
-        var commandSweep = try CommandSweep(runner, saving: folder)
+        var commandSweep = try CommandSweep(runner, skipping: Causes(skipped), saving: folder)
         let all = try environment.isSet(self.all, "all")
         let tests = try commandSweep.results(
             all: all, budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget, accept: accepted,
             hasProfileFile: try world.profileFile.read(environment) != nil)
-        let summary = SweepSummary(tests, acceptOption: "--accept", all: all, .builtIn)
-        let note =
-            "Judged by comparing worlds with the passing run: a command's exceptions are not visible, and "
-            + "API calls without the header X-Mock-Caller: test count as the application's."
+        let note = "API calls without the header X-Mock-Caller: test count as the application's."
+        let style = SummaryStyle(
+            acceptOption: "--accept", isVerbose: try environment.isSet(verbose, "verbose"),
+            width: Terminal.current?.width, notes: [note])
+        let summary = SweepSummary(tests, style: style, all: all, .builtIn)
         let terminal = destinations.contains { $0.path == nil } ? Standard.error : Standard.output
-        terminal.write(([note, ""] + summary.lines + [""]).joined(separator: "\n"))
+        terminal.write((summary.lines + [""]).joined(separator: "\n"))
         let document = try APIDocument.forCommand().contract
         var report = Report(
             kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
-        report.notes = [note] + summary.lines.suffix(1)
+        report.notes = [note, summary.conclusion]
         report.sweepRows = summary.rows.map {
-            SweepRow(test: $0.test, variant: $0.variant, outcome: $0.outcome, text: $0.text, command: $0.command)
+            SweepRow(
+                test: $0.test, variant: $0.variant, outcome: $0.outcome, text: $0.text, command: $0.command,
+                rule: $0.rule)
         }
         for each in summary.findings {
             report.add(
@@ -126,8 +138,9 @@ struct Sweep: ParsableCommand {
     }
 
     private func reproduce(_ variant: Variant, _ runner: SweepRunner, _ folder: RecordingFolder?) throws {
-        guard !all, budget == nil, accept.isEmpty, reports.texts.isEmpty else {
-            throw SweepError("--variant runs the command once; leave out --all, --budget, --accept and --report")
+        guard !all, budget == nil, accept.isEmpty, skip.isEmpty, reports.texts.isEmpty else {
+            throw SweepError(
+                "--variant runs the command once; leave out --all, --budget, --accept, --skip and --report")
         }
         guard onlyWorld == nil || onlyTest == nil else { throw SweepError("give either --world or --test") }
         let selector = onlyTest.map(TestSelector.named) ?? onlyWorld.map { TestSelector.world(WorldSelector($0)) }

@@ -2,27 +2,33 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// What a sweep needs in order to send a new job's webhook before its time. It changes nothing.
+/// The fault `webhook-early`.
+struct EarlyWebhookFault: FaultEffect {
+    static let conditions: [FaultCondition] = [.job, .executor]
+}
+
+/// Finds a new job's webhook that can overtake the response to `POST /jobs`. It changes nothing.
 struct DueWebhook {
+    /// A slow response or commit can take this long.
+    private static let dueWithin = Span.seconds(10)
+
     let api: Scheduler0
     let db: Database
 
-    func newestJobID() throws -> Int64 { try db.count("SELECT COALESCE(MAX(id), 0) FROM jobs") }
-
-    /// The first webhook of the first job after `jobID` that is due within `span` and travels alone.
-    func first(after jobID: Int64, within span: Span) throws -> Delivery? {
-        guard api.options.deliveries == .live, !api.hasScripts else { return nil }
+    /// The first webhook of each of these jobs that is due soon and is sent alone. Their IDs are 0.
+    func all(of jobs: [Int64]) throws -> [Delivery] {
+        guard api.options.deliveries == .live, !api.hasScripts else { return [] }
         let source = JobRuns(api: api, db: db)
-        let newer = try db.all("SELECT id FROM jobs WHERE id > ? ORDER BY id LIMIT 100", [jobID]) { $0[0] as Int64 }
-        for job in newer {
+        return try jobs.compactMap { job in
             guard let run = try source.find(job), run.job.isActive, run.job.executorType == .webhookURL,
-                !run.job.aggregates, run.dueAt <= api.engine.clock.now + span
-            else { continue }
+                !run.job.aggregates, run.dueAt <= api.engine.clock.now + Self.dueWithin
+            else { return nil }
             var delivery = try source.delivery(0, of: [run])
+            // A sink gets a webhook at the moment when its run begins.
+            if run.hasBegun, delivery.isForSink { return nil }
             delivery.cause.jobs = [.int(job)]
             delivery.cause.runAt = run.dueAt
             return delivery
         }
-        return nil
     }
 }

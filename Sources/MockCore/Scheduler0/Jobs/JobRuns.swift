@@ -161,7 +161,10 @@ final class JobRuns: JobSource {
         return try Quota(api: api, db: db).budget(account: job.accountID)
     }
 
-    func plan(of job: Job) -> JobPlan { JobPlan(spec: job.spec, executorID: job.executorID) }
+    func plan(of job: Job) -> JobPlan {
+        let timezone = job.executorType == .webhookURL ? job.timezone : nil
+        return JobPlan(spec: job.spec, executorID: job.executorID, webhookTimezone: timezone)
+    }
 
     func reason(_ job: Int64) throws -> String? {
         try StoredJob.find(job, in: db).flatMap { try JobOutlook(job: $0, api: api, db: db).reason() }

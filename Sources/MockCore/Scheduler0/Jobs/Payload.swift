@@ -27,4 +27,13 @@ struct Payload {
         if runs.count == 1 { return try single(runs[0]) }
         return ["aggregated": true, "jobs": .array(try runs.map(single))]
     }
+
+    /// A body as a later version of the server might send it: with one more field in each envelope and job.
+    static func addingField(to body: JSON) -> JSON {
+        guard var object = body.objectValue else { return body }
+        if let job = object["job"] { object["job"] = addingField(to: job) }
+        if let jobs = object["jobs"]?.arrayValue { object["jobs"] = JSON.array(jobs.map(addingField)) }
+        object["addedInALaterVersion"] = JSON.bool(true)
+        return .object(object)
+    }
 }

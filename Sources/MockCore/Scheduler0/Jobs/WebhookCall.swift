@@ -15,7 +15,7 @@ struct WebhookCall {
         var headers: Headers = [("Content-Type", "application/json")]
         headers.append((Delivery.timeHeader, api.engine.clock.now.rfc3339()))
         if let secret = chosenSecret ?? executor.webhookSecret, !secret.isEmpty {
-            headers.append(("X-Webhook-Secret", secret))
+            headers.append((Delivery.secretHeader, secret))
         }
         let method = executor.webhookMethod.isEmpty ? "POST" : executor.webhookMethod.uppercased()
         // Go's client adds these. Observed by running the 2024 server.
@@ -27,6 +27,8 @@ struct WebhookCall {
             id: id, method: method, url: url, headers: headers, body: body.serialized(),
             cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))
         delivery.isInProcess = isInProcess
+        delivery.isForHandler = isForwarded
+        delivery.isForwarded = isForwarded || api.options.forwardTo != nil
         return delivery
     }
 

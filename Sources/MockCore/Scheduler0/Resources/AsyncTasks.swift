@@ -13,7 +13,7 @@ enum AsyncTasks {
 
     /// A task that has not ended is waited for. Documented: product decisions, Async task.
     private static func get(_ request: Request) throws -> any HandlerReturn {
-        guard let task = try StoredTask.find(request.parameters["requestId"] ?? "", request.db),
+        guard var task = try StoredTask.find(request.parameters["requestId"] ?? "", request.db),
             try mayRead(task, request)
         else { throw Problem.taskUnknown }
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
@@ -21,6 +21,12 @@ enum AsyncTasks {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil
             request.api.meets(.taskEventsFirst)
             return HTTPResponse.success(task.event(state))
+        }
+        if task.state.hasEnded,
+            request.api.engine.meet(UnfinishedTaskFault.self, [.task: [.string(task.service)]]) != nil
+        {
+            (task.state, task.output) = (.inProgress, "")
+            return HTTPResponse.success(task.json)
         }
         let response = HTTPResponse.success(task.json)
         return task.state.hasEnded
@@ -75,8 +81,8 @@ struct StoredTask {
     let accountID: Int64
     let service: String
     let input: String
-    let output: String
-    let state: TaskState
+    var output: String
+    var state: TaskState
     let dateCreated: Instant
     let dateModified: Instant?
 

@@ -16,17 +16,20 @@ enum Executions {
             "SELECT COUNT(*) FROM executions WHERE \(condition)", SQLArguments(query.arguments))
         query.reportDifferences(total: total, request.api)
         try reportLocalJobs(where: condition, query.arguments, request)
-        let rows = try request.db.all(
-            """
-            SELECT \(StoredExecution.columns) FROM executions
-            WHERE \(condition) ORDER BY \(query.orderClause) LIMIT ? OFFSET ?
-            """, SQLArguments(query.arguments + [query.limit, query.offset]), StoredExecution.init)
-        let items: JSON =
-            total == 0 && request.api.meets(.emptyPageIsNull)
-            ? .null : .array(rows.map { $0.json(request.api.quirks) })
+        let others = OtherJobs(request: request)
+        let found = try others.page(of: .executions, offset: query.offset, limit: query.limit, total: total) { offset in
+            try request.db.all(
+                """
+                SELECT \(StoredExecution.columns) FROM executions
+                WHERE \(condition) ORDER BY \(query.orderClause) LIMIT ? OFFSET ?
+                """, SQLArguments(query.arguments + [query.limit, offset])
+            ) { StoredExecution($0).json(request.api.quirks) }
+        }
+        let items: JSON = found.total == 0 && request.api.meets(.emptyPageIsNull) ? .null : .array(found.rows)
         return .success(
             .object([
-                "total": .int(total), "offset": .int(query.offset), "limit": .int(query.limit), "executions": items,
+                "total": .int(found.total), "offset": .int(query.offset), "limit": .int(query.limit),
+                "executions": items,
             ]))
     }
 

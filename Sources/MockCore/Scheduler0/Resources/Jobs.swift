@@ -19,15 +19,19 @@ enum Jobs {
         if project != nil { try ListIndex.jobsOfProject.make(request) }
         let condition = project == nil ? "" : "AND project_id = ?"
         let account = try request.accountID
-        let arguments = project.map { page.arguments(account, $0) } ?? page.arguments(account)
-        let rows = try request.db.all(
-            """
-            SELECT \(StoredJob.columns) FROM \(StoredJob.tables)
-            WHERE account_id = ? AND date_deleted IS NULL \(condition) \(page.clause)
-            """, arguments, StoredJob.init)
-        return page.response(
-            total: try request.liveCount("jobs", parent: project), plural: "jobs",
-            rows.map { $0.json(request.api.quirks) })
+        let owners: [any StoredValue] = project.map { [account, $0] } ?? [account]
+        let total = try request.liveCount("jobs", parent: project)
+        let found = try OtherJobs(request: request).page(
+            of: .jobs, offset: page.offset, limit: page.limit, total: total
+        ) { offset in
+            try request.db.all(
+                """
+                SELECT \(StoredJob.columns) FROM \(StoredJob.tables)
+                WHERE account_id = ? AND date_deleted IS NULL \(condition) \(page.clause)
+                """, SQLArguments(owners + [page.limit, offset])
+            ) { StoredJob($0).json(request.api.quirks) }
+        }
+        return page.response(total: found.total, plural: "jobs", found.rows)
     }
 
     private static func projectFilter(_ request: Request) throws -> Int64? {
@@ -40,6 +44,7 @@ enum Jobs {
 
     private static func get(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
+        if let other = try OtherJobs(request: request).find(id) { return .success(other) }
         let still = "the real server still returns the deleted job"
         return .success(
             try find(id, request, deleted: .deletedJobsReadable, .status(200), still).json(request.api.quirks))
@@ -66,8 +71,10 @@ enum Jobs {
         }
         let requestID = try AsyncTasks.enqueue(
             service: AsyncTasks.createJob, input: .array(bodies.map(\.json)), output: output, account: account, request)
-        return .success(
+        var response = HTTPResponse.success(
             .string(requestID), status: 202, headers: [("Location", "/async-tasks/\(requestID)")])
+        response.notes.createdJobs = output?.arrayValue?.compactMap { $0["id"]?.intValue } ?? []
+        return response
     }
 
     private static func bodies(_ request: Request) throws -> [JobBody] {
@@ -106,8 +113,13 @@ enum Jobs {
         let body = try JobDecoding(api: request.api).body(json)
         let id = try request.pathID()
         guard let modifiedBy = body.modifiedBy else { throw Problem.fieldRequired("modifiedBy") }
+        if let other = try OtherJobs(request: request).find(id) { return .success(other) }
         let back = "the real server updates and restores the deleted job"
         let stored = try find(id, request, deleted: .deletedJobsComeBack, .status(200), back)
+        if try isDeletedByFault(id, request), !request.api.follows(.deletedJobsComeBack, when: .status(200), back) {
+            // Throwing would roll the deletion back.
+            return request.api.response(to: .jobUnknown)
+        }
         let project = try updatedProject(body, stored, request)
         if let executor = body.executorID, try !JobOwners(request).owns(executor: executor) {
             throw Problem.jobUpdateExecutorForeign
@@ -122,6 +134,13 @@ enum Jobs {
         }
         try planner.planChanged(job: id)
         return .success(try find(id, request).json(request.api.quirks))
+    }
+
+    private static func isDeletedByFault(_ id: Int64, _ request: Request) throws -> Bool {
+        var subject: FaultSubject { request.call.faultSubject(request.operation).merging([.job: [.int(id)]]) { $1 } }
+        guard request.api.engine.meet(GoneJobFault.self, subject) != nil else { return false }
+        try remove(id, by: "someone-else", request)
+        return true
     }
 
     private static func updatedProject(_ body: JobBody, _ stored: StoredJob, _ request: Request) throws -> Int64 {
@@ -170,12 +189,17 @@ enum Jobs {
     private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try request.pathID()
         let deletedBy = try request.signature("deletedBy")
+        if try OtherJobs(request: request).delete(id) { return .noContent }
         let again = "the real server returns 204 for a job that is already deleted"
         _ = try find(id, request, deleted: .deletedJobsReadable, .status(204), again)
+        try remove(id, by: deletedBy, request)
+        return .noContent
+    }
+
+    private static func remove(_ id: Int64, by deletedBy: String, _ request: Request) throws {
         try request.db.run(
             "UPDATE jobs SET deleted_by = ?, date_deleted = ? WHERE id = ?", [deletedBy, request.now, id])
         try Planner(api: request.api, db: request.db).unplan(job: id)
-        return .noContent
     }
 
     static func deleteAll(ofProject project: Int64, by deletedBy: String, _ request: Request) throws {

@@ -61,6 +61,14 @@ struct EventWords {
             "The account held more than a page of other people's jobs and their executions",
             "Read pages until offset reaches total, and touch only the jobs that you have created."),
         "one-other-job": .init("The account held a job of someone else", "Touch only the jobs that you have created."),
+        "job-gone": .init(
+            "The job was gone when CALL came", "Create the job again when an update gets a 404, and store its new ID."),
+        "webhook-new-field": .init(
+            "A webhook had a field that the server may add one day",
+            "Ignore unknown fields in the webhook and in its job. Be strict only about the job's data."),
+        "webhook-late": .init(
+            "A run that was due before midnight arrived after it",
+            "Take a run's date from its schedule or its data, not from the time of the webhook's arrival."),
         "slow": .init("CALL took a second longer", "Allow a few seconds for a response. \(lookFirst)"),
         "gateway-page": .init(
             "CALL returned a gateway's 502 page in HTML", "Check the status before you parse the body as JSON."),

@@ -1,6 +1,7 @@
 extension TestFailure {
     /// Finds the first failure in the output of any test runner: lines that the passing run did not print.
-    package init(exitCode: Int32, output: String, passingOutput: String) {
+    /// They are only shown. What the rules need comes from `reported`, the failure as the test's package saw it.
+    package init(exitCode: Int32, output: String, passingOutput: String, reported: TestFailure?) {
         let usual = Set(Self.lines(passingOutput).map(Self.withoutNumbers))
         let new = Self.lines(output).filter { line in
             !usual.contains(Self.withoutNumbers(line)) && !Self.noise.contains { line.hasPrefix($0) }
@@ -10,15 +11,13 @@ extension TestFailure {
         let block = Array(new[first...].prefix(12).prefix { !$0.hasPrefix("stack:") && !$0.hasPrefix("-----") })
         let excerpt = block.prefix { !$0.hasPrefix("code:") }.prefix(6)
         let text = excerpt.map { Self.withoutDuration($0).prefix(200) }.joined(separator: "\n")
-        self.init(kind: .command, message: text.isEmpty ? "exit code \(exitCode)" : text)
-        let words = block.joined(separator: " ").lowercased()
-        isException = heading != nil && !Self.assertionWords.contains { words.contains($0) }
+        self.init(kind: reported?.kind ?? .command, message: text.isEmpty ? "exit code \(exitCode)" : text)
+        isCrash = reported?.isCrash
+        isInvalidValue = reported?.isInvalidValue
     }
 
-    private static let assertionWords: [String] = ["assert", "expect", "want", "got ", "equal", "!="]
-
-    /// How TAP, Node, Go, Jest and pytest begin to report a failure.
-    private static let headings = ["not ok", "✖", "--- FAIL", "●", "E  "]
+    /// How TAP, Node, Go, Jest, pytest, Mocha and Swift Testing begin to report a failure.
+    private static let headings = ["not ok", "✖", "--- FAIL", "●", "E  ", "1) ", "✘"]
     /// Stack frames and bookkeeping.
     private static let noise = ["at ", "duration_ms", "location:", "failureType:", "error: |", "FAIL\t", "Node.js v"]
 

@@ -28,6 +28,7 @@ struct WorldComparison {
                 differences.append("\(route) returned \(error.status)")
             }
         }
+        differences += trace.withheld.map { "a webhook to \($0) was withheld, which a reproduction would send" }
         list("schedule", trace.schedules, passing.schedules)
         guard case .start(let event, _) = variant else { return }
         let named = trace.jobs.first { $0.timezone != "UTC" }.flatMap { Zone(identifier: $0.timezone) }

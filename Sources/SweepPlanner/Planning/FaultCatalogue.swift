@@ -41,28 +41,33 @@ package struct FaultCatalogue: Sendable {
 
     func allows(_ variant: Variant) -> Bool {
         switch variant {
-        case .request(Variant.taskUnfinished, let operation, _): operation == OperationID.readTask
-        case .request(Variant.webhookEarly, let operation, _): operation == OperationID.createJobs
         case .request(_, let operation, _): fault(of: variant)?.operations?.contains(operation) == true
+        case .work(let fault, _) where Variant.TestEvent(rawValue: fault) != nil: false
         case .work: fault(of: variant).map { $0.operations == nil } == true
         case .realServer(let names, _): (names ?? []).allSatisfy { quirk($0) != nil }
-        case .test, .start: true
+        case .test, .start, .dependency: true
+        case .checkingHandler(let base): allows(base)
         }
     }
 
-    /// Rejects a name for accepted findings that no finding can have.
-    package func validate(accepted names: [String]) throws(SweepError) {
+    /// Rejects a name that no finding can have.
+    package func validate(accepted: [String], skipped: [String] = []) throws(SweepError) {
+        try validate(accepted, verb: "accept")
+        try validate(skipped, verb: "skip")
+    }
+
+    private func validate(_ names: [String], verb: String) throws(SweepError) {
         let defaults =
             [
                 Variant.responseLost, Variant.transient503, Variant.outage, Variant.retryAfter, Variant.taskFails,
                 Variant.taskFailsLate, Variant.taskUnfinished, Variant.taskRepeated, Variant.webhookEarly,
                 Variant.realServerName, CalendarEvent.europeSpring.cause, CalendarEvent.monthEnd.cause,
-                CalendarEvent.leapDay.cause,
+                CalendarEvent.leapDay.cause, Variant.jobGone, Variant.dependencyFails, Variant.handlerCrashes,
             ] + Variant.TestEvent.allCases.map(\.rawValue)
         let known = defaults + faults.map(\.name)
         for name in names where !known.contains(name) && (try? Variant(id: name, self)) == nil {
             throw SweepError(
-                "cannot accept \"\(name)\": use the cause that a finding shows, such as response-lost:createJobs, "
+                "cannot \(verb) \"\(name)\": use the cause that a finding shows, such as response-lost:createJobs, "
                     + "or one of \(defaults.joined(separator: ", "))")
         }
     }

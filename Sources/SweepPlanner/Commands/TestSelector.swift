@@ -7,11 +7,14 @@ package struct WorldUse: Sendable {
         let command: [String]
         /// Make any command that begins as `command` does run only this test.
         let arguments: [String]
+        /// The causes that this test accepts.
+        package let accept: [String]
 
-        package init(name: String, command: [String], arguments: [String]) {
+        package init(name: String, command: [String], arguments: [String], accept: [String]) {
             self.name = name
             self.command = command
             self.arguments = arguments
+            self.accept = accept
         }
 
         /// What to run in place of the swept command to run this test alone.

@@ -1,6 +1,6 @@
 package import CivilTime
 
-/// One event under which a passing test is run again.
+/// One event under which a passing test is run again: usually a fault of the catalogue, and a place.
 package enum Variant: Hashable, Sendable {
     /// An event at the application's `number`-th call of an operation.
     case request(event: String, operation: String, number: Int)
@@ -10,6 +10,10 @@ package enum Variant: Hashable, Sendable {
     /// These quirks are on; nil stands for all. With `sparesTest` they are off for the test's own calls.
     case realServer(quirks: [String]?, sparesTest: Bool = false)
     case start(CalendarEvent, Instant)
+    /// A declared call fails once, at the `line`-th line from which a handler makes it.
+    case dependency(name: String, line: Int)
+    /// The same as the other variant, but a run that the handler loses fails the test.
+    indirect case checkingHandler(Variant)
 
     /// An event that is not tied to one call.
     package enum TestEvent: String, CaseIterable, Sendable {
@@ -24,6 +28,11 @@ package enum Variant: Hashable, Sendable {
         case otherJobs = "other-jobs"
         /// The same with one job, to find out whether it is the number that matters.
         case oneOtherJob = "one-other-job"
+        case newField = "webhook-new-field"
+        /// The runs of the half hour before midnight arrive just after it.
+        case afterMidnight = "webhook-late"
+        /// The same runs arrive just before midnight, to find out whether it is the date that matters.
+        case beforeMidnight = "webhook-before-midnight"
     }
 
     package static let responseLost = "response-lost"
@@ -36,6 +45,9 @@ package enum Variant: Hashable, Sendable {
     package static let taskUnfinished = "task-unfinished"
     package static let taskRepeated = "task-repeated"
     package static let webhookEarly = "webhook-early"
+    package static let jobGone = "job-gone"
+    static let dependencyFails = "dependency-fails"
+    static let handlerCrashes = "handler-crashes"
     static let realServerName = "real-server"
     private static let sparingName = "real-server-for-application"
 
@@ -50,16 +62,21 @@ package enum Variant: Hashable, Sendable {
             let name = sparesTest ? Self.sparingName : Self.realServerName
             return quirks.map { "\(name):\($0.joined(separator: "+"))" } ?? name
         case .start(let event, let instant): return "\(event.rawValue)@\(instant.rfc3339())"
+        case .dependency(let name, let line): return "\(Self.dependencyFails):\(name)" + (line > 1 ? ":\(line)" : "")
+        case .checkingHandler(let base): return "\(Self.handlerCrashes):\(base.id)"
         }
     }
 
     /// Findings with the same cause are reported, and accepted, together.
     package var cause: String {
         switch self {
+        case .request(Self.jobGone, _, _): Self.jobGone
         case .request(let event, let operation, _): "\(event):\(operation)"
         case .work(let fault, _): fault
         case .test, .realServer: id
         case .start(let event, _): event.cause
+        case .dependency: Self.dependencyFails
+        case .checkingHandler: Self.handlerCrashes
         }
     }
 
@@ -69,30 +86,66 @@ package enum Variant: Hashable, Sendable {
         case .request(Self.responseLost, _, _): "reset"
         case .request(Self.transient503, _, _), .request(Self.outage, _, _), .request(Self.retryAfter, _, _): "status"
         case .request(Self.taskFailsLate, _, _): Self.taskFails
-        case .request(Self.taskUnfinished, _, _), .request(Self.webhookEarly, _, _): nil
         case .request(let fault, _, _), .work(let fault, _): fault
         case .test(.deliveryFails): "webhook-status"
-        case .test, .realServer, .start: nil
+        case .test(.oneOtherJob): TestEvent.otherJobs.rawValue
+        case .test(.beforeMidnight): TestEvent.afterMidnight.rawValue
+        case .test(let event): event.rawValue
+        case .realServer, .start, .dependency: nil
+        case .checkingHandler(let base): base.fault
         }
+    }
+
+    /// The variant whose event takes place.
+    package var base: Variant { if case .checkingHandler(let base) = self { base } else { self } }
+
+    /// The date on which the test starts, if it is not the usual one.
+    package var startDate: Instant? { if case .start(_, let start) = base { start } else { nil } }
+
+    /// A harmless version of the event. A test that fails under that too has another reason.
+    var control: Variant? {
+        switch self {
+        case .test(.otherJobs): .test(.oneOtherJob)
+        case .test(.deliveryFails): .work(fault: "late-run", number: 1)
+        case .test(.afterMidnight): .test(.beforeMidnight)
+        case .realServer(let quirks, _): .realServer(quirks: quirks, sparesTest: true)
+        default: nil
+        }
+    }
+
+    /// The same 503, for the retries too. A task has none, because it is polled anyway, and for long.
+    var outage: Variant? {
+        guard case .request(Self.transient503, let operation, let number) = self, operation != OperationID.readTask
+        else { return nil }
+        return .request(event: Self.outage, operation: operation, number: number)
     }
 
     /// The event of a variant at one call.
     package var requestEvent: String? { if case .request(let event, _, _) = self { event } else { nil } }
 
     /// Whether what happens depends on timing, so that reruns may differ although the test is sound.
-    var isRace: Bool { self == .test(.webhookOverlap) || [Self.webhookEarly, Self.outage].contains(requestEvent) }
+    var isRace: Bool {
+        switch self {
+        case .test(.webhookOverlap), .request(Self.webhookEarly, _, _), .request(Self.outage, _, _): true
+        // One of the quirks runs a new job at once, while the test goes on.
+        case .realServer: true
+        default: false
+        }
+    }
 
     package init(id: String, _ catalogue: FaultCatalogue) throws(SweepError) {
-        guard let variant = Self.parse(id), catalogue.allows(variant) else {
+        let baseID = String(id.trimmingPrefix("\(Self.handlerCrashes):"))
+        guard let variant = Self.parse(baseID), catalogue.allows(variant) else {
             throw SweepError(
                 "unknown variant \"\(id)\": use one that a sweep printed, such as response-lost:createJobs, "
                     + "webhook-twice or month-end@2026-01-31T00:00:00Z")
         }
-        self = variant
+        self = baseID == id ? variant : .checkingHandler(variant)
     }
 
     private static func parse(_ id: String) -> Variant? {
         if let event = TestEvent(rawValue: id) { return .test(event) }
+        if id == jobGone { return .request(event: id, operation: OperationID.updateJob, number: 1) }
         let dated = id.split(separator: "@").map(String.init)
         if dated.count == 2 {
             guard let event = CalendarEvent(rawValue: dated[0]), let start = Instant(rfc3339: dated[1]) else {
@@ -107,6 +160,8 @@ package enum Variant: Hashable, Sendable {
         }
         let number = parts.last.flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
         switch (parts.count, number) {
+        case (2, _) where parts[0] == dependencyFails: return .dependency(name: parts[1], line: 1)
+        case (3, let line?) where parts[0] == dependencyFails: return .dependency(name: parts[1], line: line)
         case (2, let number?): return .work(fault: parts[0], number: number)
         case (2, nil), (3, _?): return .request(event: parts[0], operation: parts[1], number: number ?? 1)
         default: return nil
@@ -119,6 +174,7 @@ package enum OperationID {
     package static let createJobs = "createJobs"
     package static let listJobs = "listJobs"
     package static let listExecutions = "listExecutions"
+    package static let updateJob = "updateJob"
     package static let deleteJob = "deleteJob"
     package static let readTask = "getAsyncTask"
 }

@@ -11,6 +11,8 @@ package struct TestRun: Codable, Sendable {
     var hasThreadConflict: Bool?
     /// Whether the world has the quirks of the user's own server already.
     package var hasProfileFile: Bool?
+    /// Whether nothing shows where this test ends and the command's next one begins.
+    package var mayShareWorld: Bool?
 
     package init(variant: String, worlds: [Trace], failure: TestFailure?) {
         self.variant = variant
@@ -19,6 +21,9 @@ package struct TestRun: Codable, Sendable {
     }
 
     var trace: Trace { Trace(merging: worlds) }
+
+    var hasTimedOut: Bool { failure?.kind == .timeout }
+    var isOnNeutralDate: Bool { variant.hasPrefix(CalendarEvent.neutral.rawValue) }
 
     /// Whether the test, or the sweep's own check, has failed.
     var hasFailed: Bool { failure != nil || worlds.contains { $0.violation != nil } }
@@ -43,7 +48,7 @@ struct TestStep: Codable, Sendable {
     var isControl: Bool?
 }
 
-/// Why a test failed, as far as the front end can see.
+/// Why a test or a webhook handler failed, as far as the front end can see.
 package struct TestFailure: Codable, Sendable {
     package enum Kind: String, Codable, Sendable {
         /// An assertion or exception in the test's own code.
@@ -53,20 +58,20 @@ package struct TestFailure: Codable, Sendable {
         /// A programming error while the application handled another exception.
         case errorHandler
         case timeout
-        /// A command ended with an exit code other than 0. Only its output is known.
+        /// A command failed, and its test has not said how.
         case command
     }
 
     let kind: Kind
     package let message: String
     /// The file and line.
-    let location: String?
-    /// The name of the exception's class.
-    var type: String?
+    package let location: String?
     /// Whether it is a programming error, such as a missing key, that no `raise` of the application made.
     var isCrash: Bool?
-    /// Whether a command's test runner reported an error that is not a failed assertion.
-    package var isException: Bool?
+    /// Whether a library refused a value, as a calendar does for 30 February.
+    var isInvalidValue: Bool?
+    /// Whether it may have happened at any time since the test's last call, as a soft assertion in Go may.
+    var isNoticedLate: Bool?
 
     package init(kind: Kind, message: String, location: String? = nil) {
         self.kind = kind

@@ -1,4 +1,6 @@
-/// What one run of a test did in one world. Times are milliseconds since 1970 on the world's clock.
+/// What one run of a test did in one world, up to its first failure.
+///
+/// Times are milliseconds since 1970 on the world's clock.
 package struct Trace: Codable, Sendable {
     /// A call of a mocked API or of the control API.
     package struct Request: Codable, Sendable {
@@ -36,7 +38,11 @@ package struct Trace: Codable, Sendable {
         var isCheck: Bool { effect == .runsJobs || effect == .readsWorld }
         var succeeded: Bool { (200..<400).contains(status) }
         var isWrite: Bool { route?.hasPrefix("GET ") == false }
+        var method: String { String((route ?? "").prefix { $0 != " " }) }
         package var isFromApplication: Bool { !isControl && caller != "test" }
+        package var isFromTest: Bool { !isControl && caller == "test" }
+
+        func meets(_ names: [String]) -> Bool { (quirks ?? []).contains(where: names.contains) }
     }
 
     /// A job that exists at the end of the run.
@@ -92,11 +98,22 @@ package struct Trace: Codable, Sendable {
     package var chosenDelivery: ChosenDelivery?
     /// What the application did wrong under the variant, whether or not the test noticed.
     package var violation: String?
+    /// The test's first failure, if its package has reported it.
+    package var failure: TestFailure?
+    @EmptyByDefault package var handlerRuns: [HandlerRun] = []
+    /// The names of the calls that the test has declared with `must_succeed`.
+    @EmptyByDefault package var dependencies: [String] = []
+    /// The method and path of each executor that has had a job, and of those that got a webhook. Sinks are left out.
+    @EmptyByDefault package var routes: [String] = []
+    @EmptyByDefault package var calledRoutes: [String] = []
+    package var hosts: Hosts?
+    /// The hosts whose webhooks were not sent, because the passing run had not called them.
+    @EmptyByDefault package var withheld: [String] = []
 
     package init() {}
 
     /// The worlds of one test as one trace.
-    init(merging worlds: [Trace]) {
+    package init(merging worlds: [Trace]) {
         self = worlds.first ?? Trace()
         for world in worlds.dropFirst() {
             calls += world.calls
@@ -113,12 +130,26 @@ package struct Trace: Codable, Sendable {
             if world.hasSecret == true { hasSecret = true }
             chosenDelivery = chosenDelivery ?? world.chosenDelivery
             violation = violation ?? world.violation
+            failure = failure ?? world.failure
+            handlerRuns += world.handlerRuns
+            for list in [\Trace.dependencies, \.routes, \.calledRoutes, \.withheld] {
+                self[keyPath: list] += world[keyPath: list]
+            }
+            hosts?.add(world.hosts ?? Hosts())
         }
     }
 
     var fired: Int { firedByStop.reduce(0, &+) }
 
     var applicationCalls: [Request] { calls.filter(\.isFromApplication) }
+    var testCalls: [Request] { calls.filter(\.isFromTest) }
+
+    /// Whether the application retried a request: its next one is the same, or it made more of that operation.
+    func repeats(_ faulted: Request, unlike passing: Trace) -> Bool {
+        let sent = applicationCalls.count { $0.operation == faulted.operation }
+        if sent > passing.applicationCalls.count(where: { $0.operation == faulted.operation }) { return true }
+        return calls.drop { !$0.isFaulted }.dropFirst().first?.digest == faulted.digest
+    }
 
     /// Whether it ended with the same jobs and runs.
     func hasSameWorld(as other: Trace) -> Bool { jobCount == other.jobCount && fired == other.fired }

@@ -1,18 +1,6 @@
 /// What the application told the test after a fault, compared with what it told it in the passing run.
 struct StepEvidence {
-    /// From the weakest sign that the application noticed the fault to the strongest.
-    enum Signal: Comparable {
-        /// The same as usual.
-        case none
-        /// Another result, which may or may not mean failure: null, false, another word.
-        case changed
-        /// 404, where the passing run found something.
-        case notFound
-        /// An exception, an error status or an exit code.
-        case error
-        /// A subprocess ended with a programming error.
-        case crash
-    }
+    typealias Signal = Facts.Signal
 
     private let steps: [TestStep]
     private let usual: [String: TestStep]
@@ -35,11 +23,11 @@ struct StepEvidence {
     /// - Parameter others: Later calls that show the fault too, such as the reads of a failed task.
     func signal(alsoAt others: [Int]) -> Signal {
         let indices = [index] + others.compactMap { call in steps.firstIndex { $0.calls > call } }
-        let strongest = indices.map { signal(of: steps[$0]) }.max() ?? .none
-        guard strongest == .none else { return strongest }
+        let strongest = indices.map { signal(of: steps[$0]) }.max() ?? .asUsual
+        guard strongest == .asUsual else { return strongest }
         // Work in the background reports a failure in the application's own records.
         let reads = steps[index...].prefix { $0.isControl != true && $0.calls == steps[index].calls }
-        return reads.dropFirst().contains { hasOtherFlags($0, countingNull: false) } ? .changed : .none
+        return reads.dropFirst().contains { hasOtherFlags($0, countingNull: false) } ? .changed : .asUsual
     }
 
     private func signal(of step: TestStep) -> Signal {
@@ -49,7 +37,7 @@ struct StepEvidence {
         if let status = step.status, status >= 500 || status != before?.status {
             return status == 404 ? .notFound : status >= 400 ? .error : .changed
         }
-        return hasOtherFlags(step, countingNull: true) ? .changed : .none
+        return hasOtherFlags(step, countingNull: true) ? .changed : .asUsual
     }
 
     /// The result itself has the empty name. Whether it is null says something only of the call that met the fault.

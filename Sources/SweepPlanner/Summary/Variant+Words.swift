@@ -15,6 +15,9 @@ extension Variant {
             return facts.isEmpty
                 ? "The server had the real server's quirks" : "Real server: " + facts.joined(separator: " ")
         case .start(let event, let start): return "The test started \(event.words) (\(start))"
+        case .dependency(let name, _): return "\(name) failed once while a webhook was being handled"
+        case .checkingHandler(let base):
+            return "The handler failed every attempt of a run. Before that: \(base.words(route: route, catalogue))"
         }
     }
 
@@ -23,6 +26,12 @@ extension Variant {
         switch self {
         case .request(Self.responseLost, _, _) where route?.hasPrefix("DELETE ") == true:
             "When a retried DELETE finds nothing (404, or 400 on the real server), treat it as done."
+        case .request(let event, OperationID.deleteJob, _) where [Self.transient503, Self.outage].contains(event):
+            Self.words(of: event).remedy + " The old job may still run, so also let the handler ignore its webhook."
+        case .dependency:
+            "Respond with a 5xx status when the work has failed, and mark it as done only after it has succeeded."
+        case .checkingHandler:
+            "A webhook can be for a record that is gone, or for a job that you do not know. Respond with 2xx to those."
         case .request(let event, _, _), .work(let event, _): Self.words(of: event).remedy
         case .test(let event): Self.words(of: event.rawValue).remedy
         case .realServer(nil, _): "Run the test under the profile `server`, and see `scheduler0-mock differences`."

@@ -14,6 +14,7 @@ package struct SweptTest: Codable, Sendable {
     var usesMock: Bool?
     /// How often it was run again.
     package var reruns: Int?
+    var coverage: HandlerCoverage?
 
     package init(name: String, accept: [String], plan: Plan) {
         self.name = name
@@ -21,6 +22,7 @@ package struct SweptTest: Codable, Sendable {
         skipped = plan.skipped
         notSwept = plan.notSwept
         usesMock = plan.usesMock
+        coverage = plan.coverage
     }
 
     fileprivate var isUnsteady: Bool { isFlaky == true || results.contains { $0.outcome == .flaky } }
@@ -32,7 +34,7 @@ package struct SweptTest: Codable, Sendable {
     }
 
     fileprivate func accepts(_ result: VariantResult) -> Bool {
-        accept.contains { $0 == result.variant || "\(result.cause):".hasPrefix("\($0):") }
+        Causes(accept).contains(cause: result.cause, variant: result.variant)
     }
 }
 
@@ -57,6 +59,8 @@ package struct SweepSummary: Encodable, Sendable {
         package let outcome: String
         package let text: String
         package let command: String?
+        /// The name of the rule that gave the outcome.
+        package var rule: String?
     }
 
     typealias Entry = (test: String, result: VariantResult)
@@ -67,11 +71,13 @@ package struct SweepSummary: Encodable, Sendable {
     package private(set) var problem: String?
     /// The text for the terminal. It contains no durations, so the same sweep prints the same lines.
     package private(set) var lines: [String] = []
+    /// The last sentence of that text.
+    package private(set) var conclusion = ""
 
     /// - Parameters:
-    ///   - acceptOption: The front end's option that accepts a finding.
+    ///   - style: How the front end prints.
     ///   - all: Risks count as findings.
-    package init(_ tests: [SweptTest], acceptOption: String, all: Bool, _ catalogue: FaultCatalogue) {
+    package init(_ tests: [SweptTest], style: SummaryStyle, all: Bool, _ catalogue: FaultCatalogue) {
         var open: [Entry] = [], risks: [Entry] = [], accepted: [Entry] = [], tried: [Entry] = []
         var notSwept: [String: [String]] = [:]
         var skipped: [String: Int] = [:]
@@ -98,14 +104,17 @@ package struct SweepSummary: Encodable, Sendable {
                     Finding(
                         cause: result.cause, test: test.name, message: result.sentence, advice: result.advice,
                         isAccepted: test.accepts(result),
-                        details: SummaryText.details((test.name, result), acceptOption).joined(separator: "\n")))
+                        details: SummaryText(SummaryStyle(acceptOption: style.acceptOption)).details(
+                            (test.name, result)
+                        ).joined(separator: "\n")))
             }
         }
         for reason in tried.compactMap(\.result.outcome.skipReason) { skipped[reason, default: 0] &+= 1 }
-        var text = SummaryText(acceptOption: acceptOption)
+        var text = SummaryText(style)
         let findingCount = text.addFindings(open), riskCount = text.addRisks(risks)
         text.addList("Accepted findings:", accepted)
-        text.addList("Reported by the application:", tried.filter { $0.result.outcome == .notRetried })
+        text.addReported(tried.filter { $0.result.outcome == .reported })
+        text.addCoverage(HandlerCoverage(merging: tests.compactMap(\.coverage)))
         text.addSkipped(skipped)
         text.addNotSwept(notSwept)
         let swept = tests.count { $0.obstacle == nil }
@@ -117,7 +126,10 @@ package struct SweepSummary: Encodable, Sendable {
         let figures =
             "\(verdict) in \(counted(tried.count, "variant")) of \(counted(swept, "test"))"
             + (riskCount > 0 ? ", \(counted(riskCount, "risk"))" : "") + " (\(counted(reruns, "rerun")))"
-        lines = text.lines + ["Sweep: " + (problem.map { "failed: \($0)" } ?? figures)]
+        for note in style.notes { text.add(note) }
+        conclusion = "Sweep: " + (problem.map { "failed: \($0)" } ?? figures)
+        text.add(conclusion)
+        lines = text.lines
     }
 
     private static func row(_ result: VariantResult, of test: SweptTest) -> Row {
@@ -126,13 +138,14 @@ package struct SweepSummary: Encodable, Sendable {
             case .finding: test.accepts(result) ? "accepted" : "finding"
             case .risk, .unnoticed: test.accepts(result) ? "accepted" : "risk"
             case .passed: "passed"
-            case .notRetried: "reported"
-            case .flaky, .tiedToDates, .tiedToTiming, .countsRequests, .notReached: "skipped"
+            case .reported: "reported"
+            case .flaky, .tiedToDates, .tiedToTiming, .countsRequests, .notReached, .withheld: "skipped"
             }
         let remedy = result.isReproducible ? result.remedy.map { "\nRemedy: \($0)" } : nil
         return Row(
             test: test.name, variant: result.variant, outcome: outcome,
-            text: result.outcome.skipReason ?? result.sentence + (remedy ?? ""), command: result.command)
+            text: result.outcome.skipReason ?? result.sentence + (remedy ?? ""), command: result.command,
+            rule: result.rule)
     }
 
     /// The first finding or risk of each cause and line, without those that only repeat another finding.
@@ -140,7 +153,9 @@ package struct SweepSummary: Encodable, Sendable {
         let found = test.results.filter { $0.outcome == .finding }
         var seen: Set<[String?]> = []
         return (found + test.results.filter { $0.outcome == .risk || $0.outcome == .unnoticed }).filter { result in
-            !found.contains { repeats(result, $0, catalogue) } && seen.insert([result.cause, result.caller]).inserted
+            // One crash of a handler can follow from several events.
+            let line = result.cause == Variant.handlerCrashes ? result.failure?.location : result.caller
+            return !found.contains { repeats(result, $0, catalogue) } && seen.insert([result.cause, line]).inserted
         }
     }
 
@@ -179,8 +194,9 @@ extension VariantResult.Outcome {
         case .tiedToDates: "the test is tied to its dates (compared with neutral dates)"
         case .tiedToTiming: "the test depends on when a webhook arrives, which the event changes"
         case .countsRequests: "the test asserts on the request log, which a retry changes"
+        case .withheld: "a webhook was withheld, because the passing run did not call its host; use deliver_to"
         case .notReached: "the event did not occur in the rerun"
-        case .passed, .finding, .risk, .notRetried, .flaky, .unnoticed: nil
+        case .passed, .finding, .risk, .reported, .flaky, .unnoticed: nil
         }
     }
 }

@@ -6,7 +6,9 @@ import Synchronization
 import WireJSON
 
 /// The sweep in one world: it holds the current `SweepRun`, and passes it what happens.
-final class SweepObserver: WorldObserver {
+///
+/// As the middleware it stages the variant and traces requests. As an observer it only traces webhooks.
+final class WorldSweep: WorldMiddleware, WorldObserver {
     /// What a test of a swept command has said of itself.
     private struct Announcement {
         let test: WorldUse.Test?
@@ -17,19 +19,19 @@ final class SweepObserver: WorldObserver {
         var hasFailed: Bool?
     }
 
-    let clock: WallClock
     let run = Mutex<SweepRun?>(nil)
     private let name: WorldName
     private let session: SweepSession?
     private let recorder: Recorder
     private let announcement = Mutex<Announcement?>(nil)
+    private let destinations: Mutex<Destinations>
     private let isStopped = Atomic(false)
 
-    init(of name: WorldName, session: SweepSession?, recorder: Recorder, clock: WallClock) {
+    init(of name: WorldName, session: SweepSession?, recorder: Recorder) {
         self.name = name
         self.session = session
         self.recorder = recorder
-        self.clock = clock
+        destinations = Mutex(Destinations(allowed: session?.hosts))
     }
 
     /// The rows of the delivery log that the sweep has caused. The test does not see them.
@@ -45,11 +47,11 @@ final class SweepObserver: WorldObserver {
 
     @discardableResult
     func endRun(in turn: WorldTurn) -> Trace? {
-        guard var ended = run.withLock({ $0.take() }) else { return nil }
-        ended.noteInjection(in: turn.world)
+        guard let ended = run.withLock({ $0.take() }) else { return nil }
+        var trace = ended.completedTrace(in: turn)
+        destinations.withLock { $0.report(to: &trace, of: turn.world) }
         turn.world.endInjection()
-        if ended.variant != nil { recorder.append(.variant(""), in: turn) }
-        var trace = ended.trace(withJobs: turn.control(HTTPRequest(method: "GET", path: "/jobs")))
+        if ended.stage.variant != nil { recorder.append(.variant(""), in: turn) }
         turn.world.injectQuirks([])
         trace.fixedQuirks = turn.world.fixedQuirks
         guard let index = ended.sessionIndex else { return trace }
@@ -59,8 +61,11 @@ final class SweepObserver: WorldObserver {
         return trace
     }
 
+    /// Withholds webhooks to other hosts, until the current run ends.
+    func allow(_ hosts: Hosts?) { destinations.withLock { $0.allowedInRun = hosts } }
+
     private func setClock(for variant: Variant?, in turn: WorldTurn) {
-        guard case .start(_, let start)? = variant, !SweepRun.isNear(turn.now, start) else { return }
+        guard let start = variant?.startDate, !start.isNear(turn.now) else { return }
         let mode: JSON = turn.world.isClockFrozen ? "frozen" : "ticking"
         let body: JSON = ["mode": mode, "now": .string(start.rfc3339())]
         let call = HTTPRequest(method: "PUT", path: "/clock", body: body.serialized())
@@ -73,17 +78,19 @@ final class SweepObserver: WorldObserver {
     /// Hears of `PUT /__admin/test`. Nothing is traced until `endSetUp`. Returns the clock setting to use.
     func beginSetUp(_ body: ControlValues, of world: ServedWorld) async -> JSON? {
         let setting = body.json["clock"]
+        if let hosts = body.json["sweep"]?["hosts"] { destinations.withLock { $0.allowed = Hosts(hosts) } }
         guard let session else { return setting }
         _ = await world.withTurn { self.endRun(in: $0) }
-        func words(_ name: String) -> [String] { body.json[name]?.arrayValue?.compactMap(\.stringValue) ?? [] }
-        let test = body.text("name").map {
-            WorldUse.Test(name: $0, command: words("command"), arguments: words("arguments"))
+        let test = body.text("name").map { name in
+            WorldUse.Test(
+                name: name, command: body.json.strings("command"), arguments: body.json.strings("arguments"),
+                accept: body.json["options"]?.strings("accept") ?? [])
         }
         let hasDate = setting?["now"] != nil || setting?["mode"] == "real"
         let joined = session.begin(WorldUse(world: name.text, test: test))
         let new = Announcement(test: test, setsClock: hasDate && body.json["clockIsDefault"] != true, joined: joined)
         announcement.withLock { $0 = new }
-        guard case .start(_, let start)? = joined.variant, !new.setsClock, let setting else { return setting }
+        guard let start = joined.variant?.startDate, !new.setsClock, let setting else { return setting }
         return ["mode": setting["mode"] ?? "frozen", "now": .string(start.rfc3339())]
     }
 
@@ -93,7 +100,7 @@ final class SweepObserver: WorldObserver {
     func noteEnd(hasFailed: Bool?) { announcement.withLock { $0?.hasFailed = hasFailed } }
 
     /// Under `sweep -- command` a run begins with the first call of a new or reset world.
-    private func joinSession(in turn: WorldTurn) {
+    func joinSession(in turn: WorldTurn) {
         guard let session, run.withLock({ $0 == nil }), !isStopped.load(ordering: .relaxed) else { return }
         let announced = announcement.withLock { $0 }
         guard announced?.isSettingUp != true else { return }
@@ -102,36 +109,45 @@ final class SweepObserver: WorldObserver {
         beginRun(variant, sessionIndex: index, in: turn)
     }
 
-    // MARK: Observing
+    // MARK: As an observer
 
     func willHandle(_ input: WorldInput, in turn: WorldTurn) {
-        switch input.kind {
-        case .webhook:
-            run.withLock { $0?.webhooks.inHandler += 1 }
-            return
-        case .tick: return
-        case .control(_, let properties) where properties.effect == .resets && session != nil: endRun(in: turn)
-        case .api, .control, .sink: joinSession(in: turn)
-        }
-        run.withLock { $0?.willHandle(input, in: turn) }
-    }
-
-    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {
-        run.withLock { $0?.didHandle(input, &response, in: turn) }
+        guard case .webhook(let delivery) = input.kind else { return }
+        run.withLock { $0?.willSend(delivery, as: input, in: turn.world) }
     }
 
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
-        run.withLock { $0?.webhooks.inHandler -= 1 }
+        run.withLock { $0?.didSend(input, delivered) }
     }
 
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {
-        run.withLock { $0?.didComplete(delivery, in: turn) }
+        run.withLock { $0?.didComplete(delivery, in: turn.world) }
+    }
+
+    // MARK: As the middleware
+
+    func prepare(_ input: WorldInput, in turn: WorldTurn) {
+        switch input.kind {
+        case .webhook, .tick: return
+        case .control(_, let properties) where properties.effect == .resets && session != nil: endRun(in: turn)
+        case .api, .control, .sink: joinSession(in: turn)
+        }
+        run.withLock { $0?.prepare(input, in: turn) }
+    }
+
+    func conclude(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn) {
+        run.withLock { $0?.conclude(input, response, in: turn) }
+    }
+
+    func prepare(_ delivery: Delivery, in turn: WorldTurn) -> Delivery {
+        let admitted = destinations.withLock { $0.admit(delivery) }
+        return run.withLock { $0?.stage.prepare(admitted) } ?? admitted
     }
 
     /// A test that shares its world begins with a reset, which would undo a date variant.
-    func didReset(in turn: WorldTurn) { setClock(for: run.withLock { $0?.variant }, in: turn) }
+    func restore(in turn: WorldTurn) { setClock(for: run.withLock { $0?.stage.variant }, in: turn) }
 
-    func willStop(isDeleted: Bool, in turn: WorldTurn) {
+    func stop(in turn: WorldTurn) {
         endRun(in: turn)
         isStopped.store(true, ordering: .relaxed)
     }
@@ -139,7 +155,7 @@ final class SweepObserver: WorldObserver {
 
 extension WorldTurn {
     /// The body of a control call that the core answers at once. No observer hears of it.
-    fileprivate func control(_ call: HTTPRequest) -> JSON? {
+    func control(_ call: HTTPRequest) -> JSON? {
         guard let read = try? ControlDocument.builtIn.read(call),
             case .response(let response) = world.control(read, wall: wall), case .json(let json) = response.body
         else { return nil }

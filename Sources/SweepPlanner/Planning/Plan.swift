@@ -5,6 +5,7 @@ package struct Plan: Codable, Sendable {
     package static let defaultBudget = 200
     /// Without a stack, a loop cannot be told from different lines.
     private static let mostRequestsPerOperation = 5
+    private static let duplicates: [Variant.TestEvent] = [.webhookTwice, .webhookOverlap]
 
     /// The IDs of the variants, the default ones first.
     package private(set) var variants: [String] = []
@@ -14,12 +15,14 @@ package struct Plan: Codable, Sendable {
     package private(set) var notSwept: String?
     /// Whether the test used a mocked API or ran a job.
     package private(set) var usesMock = false
+    let coverage: HandlerCoverage
 
     /// - Parameters:
     ///   - all: Also plan every fault of the catalogue at every call and run.
     ///   - budget: The most variants to plan.
-    package init(_ passing: TestRun, all: Bool, budget: Int, _ catalogue: FaultCatalogue) {
+    package init(_ passing: TestRun, all: Bool, budget: Int, skipping: Causes = Causes(), _ catalogue: FaultCatalogue) {
         let trace = passing.trace
+        coverage = HandlerCoverage(trace)
         usesMock = trace.calls.contains { !$0.isControl } || trace.jobCount > 0 || trace.fired > 0
         guard usesMock else {
             notSwept = "it makes no API call and has no job"
@@ -28,12 +31,14 @@ package struct Plan: Codable, Sendable {
         let points = passing.worlds.flatMap { Self.points($0.applicationCalls) }
         let (sites, omitted) = Self.sites(among: points)
         skip(omitted, "more than \(Self.mostRequestsPerOperation) different requests of one operation")
-        var faults = Self.events(at: sites, catalogue) + Self.events(of: trace)
-        let ownCalls = Self.points(trace.calls.filter { !$0.isControl && !$0.isFromApplication })
+        var faults = Self.events(at: sites, catalogue) + Self.events(of: trace) + Self.handlerEvents(of: trace)
+        let ownCalls = Self.points(trace.testCalls)
         var seenOperations: Set<String> = []
         let ownSites = ownCalls.filter { $0.call.succeeded && seenOperations.insert($0.call.operation).inserted }
         skip(Self.events(at: ownSites, catalogue).count, "the test or a fixture makes the call itself")
-        if trace.webhooks == 0, trace.sinkWebhooks > 0 { skip(2, "the webhooks go to a sink, not to a handler") }
+        if trace.webhooks == 0, trace.sinkWebhooks > 0 {
+            skip(Self.duplicates.count, "the webhooks go to a sink, not to a handler")
+        }
         var extra = all ? Self.everyFault(at: points, trace, catalogue) : []
         if trace.setsFaults {
             skip(Set(faults + extra).count, "the test sets its own faults")
@@ -51,7 +56,9 @@ package struct Plan: Codable, Sendable {
         let quirksReachApplication = hasQuirksLeft && (!points.isEmpty || trace.webhooks > 0)
         if (faults + dates + extra).isEmpty, !quirksReachApplication { notSwept = Self.obstacle(in: trace) }
         var seen: Set<Variant> = []
-        let planned = (faults + quirks + dates + extra).filter { seen.insert($0).inserted }
+        let possible = (faults + quirks + dates + extra).filter { seen.insert($0).inserted }
+        let planned = possible.filter { !skipping.contains($0) }
+        skip(possible.count - planned.count, "you asked to skip their cause")
         variants = planned.prefix(max(0, budget)).map(\.id)
         skip(planned.count - variants.count, "over the budget of \(budget) variants per test")
         skip(trace.omittedCalls, "the call comes after the first \(Trace.limit) of its test")
@@ -115,7 +122,7 @@ package struct Plan: Codable, Sendable {
         let readsTasks = sites.contains { $0.call.operation == OperationID.readTask }
         let ordinary = sites.flatMap { point -> [Variant] in
             var events = point.call.isWrite ? [Variant.responseLost] : []
-            events += [Variant.transient503, Variant.taskFails, Variant.taskUnfinished]
+            events += [Variant.transient503, Variant.taskFails, Variant.taskUnfinished, Variant.jobGone]
             if readsTasks { events.append(Variant.taskFailsLate) }
             if point.call.createsDueJob == true { events.append(Variant.webhookEarly) }
             return events.map(point.variant)
@@ -130,7 +137,7 @@ package struct Plan: Codable, Sendable {
     private static func events(of trace: Trace) -> [Variant] {
         let calls = trace.applicationCalls
         var events: [Variant.TestEvent] = []
-        if trace.webhooks > 0 { events += [.webhookTwice, .webhookOverlap] }
+        if trace.webhooks > 0 { events += duplicates }
         if trace.hasSecret == true { events.append(.wrongSecret) }
         let createsJobs = calls.contains { $0.operation == OperationID.createJobs }
         if trace.webhooks > 0 || trace.sinkWebhooks > 0 && createsJobs { events.append(.deliveryFails) }
@@ -139,11 +146,24 @@ package struct Plan: Codable, Sendable {
         return events.map(Variant.test)
     }
 
+    /// These need a target of `deliver_to`.
+    private static func handlerEvents(of trace: Trace) -> [Variant] {
+        let accepted = trace.handlerRuns.filter(\.wasAccepted)
+        var events = trace.dependencyLines.sorted { $0.key < $1.key }.flatMap { name, lines in
+            (1...lines.count).map { Variant.dependency(name: name, line: $0) }
+        }
+        if !accepted.isEmpty { events.append(.test(.newField)) }
+        if accepted.contains(where: \.isBeforeMidnight) { events.append(.test(.afterMidnight)) }
+        return events
+    }
+
     /// First calls and runs come first, so that a budget cuts repetitions and not whole operations.
     private static func everyFault(at points: [Point], _ trace: Trace, _ catalogue: FaultCatalogue) -> [Variant] {
         let runs = min(Trace.limit, max(trace.fired, trace.runs.count))
         let byNumber = Dictionary(grouping: points, by: \.number)
-        let names = catalogue.faults.map {
+        // The default plan has these wherever they can occur.
+        let planned = Variant.TestEvent.allCases.map(\.rawValue) + [Variant.webhookEarly]
+        let names = catalogue.faults.filter { !planned.contains($0.name) }.map {
             ["reset": Variant.responseLost, "status": Variant.transient503][$0.name] ?? $0.name
         }
         return (1...max(1, runs, byNumber.count)).flatMap { number -> [Variant] in

@@ -1,0 +1,102 @@
+import CivilTime
+import OpenAPIContract
+import Scheduler0API
+import WireJSON
+
+/// The fault `other-jobs`.
+struct OtherJobsFault: RequestFaultEffect {
+    static let conditions: [FaultCondition] = [.method, .path, .operation]
+
+    let count: Int64
+    /// Whether to wait until the account has a job whose data the others can imitate.
+    let needsModel: Bool
+
+    func canMeet(_ route: Route) -> Bool {
+        ["listJobs", "listExecutions", "getJob", "updateJob", "deleteJob"].contains(route.operation.id)
+    }
+}
+
+/// Other people's jobs, with one execution each. They exist only in the API's responses, so they never run.
+struct OtherJobs {
+    enum List { case jobs, executions }
+
+    /// What the fault remembers between requests.
+    struct State {
+        /// Rows of the account. The others resemble them, as other customers' would, so a client can parse their data.
+        var models: [List: JSON] = [:]
+        var deleted: Set<Int64> = []
+    }
+
+    private static let firstID: Int64 = 9_000_001
+
+    let request: Request
+
+    private var state: State {
+        get { request.api.quirkState.otherJobs }
+        nonmutating set { request.api.quirkState.otherJobs = newValue }
+    }
+
+    /// One page of a list. Under the fault, the other rows come before the account's own, whatever the order.
+    ///
+    /// - Parameter ownRows: Reads a page of the account's rows from an offset.
+    func page(
+        of list: List, offset: Int64, limit: Int64, total: Int64, ownRows: (Int64) throws -> [JSON]
+    ) throws -> (rows: [JSON], total: Int64) {
+        let hasModel = total > 0 || state.models.keys.contains(list)
+        let fault = meet { list == .jobs ? hasModel || !$0.needsModel : hasModel && request.call.query("jobId") == nil }
+        guard let fault else { return (try ownRows(offset), total) }
+        if !state.models.keys.contains(list) { state.models[list] = try ownRows(0).first }
+        let ids = ids(of: fault)
+        let others = try ids.dropFirst(Int(offset)).prefix(Int(limit)).map {
+            list == .jobs ? try job($0) : execution($0)
+        }
+        let own = try ownRows(max(0, offset - Int64(ids.count)))
+        return (Array((others + own).prefix(Int(limit))), total + Int64(ids.count))
+    }
+
+    /// Nil unless the fault is on and the ID is that of another job.
+    func find(_ id: Int64) throws -> JSON? {
+        let fault = meet { ids(of: $0).contains(id) && (state.models.keys.contains(.jobs) || !$0.needsModel) }
+        return try fault.map { _ in try job(id) }
+    }
+
+    /// Returns whether the ID was that of another job.
+    func delete(_ id: Int64) throws -> Bool { try find(id).map { _ in state.deleted.insert(id).inserted } == true }
+
+    private func meet(where applies: (OtherJobsFault) -> Bool) -> OtherJobsFault? {
+        request.api.engine.meet(OtherJobsFault.self, request.call.faultSubject(request.operation), where: applies)?
+            .effect
+    }
+
+    private func ids(of fault: OtherJobsFault) -> [Int64] {
+        (Self.firstID..<Self.firstID + fault.count).filter { !state.deleted.contains($0) }
+    }
+
+    private func job(_ id: Int64) throws -> JSON {
+        var job = try (state.models[.jobs] ?? plainJob()).objectValue ?? [:]
+        job["id"] = JSON.int(id)
+        job["createdBy"] = JSON.string("someone-else")
+        if let project = request.call.query("projectId").flatMap({ Int64($0) }), project != 0 {
+            job["projectId"] = JSON.int(project)
+        }
+        if let data = job["data"]?.stringValue { job["data"] = JSON.string(OtherData(id: id).resembling(data: data)) }
+        return .object(job)
+    }
+
+    private func plainJob() throws -> JSON {
+        let values = JobValues(
+            projectID: Self.firstID, spec: "0 0 3 * * *", data: "other", timezone: "UTC", timezoneOffset: 0,
+            retryMax: 0, status: .active, createdBy: "")
+        let job = StoredJob(
+            id: Self.firstID, accountID: try request.accountID, values: values, dateCreated: request.now)
+        return job.json(request.api.quirks)
+    }
+
+    private func execution(_ job: Int64) -> JSON {
+        var execution = state.models[.executions]?.objectValue ?? [:]
+        execution["id"] = JSON.int(job)
+        execution["jobId"] = JSON.int(job)
+        execution["uniqueId"] = JSON.string("other-\(job)")
+        return .object(execution)
+    }
+}

@@ -1,0 +1,49 @@
+import CivilTime
+import Scheduler0API
+import WireJSON
+
+/// What the server has to know about a world's webhooks, beyond sending them.
+extension World {
+    /// The webhooks that the jobs created by this response's request will send within seconds.
+    package func dueWebhooks(after response: HTTPResponse) -> [Delivery] {
+        let jobs = response.notes.createdJobs
+        guard !jobs.isEmpty else { return [] }
+        return (try? engine.store.access { db in try DueWebhook(api: scheduler0, db: db).all(of: jobs) }) ?? []
+    }
+
+    /// The webhook that `webhook-early` sends before this response. The world does not await it.
+    package func earlyWebhook(before response: HTTPResponse) -> Delivery? {
+        guard engine.faults.current(EarlyWebhookFault.self, at: engine.clock.now) != nil else { return nil }
+        for var delivery in dueWebhooks(after: response) {
+            guard let met = engine.meet(EarlyWebhookFault.self, delivery.faultSubject) else { continue }
+            delivery.cause.faults.append(met.name)
+            return delivery
+        }
+        return nil
+    }
+
+    /// The highest `retryMax` among the delivery's jobs.
+    package func retryMax(of delivery: Delivery) -> Int64 { jobs(of: delivery).map { $0.retryMax }.max() ?? 0 }
+
+    /// Whether `webhook-late` concerns this delivery's run.
+    package func isBeforeMidnight(_ delivery: Delivery) -> Bool {
+        jobs(of: delivery).contains { MidnightFault.midnight(after: delivery.cause.runAt, in: $0.timezone) != nil }
+    }
+
+    /// An empty webhook for each executor that has or had a job. It shows where that executor's webhooks go.
+    package var webhookTargets: [Delivery] {
+        let query = "SELECT \(StoredExecutor.columns) FROM executors WHERE id IN (SELECT executor_id FROM jobs)"
+        let executors = try? engine.store.access { db in try db.all(query, [], StoredExecutor.init) }
+        return (executors ?? []).filter { $0.type == .webhookURL }.map {
+            WebhookCall(executor: $0, api: scheduler0).delivery(id: 0, body: .null)
+        }
+    }
+
+    private func jobs(of delivery: Delivery) -> [StoredJob] {
+        let ids = delivery.cause.jobs.compactMap(\.intValue)
+        let jobs = try? engine.store.access { db in
+            try ids.compactMap { try StoredJob.find($0, in: db, evenDeleted: true) }
+        }
+        return jobs ?? []
+    }
+}

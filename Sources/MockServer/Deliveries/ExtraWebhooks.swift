@@ -1,0 +1,114 @@
+import CivilTime
+import MockCore
+import WireJSON
+
+/// Sends the webhooks that a fault adds or moves forward. It lives inside the world's actor.
+final class ExtraWebhooks {
+    /// A correct handler may wait for a lock that the application holds until it has its response.
+    private static let longestHold = Duration.milliseconds(1_500)
+
+    private let clock: WallClock
+    /// The webhooks that were sent early, by their jobs. Each stands in for the first delivery of its run.
+    private var early: [[JSON]: (delivery: Delivery, outcome: Task<Delivered, Never>)] = [:]
+
+    init(clock: WallClock) { self.clock = clock }
+
+    /// Sends a webhook, and the copies that its fault asks for.
+    func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, through world: isolated WorldActor) async
+        -> Delivered
+    {
+        if delivery.copies == .overlapping { return await overlap(delivery, sinkResponse, through: world) }
+        if delivery.copies == .forged {
+            for secret in ["not-the-secret", nil] {
+                let forgery = delivery.setting(Delivery.secretHeader, to: secret)
+                if await sendCopy(of: forgery, through: world).succeeded { break }
+            }
+        }
+        let delivered = await world.send(delivery, sinkResponse: sinkResponse)
+        if delivery.copies == .repeated, delivered.outcome.succeeded {
+            _ = await sendCopy(of: delivery, through: world)
+        }
+        return delivered
+    }
+
+    /// Returns when the receiver has responded, or has taken too long for a response to wait.
+    func sendEarly(_ due: Delivery, through world: isolated WorldActor) async {
+        let delivery = due.twin.setting(Delivery.urgentHeader, to: "true")
+        let (ends, end) = AsyncStream<Void>.makeStream()
+        let outcome = Task {
+            defer { end.finish() }
+            return await ExtraWebhooks.send(delivery, through: world)
+        }
+        early[due.cause.jobs] = (due, outcome)
+        let limit = Task {
+            try await Task.sleep(for: ExtraWebhooks.longestHold)
+            end.finish()
+        }
+        for await _ in ends {}
+        limit.cancel()
+    }
+
+    func wasSentEarly(_ delivery: Delivery) -> Bool {
+        early[delivery.cause.jobs]?.delivery.cause.runAt == delivery.cause.runAt
+    }
+
+    /// Delivers the webhook of a run, unless it was sent early. Returns it as the log is to show it.
+    func complete(
+        _ delivery: Delivery, sinkResponse: SinkResponse?, through world: isolated WorldActor
+    ) async -> (Delivery, Delivered) {
+        guard wasSentEarly(delivery), let sent = early.removeValue(forKey: delivery.cause.jobs) else {
+            return (delivery, await deliver(delivery, sinkResponse: sinkResponse, through: world))
+        }
+        var logged = delivery
+        logged.cause.faults += sent.delivery.cause.faults
+        return (logged, await sent.outcome.value)
+    }
+
+    func forgetEarlyOutcomes() { early = [:] }
+
+    /// The run has succeeded if either copy has: a handler may well reject the one that loses.
+    private func overlap(
+        _ delivery: Delivery, _ sinkResponse: SinkResponse?, through world: isolated WorldActor
+    ) async -> Delivered {
+        let paired = delivery.setting(Delivery.urgentHeader, to: "pair"), start = clock.uptime
+        let twin = Task { await ExtraWebhooks.send(paired.twin.asCopy, through: world) }
+        let first = await world.send(paired, sinkResponse: sinkResponse), second = await twin.value
+        let (own, copy) = first.outcome.succeeded ? (first, second) : (second, first)
+        world.report(delivery.asCopy, copy, since: start)
+        return own
+    }
+
+    private func sendCopy(of delivery: Delivery, through world: isolated WorldActor) async -> DeliveryOutcome {
+        let start = clock.uptime
+        let delivered = await ExtraWebhooks.send(delivery.asCopy, through: world)
+        world.report(delivery.asCopy, delivered, since: start)
+        return delivered.outcome
+    }
+
+    private static func send(_ delivery: Delivery, through world: isolated WorldActor) async -> Delivered {
+        await world.send(delivery, sinkResponse: world.turn.world.handToSink(delivery, wall: world.turn.wall))
+    }
+}
+
+extension Delivery {
+    /// - Parameter value: Nil removes the header.
+    fileprivate func setting(_ header: String, to value: String?) -> Delivery {
+        var changed = self
+        changed.headers.removeAll { $0.name == header }
+        if let value { changed.headers.append((name: header, value: value)) }
+        return changed
+    }
+
+    fileprivate var asCopy: Delivery {
+        var copy = self
+        copy.isCopy = true
+        return copy
+    }
+
+    /// The same with an ID of its own, so that a recording can tell it from the original while both are under way.
+    fileprivate var twin: Delivery {
+        var twin = self
+        twin.id += 1 << 40
+        return twin
+    }
+}

@@ -1,0 +1,57 @@
+import ContractReport
+import MockCore
+import SweepPlanner
+import WireJSON
+
+/// Where a world's webhooks have gone, and where a rerun may send them. It covers set-up and teardown too.
+struct Destinations {
+    /// The hosts of the passing run; nil allows all.
+    var allowed: Hosts?
+    /// The same for a world that outlives the test. It holds only until the next trace.
+    var allowedInRun: Hosts?
+
+    private var calledHosts: Set<String> = []
+    private var calledRoutes: Set<String> = []
+    private var withheld: Set<String> = []
+
+    init(allowed: Hosts?) { self.allowed = allowed }
+
+    /// Returns the webhook as it is to be sent. To a host that is not allowed, it fails without a connection.
+    mutating func admit(_ delivery: Delivery) -> Delivery {
+        guard !delivery.isForSink, delivery.fault?.end == nil else { return delivery }
+        var delivery = delivery
+        if let host = delivery.outsideHost, (allowedInRun ?? allowed)?.allows(host) == false {
+            withheld.insert(host)
+            delivery.fault = WebhookFault(end: .refused)
+        } else if calledRoutes.count + calledHosts.count < Trace.limit {
+            calledRoutes.insert(delivery.route)
+            if let host = delivery.outsideHost { calledHosts.insert(host) }
+        }
+        return delivery
+    }
+
+    /// Moves what has happened since the last trace into this one.
+    mutating func report(to trace: inout Trace, of world: World) {
+        let targets = world.webhookTargets.filter { !$0.isForSink }
+        trace.routes = Set(targets.map(\.route)).map(SecretMask.shown(text:)).sorted()
+        trace.calledRoutes = calledRoutes.map(SecretMask.shown(text:)).sorted()
+        trace.hosts = Hosts(called: calledHosts.sorted(), known: Set(targets.compactMap(\.outsideHost)).sorted())
+        trace.withheld = withheld.sorted()
+        (calledHosts, calledRoutes, withheld) = ([], [], [])
+        allowedInRun = nil
+    }
+}
+
+extension Hosts {
+    init(_ json: JSON) { self.init(called: json.strings("called"), known: json.strings("known")) }
+}
+
+extension Delivery {
+    /// Nil for a webhook that the user has forwarded.
+    fileprivate var outsideHost: String? { isForwarded ? nil : URLParts(url).hostAndPort?.lowercased() }
+
+    fileprivate var route: String {
+        let path = URLParts(url).path
+        return "\(method) \(path.isEmpty ? "/" : path)"
+    }
+}

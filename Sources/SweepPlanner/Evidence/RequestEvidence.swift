@@ -1,0 +1,146 @@
+/// Reads from two traces what the application did after a fault at one request.
+struct RequestEvidence {
+    private let isTaskFailure: Bool
+    /// Whether the run is a command's. Its tests' own API calls cannot be told from the application's.
+    private let isCommand: Bool
+    private let isCrash: Bool
+    private let trace: Trace
+    private let passing: Trace
+    private let faulted: Trace.Request
+    /// The index of that call among the application's.
+    private let rank: Int
+    private let later: [Trace.Request]
+    /// What followed the same call in the passing run.
+    private let usuallyLater: [Trace.Request]
+    private let steps: StepEvidence?
+
+    init?(_ variant: Variant, _ run: TestRun, passing passingRun: TestRun) {
+        let trace = run.trace, passing = passingRun.trace
+        guard case .request(_, let operation, let number) = variant,
+            let index = trace.calls.firstIndex(where: \.isFaulted)
+        else { return nil }
+        isTaskFailure = Facts.Event(variant) == .taskFails
+        isCommand = passingRun.steps == nil
+        isCrash = run.failure?.isCrash == true
+        self.trace = trace
+        self.passing = passing
+        faulted = trace.calls[index]
+        rank = trace.calls[..<index].count(where: \.isFromApplication)
+        later = Array(trace.calls[(index + 1)...])
+        let same = passing.calls.indices.filter {
+            passing.calls[$0].isFromApplication && passing.calls[$0].operation == operation
+        }
+        usuallyLater = same.dropFirst(number - 1).first.map { Array(passing.calls[($0 + 1)...]) } ?? []
+        steps = StepEvidence(run, passing: passingRun, call: rank)
+    }
+
+    var facts: Facts.Request {
+        Facts.Request(
+            method: faulted.method, signal: signal, retryStatus: retry?.status, gaveUp: gaveUp,
+            leftDuplicate: leftDuplicate, keptBothResults: keptBothResults, deletedJobFirst: deletedJobFirst,
+            lookedAtTask: lookedAtTask, onlyPassesTaskOn: steps != nil && !preceding.contains(where: \.isWrite),
+            mayFollowFailure: trace.failure?.isNoticedLate == true && later.allSatisfy(\.isFromApplication),
+            failedItsWebhook: faulted.isInWebhook == true && trace.failedWebhooks > passing.failedWebhooks,
+            wasLeftOutOfRetry: wasLeftOutOfRetry)
+    }
+
+    // MARK: The calls around the fault
+
+    /// The application's earlier calls, from the start of the step or else from the test's last call.
+    private var preceding: [Trace.Request] {
+        if let steps { return Array(trace.applicationCalls.prefix(rank).dropFirst(steps.calls.lowerBound)) }
+        return trace.calls.prefix { !$0.isFaulted }.reversed().prefix(while: \.isFromApplication).reversed()
+    }
+
+    /// The application's later calls, up to the end of the step or else to the test's next look at the world.
+    private var following: [Trace.Request] {
+        guard let steps else { return later.prefix { !$0.isCheck }.filter(\.isFromApplication) }
+        return Array(later.filter(\.isFromApplication).prefix(max(0, steps.calls.upperBound - rank - 1)))
+    }
+
+    /// The same request again. A command's test may send it twice anyway, so there it has to be an additional one.
+    private var retry: Trace.Request? {
+        let sent = trace.calls.count { $0.route == faulted.route }
+        let usual = passing.calls.count { $0.route == faulted.route }
+        if isCommand, sent <= usual, !faulted.isWrite || usual > 1 { return nil }
+        return following.first { $0.digest == faulted.digest }
+    }
+
+    /// The indices, among the application's calls, of the reads of the faulted call's task.
+    private var taskReads: [Int] {
+        let calls = Array(later.filter(\.isFromApplication).enumerated())
+        let first = calls.first { $0.element.operation == OperationID.readTask }
+        return calls.filter { $0.element.digest == first?.element.digest }.map { rank + 1 + $0.offset }
+    }
+
+    // MARK: What the application did
+
+    private var lookedAtTask: Bool { !taskReads.isEmpty || following.contains { !$0.isWrite } }
+
+    private var gaveUp: Bool {
+        let same = following.filter { $0.digest == faulted.digest }
+        let retries = same.isEmpty ? following.filter { $0.operation == faulted.operation } : same
+        return !retries.isEmpty && !retries.contains(where: \.succeeded)
+    }
+
+    private var leftDuplicate: Bool {
+        guard !trace.hasSameWorld(as: passing) else { return false }
+        return Set(trace.calls.filter { $0.method == "POST" }.map(\.route)).contains { route in
+            let failedTasks = isTaskFailure && route == faulted.route ? 1 : 0
+            return trace.carriedOut(route) - failedTasks > passing.carriedOut(route)
+        }
+    }
+
+    private var keptBothResults: Bool {
+        guard faulted.method == "POST", retry?.succeeded == true else { return false }
+        let keptJobs = faulted.operation == OperationID.createJobs && !following.contains { $0.method == "DELETE" }
+        return keptJobs || !trace.hasSameWorld(as: passing)
+    }
+
+    private var deletedJobFirst: Bool {
+        guard faulted.operation == OperationID.createJobs, !faulted.succeeded else { return false }
+        let lastWrite = preceding.last { $0.isWrite && $0.succeeded }
+        return lastWrite?.operation == OperationID.deleteJob
+            && !following.contains { $0.operation == OperationID.createJobs && $0.succeeded }
+    }
+
+    private var wasLeftOutOfRetry: Bool {
+        let webhookWasRetried = trace.webhooks + trace.failedWebhooks > trace.runs.count
+        let wasRepeated = later.contains { $0.isFromApplication && $0.operation == faulted.operation }
+        let tookEffect = faulted.succeeded && !isTaskFailure
+        return webhookWasRetried && !wasRepeated && !tookEffect
+    }
+
+    // MARK: What the test was told
+
+    private var signal: Facts.Signal {
+        let signal = steps?.signal(alsoAt: isTaskFailure ? taskReads : []) ?? signalWithoutSteps
+        return signal == .error && isCrash ? .crash : signal
+    }
+
+    /// A trace ends at the test's first failure. So a test that goes on after the fault has not been told of it.
+    private var signalWithoutSteps: Facts.Signal {
+        if isTaskFailure, !lookedAtTask { return .asUsual }
+        return (isCommand ? commandWentOn : testWentOn) ? .asUsual : .error
+    }
+
+    private var testWentOn: Bool {
+        // A DELETE may be clean-up after the failure.
+        let ownCalls = later.filter { $0.isCheck || $0.isFromTest && $0.method != "DELETE" }
+        return ownCalls.contains { call in
+            usuallyLater.contains { $0.operation == call.operation && $0.caller == call.caller }
+        }
+    }
+
+    /// A runner need not report when a test fails, so only the very next call counts, and only if the world differs.
+    private var commandWentOn: Bool {
+        let rest = later.drop { $0.digest == faulted.digest || $0.operation == OperationID.readTask }
+        guard !trace.hasSameWorld(as: passing), let next = rest.first(where: { $0.isCheck || !$0.isControl }) else {
+            return false
+        }
+        // The application may look for the jobs of a failed task before it reports the failure.
+        if isTaskFailure, next.isFromApplication { return false }
+        let expected = usuallyLater.first { $0.isCheck || !next.isControl && $0.operation == OperationID.listJobs }
+        return next.operation == expected?.operation
+    }
+}

@@ -1,0 +1,69 @@
+/// What a rule concludes.
+struct Verdict {
+    var outcome: VariantResult.Outcome
+    /// What the application did wrong, or why this is only a risk.
+    let reason: String?
+    /// Whether the test has to fail a second time before this is listed.
+    var needsRepeat: Bool
+    /// The name of the rule.
+    var rule = ""
+
+    init(_ outcome: VariantResult.Outcome, _ reason: String? = nil) {
+        self.outcome = outcome
+        self.reason = reason
+        needsRepeat = outcome == .finding || outcome == .risk
+    }
+
+    static func finding(_ reason: String? = nil) -> Verdict { Verdict(.finding, reason) }
+
+    static func risk(_ reason: String? = nil) -> Verdict { Verdict(.risk, reason) }
+
+    /// A risk that the world itself shows, so that a second run would add nothing.
+    static func evidentRisk(_ reason: String? = nil) -> Verdict {
+        var verdict = risk(reason)
+        verdict.needsRepeat = false
+        return verdict
+    }
+
+    func named(_ rule: String) -> Verdict {
+        var verdict = self
+        verdict.rule = rule
+        return verdict
+    }
+}
+
+/// One reason for a verdict. The JSON report shows its name.
+struct Rule: Sendable {
+    let name: String
+    let events: [Facts.Event]
+    /// Whether it reads `Facts.control`, which costs a rerun.
+    let needsControl: Bool
+    private let decide: @Sendable (Facts) -> Verdict?
+
+    init(
+        _ name: String, for events: [Facts.Event] = Facts.Event.allCases, needsControl: Bool = false,
+        _ decide: @escaping @Sendable (Facts) -> Verdict?
+    ) {
+        self.name = name
+        self.events = events
+        self.needsControl = needsControl
+        self.decide = decide
+    }
+
+    /// Nil when the rule does not apply.
+    func verdict(on facts: Facts) -> Verdict? { events.contains(facts.event) ? decide(facts)?.named(name) : nil }
+}
+
+extension [Rule] {
+    /// The verdict of the first rule that applies.
+    ///
+    /// - Parameter control: Called at most once, and only if a rule that needs it is reached.
+    func verdict<Failure>(on facts: Facts, control: () throws(Failure) -> Facts.Control) throws(Failure) -> Verdict? {
+        var facts = facts
+        for rule in self where rule.events.contains(facts.event) {
+            if rule.needsControl, facts.control == nil { facts.control = try control() }
+            if let verdict = rule.verdict(on: facts) { return verdict }
+        }
+        return nil
+    }
+}
