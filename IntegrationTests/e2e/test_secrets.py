@@ -9,6 +9,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import quote
 
 import pytest
+from cluster_stand_in import KEY
 from test_replay import JOB, KEYS, api, executor
 
 from scheduler0_mock import Server
@@ -192,3 +193,35 @@ def test_export_says_what_it_replaced_and_kept(scheduler0_mock, cli):
     assert "query parameters of its URL were kept: v, tenant" in result.stderr
     assert "job 1 and 2 more: secrets in the data were replaced" in result.stderr
     assert leaks(cli(*export, "--account-id", "123", "--keep-data").stdout) == ["LEAK2"] * 3
+
+
+def test_export_covers_every_text_field_and_its_seed_loads(scheduler0_mock, cli):
+    url = "postgres://app:LEAK{}@db".format
+    fields = ["name", "description", "createdBy", "cloudProvider", "region", "cloudResourceUrl", "workingDir"]
+    scheduler0_mock.load({
+        "projects": [{"id": number, **dict.fromkeys(fields[:3], url(number))} for number in (1, 2)],
+        "executors": [{"id": 7, "command": "true", "tags": ["a", url(3)], **dict.fromkeys(fields, url(4))}],
+        "jobs": [{"startDate": "2040-01-01", "createdBy": url(5)}],
+    })
+    result = cli("export", "--base-url", scheduler0_mock.url, *KEY, "--keep-data")
+    assert leaks(result.stdout + result.stderr) == []
+    assert "project 1 and 1 more: secrets in the description were replaced (also in 2)" in result.stderr
+    assert "job 1: secrets in the createdBy" in result.stderr
+    assert re.findall(r"executor 7: secrets in the (\w+)", result.stderr) == sorted([*fields, "tags"])
+    scheduler0_mock.load(json.loads(result.stdout))
+
+
+def test_export_replaces_only_secrets_elsewhere_and_says_where(scheduler0_mock, cli):
+    auth = {"user": "ada@shop.invalid", "value": "wordLEAK1", "zone": "Europe/Berlin"}
+    data = [{"auth": auth}, "to ada@shop.invalid", "with wordLEAK1"]
+    scheduler0_mock.load({
+        "executors": [{"id": 7, "webhookUrl": "https://app.example/ada@shop.invalid/wordLEAK1"}],
+        "jobs": [{"startDate": "2040-01-01", "timezone": "Europe/Berlin", "data": each} for each in data],
+    })
+    result = cli("export", "--base-url", scheduler0_mock.url, *KEY)
+    seed = json.loads(result.stdout)
+    assert [job["data"] for job in seed["jobs"][1:]] == ["to ada@shop.invalid", "with REMOVED"]
+    assert {job["timezone"] for job in seed["jobs"]} == {"Europe/Berlin"}
+    assert seed["executors"][0]["webhookUrl"] == "/__sink/executor-7/ada@shop.invalid/REMOVED"
+    repetitions = re.findall(r"note: (.*): repetitions of secrets in the (\w+)", result.stderr)
+    assert repetitions == [("executor 7", "webhookUrl"), ("job 3", "data")]

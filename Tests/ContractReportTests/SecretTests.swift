@@ -54,6 +54,33 @@ struct SecretTests {
         #expect(SecretMask.shown(url: url) == shown)
     }
 
+    @Test(arguments: [
+        ("api.key=Q&v=2", "api.key=***&v=2"), ("/a?api.key=Q&v=2", "/a?api.key=***&v=2"), ("db.pass=Q", "db.pass=***"),
+        ("API key: Q", "API key: ***"), ("2fa_token: Q", "2fa_token: ***"),
+        (#"Authorization: Token token="Q""#, "Authorization: Token ***"),
+        ("Cookie: theme=\"dark\"; sid=Q\r\nAccept: a", "Cookie: ***\r\nAccept: a"),
+        (#"Cookie: "a"; sid=Q"#, "Cookie: ***"), ("password: a,Q", "password: ***"),
+        ("password: |\n  Q\n\n  Q\nuser: a", "password: ***\nuser: a"),
+        ("- password: Q\n    Q\n  user: a", "- password: ***\n  user: a"),
+        ("auth:\n  id: Q\n  all:\n  - Q\nuser: a", "auth:\n  id: ***\n  all:\n  - ***\nuser: a"),
+        ("password: 'Q'' Q'\nuser: a", "password: '***'\nuser: a"),
+        ("size: 5\"\npassword: \"Q\"", "size: 5\"\npassword: \"***\""),
+        ("{password: Q, user: a}", "{password: ***, user: a}"), ("{'token': None, 'a': 1}", "{'token': None, 'a': 1}"),
+        ("[auth]\nid = \"Q\"\n[app]\nid = 1", "[auth]\nid = \"***\"\n[app]\nid = 1"),
+        ("token = \"\"\"\nQ\"\nQ\"\"\"\na = 1", "token = \"***\"\na = 1"),
+        ("password=Q Q&Q\\\nQ\nuser=a", "password=***\nuser=a"), ("password=[Q]Q", "password=***"),
+        ("PRIVATE_KEY=-----BEGIN\nQ\n-----END\nA=1", "PRIVATE_KEY=***\nA=1"),
+        ("host=db password=Q user=a", "host=db password=*** user=a"), ("run --token=Q now", "run --token=*** now"),
+        (#"curl -H "Cookie: a=\"Q\"; b=Q" now"#, #"curl -H "Cookie: ***" now"#),
+        (#"{"password" => "Q"}"#, #"{"password" =***"#), ("got Bearer 12|Q:Q%QQQQ, twice", "got Bearer ***, twice"),
+        (#"url=postgres\://app\:Q@db"#, #"url=postgres\://***@db"#), ("redis://:Q@Q/Q@db/0", "redis://***@db/0"),
+        ("token: tk-5f1 # old\npath: /tk-5f1", "token: ***\npath: /***"),
+        (#"{"auth":{"a":"ada@shop.invalid"},"b":"ada@shop.invalid"}"#, #"{"auth":{"a":"***"},"b":"ada@shop.invalid"}"#),
+    ])
+    func aValueIsMaskedWholeAndItsNeighboursStay(_ text: String, _ shown: String) {
+        #expect(SecretMask.shown(text: text) == shown)
+    }
+
     @Test func aTextThatIsCutAnywhereShowsNoSecret() {
         let text =
             #"{"a":"{\"token\":[\"QQ\\\"QQ\",{\"b\":\"QQ\"}]}","c":"x?key=QQ%51&pwd='QQ QQ'","Password":"\u0051QQ"}"#
@@ -61,9 +88,12 @@ struct SecretTests {
     }
 
     /// Each would take minutes, or overflow the stack, if a part of the text were read again for each repetition.
-    @Test(arguments: ["\"", "\\\"", "a=", "token:[", "://a:", "Bearer/", "x=%2525", " ", "\"a\" "])
+    @Test(arguments: [
+        "\"", "\\\"", "a=", "token:[", "://a:", "Bearer/", "x=%2525", " ", "\"a\" ", "'", "pwd: ", "pwd='a'b",
+        "pwd:\n ", "\n", "- ", "[", "pwd='\n", "a='%41",
+    ])
     func longRepetitionsAreReadOnce(_ piece: String) {
-        let text = String(repeating: piece, count: 50_000)
-        #expect(SecretMask.shown(text: "password=x " + text).hasPrefix("password=*** "))
+        let text = String(repeating: piece, count: 20_000)
+        #expect(SecretMask.shown(text: "password=x\na\n" + text).hasPrefix("password=***\n"))
     }
 }

@@ -1,15 +1,13 @@
-/// The replacement of some bytes of a text.
-struct TextEdit {
-    let range: Range<Int>
-    let text: [UInt8]
-}
-
 /// A part of a text with its escapes decoded. An edit of it can be applied to the original, which is never encoded anew.
 struct EscapedText {
     enum Escaping {
-        case json, percent
+        /// As in JSON, YAML, Python and properties files.
+        case backslash
+        case percent
+        /// Percent-encoding in which `+` is a space.
+        case form
 
-        var mark: UInt8 { self == .json ? UInt8(ascii: "\\") : UInt8(ascii: "%") }
+        var mark: UInt8 { self == .backslash ? UInt8(ascii: "\\") : UInt8(ascii: "%") }
     }
 
     private(set) var bytes: [UInt8] = []
@@ -17,10 +15,11 @@ struct EscapedText {
     private var places: [Int] = []
     private let escaping: Escaping
 
-    /// An invalid escape stays as it is.
-    init(_ original: [UInt8], _ range: Range<Int>, _ escaping: Escaping) {
+    /// Nil if the text has no escape. An invalid one stays as it is.
+    init?(_ original: ArraySlice<UInt8>, _ escaping: Escaping) {
         self.escaping = escaping
-        let mark = escaping.mark
+        let mark = escaping.mark, range = original.indices
+        guard original.contains(mark) else { return nil }
         var place = range.lowerBound
         while place < range.upperBound {
             if original[place] == mark, let escape = decoded(original[place + 1..<range.upperBound]) {
@@ -28,27 +27,29 @@ struct EscapedText {
                 places += repeatElement(place, count: escape.bytes.count)
                 place += 1 + escape.length
             } else {
-                bytes.append(original[place])
+                bytes.append(escaping == .form && original[place].isOne(of: "+") ? 0x20 : original[place])
                 places.append(place)
                 place += 1
             }
         }
+        guard bytes.count < original.count else { return nil }
         places.append(range.upperBound)
     }
 
     func inOriginal(_ edit: TextEdit) -> TextEdit {
         let text = edit.text.flatMap { byte -> [UInt8] in
             guard byte.isOne(of: "\"\\") else { return [byte] }
-            return escaping == .json ? [escaping.mark, byte] : Array("%\(String(byte, radix: 16))".utf8)
+            return escaping == .backslash ? [escaping.mark, byte] : Array("%\(String(byte, radix: 16))".utf8)
         }
         return TextEdit(range: places[edit.range.lowerBound]..<places[edit.range.upperBound], text: text)
     }
 
     /// - Parameter rest: What follows the backslash or the percent sign.
     private func decoded(_ rest: ArraySlice<UInt8>) -> (bytes: [UInt8], length: Int)? {
-        if escaping == .percent { return Self.hexadecimal(rest, count: 2).map { ([UInt8($0)], 2) } }
+        if escaping != .backslash { return Self.hexadecimal(rest, count: 2).map { ([UInt8($0)], 2) } }
         guard let letter = rest.first else { return nil }
-        if letter.isOne(of: "\"\\/") { return ([letter], 1) }
+        if letter.isOne(of: "\"'\\/:=#! ") { return ([letter], 1) }
+        if letter.isOne(of: "\r\n") { return ([], rest.prefix(while: \.isBlank).count) }
         if let pair = zip("bfnrt".utf8, [8, 12, 10, 13, 9] as [UInt8]).first(where: { $0.0 == letter }) {
             return ([pair.1], 1)
         }

@@ -16,39 +16,39 @@ package struct KnownSecrets {
         let isDate = bytes.prefix(10).map { $0.isDigit ? 0x30 : $0 }.elementsEqual("0000-00-00".utf8)
         guard bytes.count >= minimum, !isDate else { return }
         replacements[bytes[...]] = Array(replacement.utf8)
-        let beginning = Self.beginning(bytes, at: 0), others = lengths[beginning] ?? []
+        let beginning = Self.beginning(ScannedText(bytes), at: 0), others = lengths[beginning] ?? []
         if !others.contains(bytes.count) { lengths[beginning] = (others + [bytes.count]).sorted(by: >) }
     }
 
-    func edits(in bytes: [UInt8], _ range: Range<Int>) -> [TextEdit] {
+    func edits(in text: ScannedText) -> [TextEdit] {
         guard !lengths.isEmpty else { return [] }
         var edits: [TextEdit] = []
-        var place = range.lowerBound
-        while place + Self.shortest <= range.upperBound {
-            let edit = lengths[Self.beginning(bytes, at: place)].flatMap { match(bytes, place..<range.upperBound, $0) }
+        var place = text.start
+        while place + Self.shortest <= text.end {
+            let edit = lengths[Self.beginning(text, at: place)].flatMap { match(text, place..<text.end, $0) }
             if let edit { edits.append(edit) }
             place = edit?.range.upperBound ?? place + 1
         }
         return edits
     }
 
-    private func match(_ bytes: [UInt8], _ rest: Range<Int>, _ lengths: [Int]) -> TextEdit? {
+    private func match(_ text: ScannedText, _ rest: Range<Int>, _ lengths: [Int]) -> TextEdit? {
         for length in lengths where length <= rest.count {
             let range = rest.lowerBound..<rest.lowerBound + length
-            guard let replacement = replacements[bytes[range]] else { continue }
+            guard let replacement = replacements[text[range]] else { continue }
             // A short secret or a number occurs by chance inside an ID or a hash.
-            let mustStandAlone = length < 8 || bytes[range].allSatisfy(\.isDigit)
-            let neighbours = [range.lowerBound - 1, range.upperBound].filter(bytes.indices.contains)
-            if mustStandAlone, neighbours.contains(where: { bytes[$0].isLetterOrDigit }) { continue }
+            let mustStandAlone = length < 8 || text[range].allSatisfy(\.isDigit)
+            let neighbours = [range.lowerBound - 1, range.upperBound]
+            if mustStandAlone, neighbours.contains(where: { text[$0].isLetterOrDigit }) { continue }
             return TextEdit(range: range, text: replacement)
         }
         return nil
     }
 
-    private static func beginning(_ bytes: [UInt8], at place: Int) -> UInt64 {
+    private static func beginning(_ text: ScannedText, at place: Int) -> UInt64 {
         var (result, index) = (UInt64(0), place)
         while index < place + shortest {
-            result = result << 8 | UInt64(bytes[index])
+            result = result << 8 | UInt64(text[index])
             index += 1
         }
         return result

@@ -4,92 +4,167 @@
     import Foundation
 #endif
 
-/// The functions that return a place read from the start of `rest` and return where they stopped.
+/// The functions that return a place return the one at which the scan goes on. That is the earliest end that the value
+/// can have, so that a value which is taken too far does not hide the next secret's name.
 extension SecretFinder {
-    /// They stay, because they say what kind of login was tried.
-    private static let schemes = ["basic", "bearer", "digest", "token", "negotiate", "apikey"]
-
-    /// What follows a secret's name and a colon.
-    mutating func takeValue(_ rest: Range<Int>, _ name: SecretName, isJSON: Bool) -> Int {
-        let value = end(of: rest) { $0.isBlank && (isJSON || $0 != UInt8(ascii: "\n")) }..<rest.upperBound
-        guard let first = bytes[value].first else { return value.upperBound }
-        if first.isOne(of: "'\"") { return takeQuoted(value, name) }
-        if first.isOne(of: "{[") { return takeLeaves(value, name) }
-        let stop = end(of: value) { !$0.isOne(of: ",}]\"'\r\n") && !(isJSON && $0.isBlank) }
-        takeBare(value.lowerBound..<stop, name, isJSON: isJSON)
-        return stop
+    /// Takes what follows a secret's name and its sign.
+    mutating func takeValue(from sign: Int, _ name: SecretName, in setting: TextField.Setting) -> Int {
+        let start = text.skipping(from: sign) { setting == .json ? $0.isBlank : $0.isSpace && setting != .query }
+        if text[start].isQuote { return takeQuoted(at: start, name, in: setting) }
+        if text[start].isOne(of: "{[") {
+            let end = takeLeaves(at: start, isJSON: setting == .json)
+            if !text.canEndValue(at: end, in: setting) { takeLines(from: start, through: end) }
+            return end
+        }
+        guard text[start].isLineBreak else { return takeBare(at: start, name, in: setting) }
+        guard start >= max(endOfSecretBlock, endOfBareValue), setting != .query else { return start }
+        endOfSecretBlock = text.endOfLines(from: start)
+        // JSON that is quoted in other text may have the value on the next line, without indentation.
+        let next = text.skipping(from: start, while: \.isBlank)
+        let isValue = text[next].isOne(of: "\"{") && text.field(at: next) == nil
+        return isValue ? takeValue(from: next, name, in: setting) : start
     }
 
-    mutating func takeQuoted(_ rest: Range<Int>, _ name: SecretName) -> Int {
-        let content = quoted(rest)
-        decoding(content, .json) { $0.takeSecret($1, name) }
-        return min(content.upperBound + 1, rest.upperBound)
+    private mutating func takeQuoted(at start: Int, _ name: SecretName, in setting: TextField.Setting) -> Int {
+        let closings = text.closingQuotes(of: start).sorted()
+        // A shell joins the strings in `name='a'"'"'b'`.
+        let isJoined =
+            text[start - 1].isOne(of: "=")
+            && closings.contains { text.has(#"'"'"'"#, at: $0) || text.has(#"'\''"#, at: $0) }
+        if isJoined {
+            let end = text.endOfShellWord(from: start)
+            takeSecret(start..<end, .secret)
+            return end
+        }
+        let possible = closings.filter { text.canEndValue(at: $0 + 1, in: setting) }
+        for closing in possible.isEmpty ? [closings[0]] : possible {
+            decoding(start + 1..<closing, .backslash) { $0.takeSecret($0.text.whole, name) }
+        }
+        if let last = closings.last, last != possible.last { takeLines(from: start, through: last) }
+        // In a properties file a quote is an ordinary character, and the next line has another field.
+        let earliest = min((possible.first ?? closings[0]) + 1, text.end)
+        guard setting == .line, let lineBreak = text[start..<earliest].firstIndex(where: \.isLineBreak) else {
+            return earliest
+        }
+        return isInsideSecret(start) ? earliest : lineBreak
     }
 
-    /// Every value inside an object or an array.
-    private mutating func takeLeaves(_ rest: Range<Int>, _ name: SecretName) -> Int {
-        var (place, open) = (rest.lowerBound, 0)
+    /// Takes a value that goes on after its closing quote or bracket.
+    private mutating func takeLines(from start: Int, through closing: Int) {
+        guard closing > endOfBareValue else { return }
+        endOfBareValue = text.endOfLines(from: start, through: closing)
+        takeSecret(start..<endOfBareValue, .secret)
+    }
+
+    private mutating func takeBare(at start: Int, _ name: SecretName, in setting: TextField.Setting) -> Int {
+        let word = firstWord(from: start)
+        // The first word may be the whole secret, so it is also looked for elsewhere.
+        guard start >= endOfBareValue else {
+            takeScalar(word, name, isJSON: false)
+            return word.upperBound
+        }
+        endOfBareValue = text.endOfBareValue(from: start, in: setting)
+        let value = start..<max(start, text.skippingBack(from: endOfBareValue, while: \.isBlank))
+        if setting == .query {
+            decoding(value, .percent) { $0.takeSecret($0.text.whole, name) }
+        } else if word == value {
+            takeScalar(value, name, isJSON: setting == .json)
+        } else {
+            takeSecret(value, name == .login ? .login : .secret)
+            if word.upperBound <= value.upperBound { takeScalar(word, name, isJSON: false) }
+        }
+        return min(word.upperBound, value.upperBound)
+    }
+
+    /// The first word of a value, after the `|` or `>-` of a block of YAML. A scheme and its credentials count as one.
+    private func firstWord(from value: Int) -> Range<Int> {
+        let first = value..<text.endOfWord(from: value)
+        if text.isScheme(first) {
+            return value..<text.endOfWord(from: text.skipping(from: first.upperBound, while: \.isSpace))
+        }
+        guard text[value].isOne(of: "|>"), first.count <= 3 else { return first }
+        let next = text.skipping(from: first.upperBound, while: \.isBlank)
+        return next..<text.endOfWord(from: next)
+    }
+
+    /// Takes every value inside an object or an array.
+    private mutating func takeLeaves(at start: Int, isJSON: Bool) -> Int {
+        var (place, open, name) = (start, 0, SecretName.enclosed)
         repeat {
-            let byte = bytes[place], remaining = place..<rest.upperBound
-            if byte.isBlank || byte.isOne(of: "{}[],:") {
+            let byte = text[place]
+            if byte.isBlank || byte.isOne(of: "{}[],") {
                 open += byte.isOne(of: "{[") ? 1 : byte.isOne(of: "}]") ? -1 : 0
                 place += 1
-                continue
+            } else if let key = key(at: place) {
+                name = self.name(of: key) == nil ? .enclosed : .secret
+                place = key.end
+            } else if byte.isQuote {
+                place = takeQuoted(at: place, name, in: isJSON ? .json : .list)
+            } else {
+                let end = text.skipping(from: place) { !$0.isBlank && !$0.isOne(of: "{}[],") }
+                takeScalar(place..<end, name, isJSON: true)
+                place = end
             }
-            let isQuoted = byte.isOne(of: "'\"")
-            let stop =
-                isQuoted
-                ? min(quoted(remaining).upperBound + 1, rest.upperBound)
-                : end(of: remaining) { !$0.isBlank && !$0.isOne(of: "{}[],:") }
-            let isKey = bytes[stop..<rest.upperBound].first { !$0.isBlank } == UInt8(ascii: ":")
-            if !isKey, isQuoted { _ = takeQuoted(remaining, name) }
-            if !isKey, !isQuoted { takeBare(place..<stop, name, isJSON: true) }
-            place = stop
-        } while open > 0 && place < rest.upperBound
+        } while open > 0 && place < text.end
         return place
     }
 
-    private mutating func takeBare(_ range: Range<Int>, _ name: SecretName, isJSON: Bool) {
+    /// The key at a place in an object. `abc=` is none: it may be Base64.
+    private func key(at place: Int) -> TextField? {
+        guard text[text.skippingBack(from: place, while: \.isSpace) - 1].isOne(of: "{,\n"),
+            let field = text.field(at: place), !text[field.name.upperBound + 1].isQuote
+        else { return nil }
+        return text[field.name.upperBound].isOne(of: "=") ? nil : field
+    }
+
+    private mutating func takeScalar(_ range: Range<Int>, _ name: SecretName, isJSON: Bool) {
         // That a secret is null, true or false is what a reader needs to know, and no secret.
-        guard !["null", "true", "false", "None", "True", "False"].contains(text(range)) else { return }
-        if isJSON, Double(text(range)) != nil { offer(range, .number) } else { takeSecret(range, name) }
+        guard !text.isKeyword(range) else { return }
+        if isJSON, text.isNumber(range) { offer(range, .number) } else { takeSecret(range, name) }
     }
 
-    /// The token or login behind `Bearer` or `Basic` in any text; nil if these are ordinary words.
-    mutating func takeCredentials(_ rest: Range<Int>, scheme: Range<Int>) -> Int? {
-        let isBasic = bytes[scheme].elementsEqual("Basic".utf8)
-        guard isBasic || bytes[scheme].elementsEqual("Bearer".utf8) else { return nil }
-        let token = rest.lowerBound..<end(of: rest) { $0.isLetterOrDigit || $0.isOne(of: "-._~+/=") }
-        if isBasic { return takeBasicLogin(token) ? token.upperBound : nil }
-        guard token.count >= 8, bytes[token].contains(where: \.isDigit) else { return nil }
-        offer(token, .text)
-        return token.upperBound
-    }
-
-    /// A whole value, except blanks at its ends and a scheme.
-    mutating func takeSecret(_ whole: Range<Int>, _ name: SecretName) {
-        var range = end(of: whole, while: \.isBlank)..<whole.upperBound
-        while bytes[range].last?.isBlank == true { range = range.dropLast() }
-        if name == .login { return takeLogin(range) }
-        let first = range.lowerBound..<end(of: range) { !$0.isBlank }
-        if first != range, case let scheme = text(first).lowercased(), Self.schemes.contains(scheme) {
-            range = end(of: first.upperBound..<range.upperBound, while: \.isBlank)..<range.upperBound
-            if scheme == "basic", takeBasicLogin(range) { return }
+    /// Takes the token or login behind `Bearer` or `Basic` in any text, unless these are ordinary words.
+    mutating func takeCredentials(after word: Range<Int>) {
+        guard text[word.upperBound].isSpace, text[word.upperBound - 1].isOne(of: "rRcC") else { return }
+        let scheme = text.string(word).lowercased(), start = text.skipping(from: word.upperBound, while: \.isSpace)
+        if scheme.hasSuffix("basic") {
+            _ = takeBasicLogin(start..<text.skipping(from: start) { $0.isLetterOrDigit || $0.isOne(of: "+/=") })
+        } else if scheme.hasSuffix("bearer") {
+            let end = text.skipping(from: start) { !$0.isBlank && !$0.isOne(of: "'\"\\") }
+            let token = start..<max(start, text.skippingBack(from: end, while: \.endsClause))
+            if token.count >= (text[token].contains(where: \.isDigit) ? 8 : 20) { offer(token, .text) }
         }
-        offer(range, name == .key ? .key : .text)
+    }
+
+    /// Takes a whole value, except blanks at its ends. A scheme stays, because it says what kind of login was tried.
+    mutating func takeSecret(_ whole: Range<Int>, _ name: SecretName) {
+        var range = text[whole].drop(while: \.isBlank).indices
+        while text[range].last?.isBlank == true { range = range.dropLast() }
+        if name == .login { return takeLogin(range) }
+        let first = text[range].prefix { !$0.isBlank }.indices
+        if first != range, text.isScheme(first) {
+            range = text.skipping(from: first.upperBound, while: \.isBlank)..<range.upperBound
+            if text.string(first).lowercased() == "basic", takeBasicLogin(range) { return }
+        }
+        offer(range, name == .key ? .key : name == .enclosed && isAddress(range) ? .address : .text)
+    }
+
+    private func isAddress(_ range: Range<Int>) -> Bool {
+        let parts = text[range].split(separator: UInt8(ascii: "@"))
+        return parts.count == 2 && parts[1].contains(UInt8(ascii: ".")) && parts.joined().allSatisfy(\.beginsName)
     }
 
     /// A user without a password may be a token.
     private mutating func takeLogin(_ range: Range<Int>) {
         guard !offer(range, .login) else { return }
-        let colon = end(of: range) { $0 != UInt8(ascii: ":") }
+        let colon = text[range].firstIndex(of: UInt8(ascii: ":")) ?? range.upperBound
         offer(colon + 1 < range.upperBound ? colon + 1..<range.upperBound : range.lowerBound..<colon, .text)
     }
 
     /// Returns whether the range is a login in Base64.
     private mutating func takeBasicLogin(_ range: Range<Int>) -> Bool {
-        guard let login = Data(base64Encoded: text(range)).map({ [UInt8]($0) }), login.contains(UInt8(ascii: ":")),
-            String(validating: login, as: UTF8.self) != nil
+        guard let login = Data(base64Encoded: text.string(range)).map({ [UInt8]($0) }),
+            login.contains(UInt8(ascii: ":")), String(validating: login, as: UTF8.self) != nil
         else { return false }
         if !offer(range, .login), case let rewritten = walk.rewrite(login, as: .login), rewritten != login {
             edits.append(TextEdit(range: range, text: Array(Data(rewritten).base64EncodedString().utf8)))
@@ -100,10 +175,10 @@ extension SecretFinder {
     /// Returns whether the secret was replaced.
     @discardableResult
     private mutating func offer(_ range: Range<Int>, _ form: Secret.Form) -> Bool {
-        guard !range.isEmpty, let new = walk.replacement(Secret(value: text(range), form: form)) else { return false }
+        guard !range.isEmpty, let new = walk.replacement(Secret(value: text.string(range), form: form)) else {
+            return false
+        }
         edits.append(TextEdit(range: range, text: Array(new.utf8)))
         return true
     }
-
-    private func text(_ range: Range<Int>) -> String { String(decoding: bytes[range], as: UTF8.self) }
 }

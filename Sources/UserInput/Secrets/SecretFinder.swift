@@ -1,159 +1,144 @@
 /// Reads one text for a `SecretWalk` and collects the edits. This file finds where secrets stand;
 /// `SecretFinder+Values.swift` takes them.
+///
+/// Outside JSON, a quote or a backslash may be syntax or part of a value. Such text is read both as it is and with its
+/// escapes decoded, and whatever either reading finds is replaced.
 struct SecretFinder {
     /// Escaped texts within escaped texts are read this deep.
     private static let maximumDepth = 8
-    private static let longestLogin = 4_096
 
-    let bytes: [UInt8]
+    let text: ScannedText
     let walk: SecretWalk
     private let depth: Int
-    /// In the order of the text.
+    /// They may overlap.
     var edits: [TextEdit] = []
+    /// The end of the last value without quotes. It may have been taken too far, so names in it are still read.
+    var endOfBareValue = 0
+    /// The end of the lines that are indented under a secret's name.
+    var endOfSecretBlock = 0
+    private var endOfJSON = 0
+    private var isInSecretTable = false
 
-    init(_ bytes: [UInt8], walk: SecretWalk, depth: Int = 0) {
-        (self.bytes, self.walk, self.depth) = (bytes, walk, depth)
+    init(_ text: ScannedText, walk: SecretWalk, depth: Int = 0) {
+        (self.text, self.walk, self.depth) = (text, walk, depth)
     }
 
     var rewritten: [UInt8] {
         var result: [UInt8] = []
-        var place = 0
+        var place = text.start
         for edit in allEdits {
-            result += bytes[place..<edit.range.lowerBound]
+            result += text[place..<edit.range.lowerBound]
             result += edit.text
             place = edit.range.upperBound
         }
-        return place == 0 ? bytes : result + bytes[place...]
+        return result + text[place..<text.end]
     }
 
-    /// With the known secrets between them.
+    /// The edits in the order of the text, with those of the known secrets.
     private var allEdits: [TextEdit] {
-        var all: [TextEdit] = []
-        var place = 0
-        for edit in edits {
-            all += walk.known.edits(in: bytes, place..<edit.range.lowerBound)
-            all.append(edit)
-            place = edit.range.upperBound
+        // A match with JSON's own quotes or escapes would break it. The decoded strings have been searched too.
+        let repetitions = walk.known.edits(in: text).filter { edit in
+            edit.range.lowerBound >= endOfJSON || !text[edit.range].contains { $0.isOne(of: "\"\\") }
         }
-        return all + walk.known.edits(in: bytes, place..<bytes.count)
+        return TextEdit.merged(edits + repetitions)
     }
 
-    mutating func scan(_ range: Range<Int>) {
-        var place = range.lowerBound
-        while place < range.upperBound {
-            let byte = bytes[place], rest = place..<range.upperBound
-            if byte == UInt8(ascii: "\""), depth < Self.maximumDepth {
-                place = scanString(rest)
-            } else if byte.isLetter {
-                place = scanWord(rest, after: range.lowerBound..<place)
-            } else if byte == UInt8(ascii: ":"), bytes[rest].starts(with: "://".utf8) {
-                place = scanAuthority(rest.dropFirst(3))
+    mutating func scan() {
+        endOfJSON = depth < Self.maximumDepth ? text.endOfJSON : text.start
+        var place = text.start
+        while place < endOfJSON { place = text[place].isOne(of: "\"") ? scanJSONString(at: place) : place + 1 }
+
+        let unescaped = decoded(endOfJSON..<text.end, .backslash)
+        if place == text.start { place = scanLine(at: place) }
+        while place < text.end {
+            let byte = text[place]
+            if byte.isLineBreak {
+                place = scanLine(at: place + 1)
+            } else if byte.beginsName || byte.isQuote && !text[place - 1].isOne(of: "\\") {
+                // Only the last reading decodes percent signs, or the work would double at each depth.
+                place = scanName(at: place, decodesValue: unescaped == nil)
+            } else if byte.isOne(of: ":"), text.has("://", at: place), let end = text.endOfLogin(from: place + 3) {
+                decoding(place + 3..<end, .percent) { $0.takeSecret($0.text.whole, .login) }
+                place += 3
             } else {
                 place += 1
             }
         }
+        if let unescaped { reading(unescaped) { $0.scan() } }
     }
 
-    /// Calls `read` with the decoded text of a range.
-    mutating func decoding(
-        _ range: Range<Int>, _ escaping: EscapedText.Escaping, _ read: (inout SecretFinder, Range<Int>) -> Void
-    ) {
-        guard depth < Self.maximumDepth, bytes[range].contains(escaping.mark) else { return read(&self, range) }
-        let text = EscapedText(bytes, range, escaping)
-        var inner = SecretFinder(text.bytes, walk: walk, depth: depth + 1)
-        read(&inner, text.bytes.indices)
-        edits += inner.allEdits.map(text.inOriginal)
+    /// Calls `read` with a finder for the decoded text of a range.
+    mutating func decoding(_ range: Range<Int>, _ escaping: EscapedText.Escaping, _ read: (inout Self) -> Void) {
+        if let decoded = decoded(range, escaping) { return reading(decoded, read) }
+        var inner = SecretFinder(ScannedText(text, range), walk: walk, depth: depth)
+        read(&inner)
+        edits += inner.edits
     }
 
-    // Each of these reads from the start of `rest` and returns where it stopped.
+    private func decoded(_ range: Range<Int>, _ escaping: EscapedText.Escaping) -> EscapedText? {
+        depth < Self.maximumDepth ? EscapedText(text[range], escaping) : nil
+    }
 
-    /// A JSON string, and the value behind it if it is a secret's name.
-    private mutating func scanString(_ rest: Range<Int>) -> Int {
-        let content = quoted(rest), after = min(content.upperBound + 1, rest.upperBound)..<rest.upperBound
-        decoding(content, .json) { $0.scan($1) }
-        let colon = end(of: after, while: \.isBlank)
-        guard colon < rest.upperBound, bytes[colon] == UInt8(ascii: ":"), let name = name(content, .json) else {
-            return after.lowerBound
+    private mutating func reading(_ decoded: EscapedText, _ read: (inout Self) -> Void) {
+        var inner = SecretFinder(ScannedText(decoded.bytes), walk: walk, depth: depth + 1)
+        read(&inner)
+        edits += inner.allEdits.map(decoded.inOriginal)
+    }
+
+    // Each of these returns the place at which the scan goes on.
+
+    /// A string, and the value behind it if it is a secret's name.
+    private mutating func scanJSONString(at start: Int) -> Int {
+        let closing = text.closingQuote(of: start)
+        // Most strings are one word, which cannot hold both a name and a value.
+        if text.skipping(from: start + 1, while: \.beginsName) < closing {
+            decoding(start + 1..<closing, .backslash) { $0.scan() }
         }
-        return takeValue(colon + 1..<rest.upperBound, name, isJSON: true)
+        guard let field = text.field(at: start), let name = name(of: field) else { return closing + 1 }
+        return takeValue(from: field.end, name, in: .json)
     }
 
-    /// `name=value`, `name: value`, `'name': value` or `Bearer token`.
-    private mutating func scanWord(_ rest: Range<Int>, after before: Range<Int>) -> Int {
-        let word = rest.lowerBound..<end(of: rest) { $0.isLetterOrDigit || $0.isOne(of: "_-[]%") }
-        guard word.upperBound < rest.upperBound else { return word.upperBound }
-        let isQuoted = bytes[word.upperBound].isOne(of: "'\"")
-        let sign = end(of: word.upperBound + (isQuoted ? 1 : 0)..<rest.upperBound) { $0 == UInt8(ascii: " ") }
-        guard sign < rest.upperBound else { return word.upperBound }
-        let value = sign + 1..<rest.upperBound
-        switch bytes[sign] {
-        case UInt8(ascii: "="):
-            let isInQuery = bytes[before].last?.isOne(of: "?&") == true
-            return scanParameter(value, name(word, .percent, isInQuery: isInQuery), isSpaced: sign > word.upperBound)
-        case UInt8(ascii: ":"):
-            // Not "invalid token: expired", nor the host in "http://auth:8080".
-            let previous = bytes[before].last { $0 != UInt8(ascii: " ") }
-            let beginsPhrase = previous.map { !$0.isLetterOrDigit && !$0.isOne(of: "/@") } ?? true
-            let isField = isQuoted || beginsPhrase && bytes[value].first?.isBlank == true
-            guard isField, let name = name(word, .percent) else { return word.upperBound }
-            return takeValue(value, name, isJSON: false)
-        default:
-            guard bytes[word.upperBound] == UInt8(ascii: " ") else { return word.upperBound }
-            return takeCredentials(sign..<rest.upperBound, scheme: word) ?? word.upperBound
+    /// Takes the line's value if the line is part of a secret object of YAML or TOML.
+    private mutating func scanLine(at line: Int) -> Int {
+        let start = text.content(ofLine: line)
+        guard start >= endOfBareValue, !text[start].isOne(of: "#\n") else { return start }
+        if start >= endOfSecretBlock, let parts = text.tableName(at: start) {
+            isInSecretTable = parts.contains { walk.name($0) != nil }
+            return start
         }
-    }
-
-    /// What follows an equals sign.
-    private mutating func scanParameter(_ rest: Range<Int>, _ name: SecretName?, isSpaced: Bool) -> Int {
-        let start = isSpaced ? end(of: rest) { $0 == UInt8(ascii: " ") } : rest.lowerBound
-        guard start < rest.upperBound else { return start }
-        guard let name else {
-            // Only an encoded value needs a reading of its own.
-            let value = start..<end(of: start..<rest.upperBound) { $0.isLetterOrDigit || $0.isOne(of: "%+-._~*") }
-            guard bytes[value].contains(UInt8(ascii: "%")) else { return start }
-            decoding(value, .percent) { $0.scan($1) }
-            return value.upperBound
+        guard isInsideSecret(start) else { return start }
+        // In YAML, `abc=` is a value.
+        guard let field = text.field(at: start), isInSecretTable || !field.hasEqualsSign else {
+            return takeValue(from: start, .enclosed, in: .line)
         }
-        if bytes[start].isOne(of: "'\"") { return takeQuoted(start..<rest.upperBound, name) }
-        var value = start..<end(of: start..<rest.upperBound) { !$0.isBlank && $0 != UInt8(ascii: "&") }
-        // The punctuation of a sentence that quotes a URL.
-        while bytes[value].last?.isOne(of: "'\",;:)") == true { value = value.dropLast() }
-        decoding(value, .percent) { $0.takeSecret($1, name) }
-        return value.upperBound
+        return takeValue(from: field.end, name(of: field) ?? .enclosed, in: .line)
     }
 
-    /// What follows the `://` of a URL.
-    private mutating func scanAuthority(_ rest: Range<Int>) -> Int {
-        let near = rest.prefix(Self.longestLogin), at = UInt8(ascii: "@")
-        let authority = rest.lowerBound..<end(of: near) { !$0.isBlank && !$0.isOne(of: "/?#\"'") }
-        var login = bytes[authority].lastIndex(of: at)
-        let port = bytes[authority].drop { $0 != UInt8(ascii: ":") }.dropFirst()
-        if login == nil, !port.allSatisfy(\.isDigit), bytes[authority].first != UInt8(ascii: "[") {
-            // No port, so a password: one with an unescaped `/`, or in a quotation that was cut short.
-            let stop = end(of: authority.upperBound..<near.upperBound) { !$0.isBlank && !$0.isOne(of: "@:") }
-            login = bytes[stop..<near.upperBound].first == at ? stop : port.firstRange(of: "…".utf8)?.lowerBound
+    /// A field, or `Bearer token`.
+    private mutating func scanName(at start: Int, decodesValue: Bool) -> Int {
+        let next = text[start].isQuote ? start + 1 : text.endOfName(from: start)
+        guard let field = text.field(at: start) else {
+            takeCredentials(after: start..<next)
+            return next
         }
-        guard let login else { return rest.lowerBound }
-        decoding(rest.lowerBound..<login, .percent) { $0.takeSecret($1, .login) }
-        return login
+        // Two stray quotes may have other fields between them.
+        let isOneName = !text[start].isQuote || !text[field.name].contains { $0.isOne(of: ":=\n") }
+        guard isOneName else { return next }
+        if let name = name(of: field), !text.isProse(field) {
+            return takeValue(from: field.end, name, in: text.setting(of: field))
+        }
+        guard field.hasEqualsSign, decodesValue, !text[start].isQuote else { return next }
+        let value = field.end..<text.skipping(from: field.end) { $0.beginsName || $0.isOne(of: "~*!'()") }
+        if let decoded = decoded(value, .form) { reading(decoded) { $0.scan() } }
+        return next
     }
 
-    private func name(_ range: Range<Int>, _ escaping: EscapedText.Escaping, isInQuery: Bool = false) -> SecretName? {
-        let word = bytes[range].contains(escaping.mark) ? EscapedText(bytes, range, escaping).bytes[...] : bytes[range]
+    func isInsideSecret(_ place: Int) -> Bool { isInSecretTable || place < endOfSecretBlock }
+
+    func name(of field: TextField) -> SecretName? {
+        let written = text[field.name]
+        let word = EscapedText(written, field.isQuoted ? .backslash : .percent)?.bytes[...] ?? written
+        let isInQuery = field.hasEqualsSign && text[field.start - 1].isOne(of: "?&")
         return isInQuery ? SecretName(word, isInQuery: true) : walk.name(word)
-    }
-
-    /// The inside of the string that begins `rest`; up to the end if it is not closed.
-    func quoted(_ rest: Range<Int>) -> Range<Int> {
-        let quote = bytes[rest.lowerBound]
-        var place = rest.lowerBound + 1
-        while place < rest.upperBound, bytes[place] != quote { place += bytes[place] == UInt8(ascii: "\\") ? 2 : 1 }
-        return rest.lowerBound + 1..<min(place, rest.upperBound)
-    }
-
-    func end(of range: Range<Int>, while belongs: (UInt8) -> Bool) -> Int {
-        var place = range.lowerBound
-        while place < range.upperBound, belongs(bytes[place]) { place += 1 }
-        return place
     }
 }

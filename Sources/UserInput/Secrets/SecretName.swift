@@ -8,6 +8,8 @@ package enum SecretName: Sendable {
     case key
     /// `user:password`.
     case login
+    /// The value has no such name itself, but is inside an object or an array that has.
+    case enclosed
 
     private static let parts = words("secret password passwd passphrase signature")
     private static let endings = words(
@@ -24,12 +26,25 @@ package enum SecretName: Sendable {
 
     /// Nil for an ordinary name.
     package init?(_ name: some Collection<UInt8>, isInQuery: Bool = false) {
+        // The last part of `db.pass` or `db[pass]` is a name of its own.
+        let name = Array(name), lastPart = name.lastIndex { $0.isOne(of: ".[+") }.map { name[$0...] }
+        let found =
+            Self(whole: name[...], isInQuery: isInQuery) ?? lastPart.flatMap { Self(whole: $0, isInQuery: false) }
+        guard let found else { return nil }
+        self = found
+    }
+
+    private init?(whole name: ArraySlice<UInt8>, isInQuery: Bool) {
         guard name.count <= Self.longestName else { return nil }
         let word = name.filter(\.isLetterOrDigit).map { $0 | 0x20 }
-        func ends(with ending: [UInt8]) -> Bool { word.suffix(ending.count).elementsEqual(ending) }
+        func has(_ part: [UInt8], at start: Int) -> Bool {
+            start >= 0 && word[start] == part[0] && word[start...].starts(with: part)
+        }
+        func ends(with ending: [UInt8]) -> Bool { has(ending, at: word.count - ending.count) }
+        func contains(_ part: [UInt8]) -> Bool { word.indices.dropLast(part.count - 1).contains { has(part, at: $0) } }
         if word.elementsEqual("flaskauth".utf8) {
             self = .login
-        } else if Self.parts.contains(where: { word.firstRange(of: $0) != nil }) {
+        } else if Self.parts.contains(where: contains) {
             self = .secret
         } else if Self.keyEndings.contains(where: ends) {
             self = .key
@@ -43,13 +58,4 @@ package enum SecretName: Sendable {
     }
 
     private static func words(_ list: String) -> [[UInt8]] { list.utf8.split(separator: 0x20).map { Array($0) } }
-}
-
-extension UInt8 {
-    var isDigit: Bool { self >= 0x30 && self <= 0x39 }
-    var isLetter: Bool { self | 0x20 >= 0x61 && self | 0x20 <= 0x7a }
-    var isLetterOrDigit: Bool { isLetter || isDigit }
-    var isBlank: Bool { self <= 0x20 }
-
-    func isOne(of characters: StaticString) -> Bool { characters.withUTF8Buffer { $0.contains(self) } }
 }

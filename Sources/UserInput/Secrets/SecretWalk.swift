@@ -8,6 +8,8 @@ package struct Secret {
         case number
         /// A whole `user:password`. If it gets no replacement, its password is offered next.
         case login
+        /// An e-mail address inside a secret object. Elsewhere it is no secret.
+        case address
     }
 
     package let value: String
@@ -17,7 +19,8 @@ package struct Secret {
 /// Replaces the secrets in a text and leaves every other byte as it is. Logs, reports, recordings and `export` differ
 /// only in the replacement.
 ///
-/// It reads JSON, forms and URLs, also inside each other, cut short or broken. Its time is linear in the text's length.
+/// It reads JSON, configuration files, headers, forms and URLs, also inside each other, cut short or broken.
+/// Its time is linear in the text's length.
 package final class SecretWalk {
     package static let hidden = "***"
 
@@ -35,8 +38,8 @@ package final class SecretWalk {
 
     /// - Parameter name: What the name of the header or parameter says, if the text is the value of one.
     package func rewrite(_ bytes: [UInt8], as name: SecretName? = nil) -> [UInt8] {
-        var finder = SecretFinder(bytes, walk: self)
-        if let name { finder.takeSecret(bytes.indices, name) } else { finder.scan(bytes.indices) }
+        var finder = SecretFinder(ScannedText(bytes), walk: self)
+        if let name { finder.takeSecret(bytes.indices, name) } else { finder.scan() }
         return finder.rewritten
     }
 
@@ -55,13 +58,13 @@ package final class SecretWalk {
     package static func masked(_ text: String, as name: SecretName? = nil) -> String {
         var known = KnownSecrets()
         let collector = SecretWalk { secret in
-            known.add(secret.value, replacement: hidden)
+            if secret.form != .address { known.add(secret.value, replacement: hidden) }
             return secret.form == .login ? nil : ""
         }
         guard collector.rewrite(text, as: name) != text else { return text }
         let masker = SecretWalk(known: known) { secret in
             switch secret.form {
-            case .text, .login: hidden
+            case .text, .login, .address: hidden
             case .key: String(secret.value.prefix(min(4, secret.value.count / 3))) + hidden
             case .number: "\"\(hidden)\""
             }

@@ -1,38 +1,27 @@
 import CivilTime
-import ContractReport
 import Cron
 import HTTPSyntax
 import MockServer
 import Sockets
-import UserInput
 import WireJSON
 
 /// A seed made from the API's rows. Only the fields named here are copied, so no unknown secret field can pass.
 struct ExportedSeed: Sendable {
-    private static let removed = "REMOVED"
-
     private(set) var json = JSON.null
     /// Where the copy departs from the source.
     private(set) var notes: [String] = []
     private let account: JSON
-    private let keepsData: Bool
-    /// They are also removed where the source repeats them under another name.
-    private let known: KnownSecrets
+    private var secrets: SecretRemoval
     private var needsLibrarySyntax = false
-    private var jobsWithSecrets: [Int64] = []
 
     /// - Parameter keepsData: Copies the data of jobs and the commands of executors with their secrets.
     init(account id: Int64, projects: [JSON], executors: [JSON], jobs: [JSON], keepsData: Bool) {
         account = .int(id)
-        self.keepsData = keepsData
-        known = Self.secrets(in: executors + jobs)
-        var projects = projects.map { JSON.object(copy($0, "name description")) }
+        secrets = SecretRemoval(in: projects + executors + jobs, keepsData: keepsData)
+        var projects = projects.map { JSON.object(project($0)) }
         var executors = executors.map { JSON.object(executor($0)) }
         let jobs = jobs.map { JSON.object(job($0)) }
-        if let first = jobsWithSecrets.first {
-            let others = jobsWithSecrets.count > 1 ? " and \(jobsWithSecrets.count - 1) more" : ""
-            notes.append("job \(first)\(others): secrets in the data were replaced; --keep-data copies them")
-        }
+        notes += secrets.notes
         projects += placeholders("project", for: jobs, besides: projects).map { .object(copy($0, "name")) }
         executors += placeholders("executor", for: jobs, besides: executors).map { .object(executor($0)) }
         let credential: JSON = [
@@ -64,6 +53,15 @@ struct ExportedSeed: Sendable {
         return ids.map { ["id": .int($0), "name": .string("Missing \(kind) \($0)"), "type": "webhook_url"] }
     }
 
+    private mutating func project(_ row: JSON) -> JSONObject {
+        var copy = secrets.cleaned(copy(row, "name description"), kind: "project")
+        // Names must be unique, and two may have differed only in their secrets.
+        if let name = copy["name"]?.stringValue, copy["name"] != row["name"] {
+            copy["name"] = .string("\(name) (\(row.number("id")))")
+        }
+        return copy
+    }
+
     private mutating func executor(_ row: JSON) -> JSONObject {
         var copy = copy(
             row, "name description tags type cloudProvider region webhookMethod command workingDir payloadAggregation")
@@ -72,43 +70,24 @@ struct ExportedSeed: Sendable {
             notes.append("\(name) has the unknown type '\(row.shown("type"))'; the copy is a webhook executor")
             copy["type"] = "webhook_url"
         }
-        if removeSecrets(from: "command", of: &copy) {
-            notes.append("\(name): secrets in its command were replaced; --keep-data copies them")
+        if let url = row["cloudResourceUrl"]?.stringValue, !url.isEmpty { copy["cloudResourceUrl"] = .string(url) }
+        if copy["type"] == "webhook_url" {
+            let url = row["webhookUrl"]?.stringValue ?? ""
+            if URLParts(url).userInfo != nil { notes.append("\(name): the login in the webhookUrl was removed") }
+            copy["webhookUrl"] = .string(HTTPAddress(url)?.target ?? "/")
         }
-        if let url = row["cloudResourceUrl"]?.stringValue, !url.isEmpty {
-            copy["cloudResourceUrl"] = .string(SecretMask.shown(url: String(url.prefix { $0 != "?" })))
+        copy = secrets.cleaned(copy, kind: "executor")
+        if let url = copy["cloudResourceUrl"]?.stringValue, let query = url.firstIndex(of: "?") {
+            notes.append("\(name): the query of the cloudResourceUrl was removed")
+            copy["cloudResourceUrl"] = .string(String(url[..<query]))
         }
-        guard copy["type"] == "webhook_url" else { return copy }
-        let target = HTTPAddress(row["webhookUrl"]?.stringValue ?? "")?.target ?? "/", masked = removing(target)
-        if masked != target { notes.append("\(name): secrets in the query of its URL were replaced: \(masked)") }
-        let kept = URLParts(masked).queryItems.filter { $0.value != Self.removed }.map(\.name)
+        guard let target = copy["webhookUrl"]?.stringValue else { return copy }
+        let kept = URLParts(target).queryItems.filter { $0.value != SecretRemoval.removed }.map(\.name)
         if !kept.isEmpty {
             notes.append("\(name): these query parameters of its URL were kept: \(kept.joined(separator: ", "))")
         }
-        copy["webhookUrl"] = .string("/__sink/executor-\(row.number("id"))\(masked)")
+        copy["webhookUrl"] = .string("/__sink/executor-\(row.number("id"))/\(target.trimmingPrefix("/"))")
         return copy
-    }
-
-    private func removing(_ text: String) -> String {
-        SecretWalk(known: known) { $0.form == .number ? "0" : Self.removed }.rewrite(text)
-    }
-
-    private static func secrets(in rows: [JSON]) -> KnownSecrets {
-        var known = KnownSecrets()
-        let collector = SecretWalk { secret in
-            known.add(secret.value, replacement: Double(secret.value) == nil ? removed : "0")
-            return nil
-        }
-        for row in rows { _ = collector.rewrite(row.serialized()) }
-        return known
-    }
-
-    /// Returns whether the field had a secret.
-    private func removeSecrets(from field: String, of copy: inout JSONObject) -> Bool {
-        guard !keepsData, let text = copy[field]?.stringValue, case let masked = removing(text), masked != text
-        else { return false }
-        copy[field] = .string(masked)
-        return true
     }
 
     private mutating func job(_ row: JSON) -> JSONObject {
@@ -116,7 +95,7 @@ struct ExportedSeed: Sendable {
             row,
             "projectId executorId spec data startDate endDate lastExecutionDate timezone timezoneOffset retryMax status"
         )
-        if removeSecrets(from: "data", of: &copy) { jobsWithSecrets.append(row.number("id")) }
+        copy = secrets.cleaned(copy, kind: "job")
         guard let spec = copy["spec"]?.stringValue else { return copy }
         // The real server lists no last run. Without one, `--profile server` would repeat the job's first run at once.
         if !copy.keys.contains("lastExecutionDate"),
