@@ -41,7 +41,7 @@ EXTRA_SUITES  := test-page test-python-oldest test-e2e-extra test-gateways test-
 JOBS          := $(if $(filter output-sync,$(.FEATURES)),$(shell nproc 2>/dev/null || sysctl -n hw.ncpu),1)
 RUN_SUITES     = --no-print-directory --keep-going --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
 
-BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy bench-record bench-firing bench-sweep
+BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy bench-record bench-search bench-firing bench-sweep
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 
 .PHONY: help run build debug swift check test test-all test-extra test-wheel test-sockets test-e2e wheel debug-wheel \

@@ -1,6 +1,9 @@
-import MockServer
+import MockCore
+import Synchronization
 import Testing
 import WireJSON
+
+@testable import MockServer
 
 @Suite("Search in the logs", .serialized)
 struct SearchTests {
@@ -47,6 +50,56 @@ struct SearchTests {
             ]
             for (search, ids) in expected { #expect(try await found(server, "deliveries", search) == ids, "\(search)") }
         }
+    }
+
+    @Test func percentEncodedTextIsFoundInBothSpellings() async throws {
+        try await withServer { server in
+            _ = try await server.send("GET", "/api/v1/projects?owner=ada%40shop.invalid")
+            _ = try await createJob(server, data: "to=ada%40shop.invalid&name=M%C3%9Cller")
+            let expected: [String: [Int64]] = [
+                "ada@shop.invalid": [1, 2], "ada%40shop": [1, 2], "path:ada@": [1], "müller": [2],
+            ]
+            for (search, ids) in expected { #expect(try await found(server, "requests", search) == ids, "\(search)") }
+        }
+    }
+
+    @Test func aSearchWaitsForARowThatMatches() async throws {
+        try await withServer { server in
+            async let waiting = server.send("GET", "/__admin/requests?search=coffee&atLeast=2&within=PT30S")
+            for data in ["tea", "coffee", "tea", "coffee"] { _ = try await createJob(server, data: data) }
+            #expect(try await waiting.json?["total"] == 2)
+            let late = try await server.send("GET", "/__admin/requests?search=coffee&atLeast=3&within=PT0.05S")
+            #expect(late.status == 408)
+        }
+    }
+
+    /// A row that counts how often it is masked.
+    private struct Row: SearchableRow {
+        var id: Int64 = 0
+        let bytes = 1 << 20
+        let didMask: @Sendable () -> Void
+
+        func names(job id: String) -> Bool { false }
+
+        func makeSearchEntry() -> SearchEntry {
+            didMask()
+            return SearchEntry(method: "GET", url: "/tea", status: "200", labels: [], bodies: [])
+        }
+    }
+
+    @Test func aCancelledSearchStopsAndNoRowIsMaskedTwice() async throws {
+        let log = BoundedLog<Row>(in: LogBudget(mostRows: 10)), masked = Mutex(0)
+        for _ in 1...10 { _ = log.append(Row { masked.withLock { $0 += 1 } }) }
+        let request = HTTPRequest(method: "GET", path: "/requests", query: [(name: "search", value: "get tea 200")])
+        let search = try LogSearch(ControlDocument.builtIn.read(request).parameters)
+        let cancelled = Task {
+            withUnsafeCurrentTask { $0?.cancel() }
+            return await log.ids(matching: search, tasks: [:])
+        }
+        #expect(await cancelled.value == nil)
+        #expect(masked.withLock { $0 } == 1)
+        for _ in 1...2 { #expect(await log.ids(matching: search, tasks: [:])?.count == 10) }
+        #expect(masked.withLock { $0 } == 10)
     }
 
     @Test func whatTheLogsMaskIsNotFound() async throws {

@@ -14,7 +14,7 @@ public enum HandlerResult: Sendable {
 /// A call that waits for the world to change.
 public struct Wait: Sendable {
     /// How long to wait at most, in real time.
-    public let bound: Span
+    public package(set) var bound: Span
     /// Ask again after that long, also when nothing has changed.
     public var retry: Span?
     /// What there is to say now: for who cannot wait, or has waited long enough.

@@ -19,6 +19,9 @@ final class BoundedLog<Row: LogRow>: Clearable {
         var rows = CircularBuffer<Row>()
         var bytes = 0
         var lastID: Int64 = 0
+        var writeCount = 0
+        /// For the rows that have been searched, by ID.
+        var searchEntries: [Int64: SearchEntry] = [:]
         /// Somebody has read the log, found too little, and wants to hear of the next row.
         var isAwaited = false
         /// The number of rows that were evicted since the log was last cleared, and the ID of the newest.
@@ -26,6 +29,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
 
         mutating func insert(_ row: Row) {
             lastID = max(lastID, row.id)
+            writeCount += 1
             rows.append(row)
             var place = rows.count - 1
             while place > 0, rows[offset: place - 1].id > row.id {
@@ -38,6 +42,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
         mutating func evictOldest() {
             let row = rows.removeFirst()
             bytes -= row.bytes
+            searchEntries[row.id] = nil
             evicted = (evicted.count + 1, max(evicted.lastID, row.id))
         }
     }
@@ -74,6 +79,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
     func clear() {
         contents.withLock { contents in
             contents.rows = CircularBuffer()
+            contents.searchEntries = [:]
             contents.bytes = 0
             contents.evicted = (0, 0)
         }
@@ -84,6 +90,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
         contents.withLock { contents in
             while !contents.rows.isEmpty { contents.evictOldest() }
             contents.rows = CircularBuffer()
+            contents.searchEntries = [:]
         }
         budget.left(ObjectIdentifier(self))
     }
@@ -91,6 +98,19 @@ final class BoundedLog<Row: LogRow>: Clearable {
     // MARK: Reading
 
     var all: [Row] { contents.withLock { Array($0.rows) } }
+
+    /// The number of rows that were ever written.
+    var writeCount: Int { contents.withLock { $0.writeCount } }
+
+    /// Makes the entry at a row's first search, outside the lock, and keeps it as long as the row.
+    func searchEntry(of row: Row) -> SearchEntry where Row: SearchableRow {
+        if let entry = contents.withLock({ $0.searchEntries[row.id] }) { return entry }
+        let entry = row.makeSearchEntry()
+        contents.withLock { contents in
+            if let oldest = contents.rows.first, oldest.id <= row.id { contents.searchEntries[row.id] = entry }
+        }
+        return entry
+    }
 
     /// How many rows were evicted; 0 if none of them came after the one with this ID.
     func evicted(since id: Int64) -> Int { contents.withLock { $0.evicted.lastID > id ? $0.evicted.count : 0 } }

@@ -12,11 +12,18 @@ struct DeliveryLog: WorldObserver {
 
     func didReset(in turn: WorldTurn) { rows.clear() }
 
+    static func list(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        await context.world.deliveries.rows.searching(context.parameters, in: actor) { turn, isFound in
+            try page(context, turn, isFound)
+        }
+    }
+
     /// `near` chooses among the runs of one job; what was asked for then is that run, with all its attempts.
-    static func list(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+    private static func page(
+        _ context: WorldCall, _ turn: WorldTurn, _ isFound: (CompletedDelivery) -> Bool
+    ) throws -> HandlerResult {
         let rows = context.world.deliveries.rows, filters = context.parameters
-        let search = try LogSearch(filters)
-        func passes(_ row: CompletedDelivery) -> Bool { row.passes(filters) && search.matches(row) }
+        func passes(_ row: CompletedDelivery) -> Bool { isFound(row) && row.passes(filters) }
         guard let near = filters.instant("near") else {
             let hidden = context.world.sweep.addedDeliveries
             // Whoever follows the log with `since` must not pass a delivery that is still under way.

@@ -1,9 +1,6 @@
-import ContractReport
 import MockCore
-import WireJSON
 
-/// The parameter `search` of both logs: words that must all match. It finds only what the logs show, so never a
-/// masked secret.
+/// The parameter `search` of both logs: words that must all match.
 struct LogSearch {
     private enum Term {
         case method(String)
@@ -42,75 +39,24 @@ struct LogSearch {
         }
     }
 
-    /// The IDs in its `job:` terms.
-    var jobs: [String] { terms.compactMap { if case .job(let id) = $0 { id } else { nil } } }
+    var isEmpty: Bool { terms.isEmpty }
 
-    /// - Parameter tasks: For each of `jobs`, the request ID of the async task that created it.
-    func matches(_ row: RequestRow, tasks: [String: String]) -> Bool {
-        guard !terms.isEmpty else { return true }
-        let entry = Entry(
-            method: row.call.sentMethod, url: row.call.path + row.call.queryText,
-            status: row.status == 0 ? "" : String(row.status), labels: [row.operation, row.notes.fault],
-            bodies: [row.call.body, row.responseBody])
-        return matches(entry) { job in
-            row.names(job: job) || tasks[job].map { entry.contains(SearchText($0)) } ?? false
-        }
+    /// For the job of each `job:` term, the request ID of the async task that created it.
+    func tasks(in world: World) throws -> [String: String] {
+        var tasks: [String: String] = [:]
+        for case .job(let id) in terms { tasks[id] = try Int64(id).flatMap(world.task(creating:)) }
+        return tasks
     }
 
-    func matches(_ row: CompletedDelivery) -> Bool {
-        guard !terms.isEmpty else { return true }
-        let cause = row.delivery.cause, outcome = row.delivered.outcome
-        let status = if case .answered(let code) = outcome { String(code) } else { "" }
-        let entry = Entry(
-            method: row.delivery.method, url: row.delivery.url, status: status,
-            labels: [outcome.succeeded ? nil : outcome.description] + cause.faults,
-            bodies: [row.delivery.body, row.delivered.body])
-        return matches(entry) { job in cause.jobs.contains { ($0.stringValue ?? $0.text) == job } }
-    }
-
-    private func matches(_ entry: Entry, isOfJob: (String) -> Bool) -> Bool {
+    func matches(_ row: some SearchableRow, _ entry: SearchEntry, tasks: [String: String]) -> Bool {
         terms.allSatisfy { term in
             switch term {
             case .method(let method): entry.method == method
             case .status(let digits): entry.status.hasPrefix(digits)
-            case .job(let id): isOfJob(id)
-            case .path(let word): entry.urlContains(word)
-            case .text(let word): entry.contains(word)
+            case .job(let id): row.names(job: id) || tasks[id].map { entry.text.contains(SearchText($0)) } ?? false
+            case .path(let word): entry.url.contains(word)
+            case .text(let word): entry.text.contains(word)
             }
         }
-    }
-}
-
-/// What a search reads of a row. Masking is expensive, so only what matches unmasked is masked and read again.
-private struct Entry {
-    let method: String
-    let url: String
-    /// Empty without a response.
-    let status: String
-    let labels: [String?]
-    let bodies: [[UInt8]]
-
-    func urlContains(_ word: SearchText) -> Bool {
-        SearchText(url).contains(word) && SearchText(SecretMask.shown(url: url)).contains(word)
-    }
-
-    func contains(_ word: SearchText) -> Bool {
-        let heading = ([method, status] + labels.compactMap(\.self)).joined(separator: " ")
-        if SearchText(heading).contains(word) || urlContains(word) { return true }
-        return bodies.contains { body in
-            SearchText(body).contains(word)
-                && SearchText(SecretMask.shown(text: String(decoding: body, as: UTF8.self))).contains(word)
-        }
-    }
-}
-
-extension RequestRow {
-    /// Whether the path or the query names a job. The ID of a Flask-APScheduler job begins with `flask:`.
-    fileprivate func names(job id: String) -> Bool {
-        let isFlask = id.hasPrefix("flask:")
-        guard call.path.hasPrefix("/api/v1/") != isFlask else { return false }
-        let segments = call.path.split(separator: "/").drop { $0 != "jobs" }
-        if segments.dropFirst().first?.percentDecoded() == String(id.trimmingPrefix("flask:")) { return true }
-        return call.query.contains { $0.name == "jobId" && $0.value == id }
     }
 }

@@ -11,19 +11,23 @@ struct RequestLog: WorldObserver {
 
     func didReset(in turn: WorldTurn) { rows.clear() }
 
-    static func list(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+    static func list(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        await context.world.requests.rows.searching(context.parameters, in: actor) { turn, isFound in
+            page(context, turn, isFound)
+        }
+    }
+
+    private static func page(_ context: WorldCall, _ turn: WorldTurn, _ isFound: (RequestRow) -> Bool) -> HandlerResult
+    {
         let rows = context.world.requests.rows, filters = context.parameters
         var warning: String?
         do throws(ControlError) { try turn.world.checkRequestFilter(filters) } catch {
             // Requests to unknown paths are logged too, and a test may look or wait for one.
             if !rows.all.contains(where: { $0.passes(filters) }) { warning = "\(error.error) (\(error.hint))" }
         }
-        let search = try LogSearch(filters)
-        var tasks: [String: String] = [:]
-        for job in search.jobs { tasks[job] = try Int64(job).flatMap(turn.world.task(creating:)) }
         return rows.list(
             as: "requests", filters, warning: warning,
-            where: { $0.passes(filters) && search.matches($0, tasks: tasks) }, \.summary)
+            where: { isFound($0) && $0.passes(filters) }, \.summary)
     }
 
     static func find(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
@@ -31,9 +35,12 @@ struct RequestLog: WorldObserver {
         return .response(ControlResponse.json(row.whole(turn.world.document.contract)))
     }
 
-    static func archive(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
-        let writer = HARWriter(creator: "scheduler0-mock", version: mockServerVersion)
-        return .response(ControlResponse.json(writer.json(context.world.requests.rows.all.map(\.recorded))))
+    /// Masking a whole log takes long, so the world is served meanwhile.
+    static func archive(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        await LongWork.run {
+            let writer = HARWriter(creator: "scheduler0-mock", version: mockServerVersion)
+            return ControlResponse.json(writer.json(context.world.requests.rows.all.map(\.recorded)))
+        }
     }
 
     static func clear(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {

@@ -77,11 +77,11 @@ enum ControlTable {
         "forgetFunction": .init(.core),
 
         // Logs
-        "listRequests": .init(.turn(RequestLog.list), isRecorded: false),
+        "listRequests": .init(.world(RequestLog.list), isRecorded: false),
         "getRequest": .init(.turn(RequestLog.find), isRecorded: false),
-        "getRequestsAsHAR": .init(.turn(RequestLog.archive), isRecorded: false),
+        "getRequestsAsHAR": .init(.world(RequestLog.archive), isRecorded: false),
         "forgetRequests": .init(.turn(RequestLog.clear)),
-        "listDeliveries": .init(.turn(DeliveryLog.list), isRecorded: false),
+        "listDeliveries": .init(.world(DeliveryLog.list), isRecorded: false),
         "listPendingDeliveries": .init(.turn(PendingDeliveries.list), isObserved: false),
         "getDelivery": .init(.turn(DeliveryLog.find), isRecorded: false),
         "sendDelivery": .init(.world(DeliveryLog.sendAgain)),
