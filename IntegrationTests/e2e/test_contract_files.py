@@ -58,6 +58,39 @@ def test_references_to_other_files_are_followed(check, tmp_path, version):
     assert missing.returncode == 2 and "project.json cannot be read" in missing.stderr
 
 
+def write_schemas(folder, schemas):
+    """A project's `id` has the schema in `s/0.json`."""
+    options = write_split_document(folder, "3.1.0", {"$ref": "s/0.json"})
+    (folder / "api/s").mkdir()
+    for number, schema in enumerate(schemas):
+        (folder / f"api/s/{number}.json").write_text(json.dumps(schema))
+    return options
+
+
+@pytest.mark.parametrize("paths", [[".//0.json"], ["a/0.json", "b/0.json"], ["%2e/0.json"], ["../s//0.json?v=2"]])
+def test_a_file_is_read_once_however_its_path_is_spelled(check, tmp_path, paths):
+    again = {"allOf": [{"$ref": path} for path in paths]}
+    options = write_schemas(tmp_path, [{"type": "object", "minlength": 1, "additionalProperties": again}])
+    for link in "ab":
+        (tmp_path / "api/s" / link).symlink_to(".")
+    result = check([entry(data={"id": {"x": {"y": 1}}})], *options)
+    assert result.returncode == 1 and "/data/id/x/y: expected object" in result.stdout
+    assert "1 part of the OpenAPI document not checked" in result.stdout
+
+
+@pytest.mark.parametrize("anchor", ["", "#next"])
+def test_a_long_chain_of_files_is_followed_to_its_end(check, tmp_path, anchor):
+    named = {"$anchor": "next"} if anchor else {}
+    chain = [{**named, "items": {"$ref": f".//{number + 1}.json{anchor}"}} for number in range(3000)]
+    result = check([entry()], *write_schemas(tmp_path, [*chain, {**named, "minlength": 1}]))
+    assert result.returncode == 0 and "s/3000.json#/minlength" in result.stdout
+
+
+def test_a_reference_can_name_the_id_of_a_file_that_is_read_later(check, tmp_path):
+    schemas = [{"$ref": "name.json", "items": {"$ref": "1.json"}}, {"$id": "name.json", "type": "string"}]
+    assert "/data/id: expected string" in check([entry()], *write_schemas(tmp_path, schemas)).stdout
+
+
 def test_what_cannot_be_applied_is_named_and_no_url_is_fetched(check, tmp_path):
     with gateway(lambda _: envelope(200, {})) as server:
         options = write_split_document(tmp_path, "3.1.0", {"$ref": f"{server.url}/id.json", "minlength": 1})

@@ -45,6 +45,15 @@ package struct InputFile: Sendable {
         return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
     }
 
+    /// A string that is the same for every path to one file in one folder. A link from another folder differs, because
+    /// the relative paths in the file lead elsewhere from there.
+    package static func identity(of path: String) throws(InputError) -> String {
+        var (file, folder) = (stat(), stat())
+        let folderPath = path.lastIndex(of: "/").map { String(path[...$0]) } ?? "."
+        guard stat(path, &file) == 0, stat(folderPath, &folder) == 0 else { throw unreadable(path) }
+        return "\(folder.st_dev):\(folder.st_ino)/\(file.st_dev):\(file.st_ino)"
+    }
+
     /// The whole document.
     ///
     /// - Parameter warn: Receives a sentence for each value that YAML probably reads otherwise than it was meant.

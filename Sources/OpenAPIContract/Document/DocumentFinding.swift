@@ -29,8 +29,6 @@ public struct DocumentFinding: Hashable, Sendable, CustomStringConvertible {
     public let pointer: String
     /// What is there and what it means for the checks.
     public let message: String
-    /// For ``Kind/externalReference``: the URI of the text that was not given.
-    var missingURI: String?
 
     public var description: String { "\(pointer): \(message)" }
 }

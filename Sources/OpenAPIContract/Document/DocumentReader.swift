@@ -15,9 +15,10 @@ final class DocumentReader {
     /// References in a row before they count as a circle.
     private static let maximumHops = 32
 
-    init(_ json: JSON, dialect: Dialect, resources: [String: JSON]) {
+    init(_ json: JSON, dialect: Dialect, resources: [String: JSON], files: ReferencedFiles?) {
         root = DocumentPart(json: json, pointer: "")
-        compiler = SchemaCompiler(dialect: dialect, assertsFormats: true, document: json, uri: "", others: resources)
+        compiler = SchemaCompiler(
+            dialect: dialect, assertsFormats: true, document: json, uri: "", others: resources, files: files)
         table = SchemaTable(compiler)
     }
 
@@ -52,7 +53,7 @@ final class DocumentReader {
                 problem(reference, "$ref must be a string, not \(reference.json.shortDescription)")
                 return nil
             }
-            switch compiler.resources.resolve(text, from: part.location) {
+            switch compiler.resolve(text, from: part.location) {
             case .found(let place, let json):
                 let uri = compiler.resources.documentURIs[place.document]
                 part = DocumentPart(json: json, pointer: place.pointer, text: (place.document, uri))

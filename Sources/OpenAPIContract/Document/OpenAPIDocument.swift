@@ -43,9 +43,11 @@ public struct OpenAPIDocument: Sendable {
     /// what might be wrong with one is neither thrown nor among the findings.
     package init(proven json: JSON) throws(DocumentError) { try self.init(json, resources: [:], compilesAll: false) }
 
-    private init(_ json: JSON, resources: [String: JSON], compilesAll: Bool) throws(DocumentError) {
+    init(_ json: JSON, resources: [String: JSON], files: ReferencedFiles? = nil, compilesAll: Bool)
+        throws(DocumentError)
+    {
         (openAPIVersion, dialect) = try Self.dialect(of: json)
-        let reader = DocumentReader(json, dialect: dialect, resources: resources)
+        let reader = DocumentReader(json, dialect: dialect, resources: resources, files: files)
         reader.checkFields(of: reader.root, DocumentFields.root)
         let info = reader.info()
         title = info.title

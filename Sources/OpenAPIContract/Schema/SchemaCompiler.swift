@@ -9,6 +9,7 @@ final class SchemaCompiler {
     /// Whether `format` makes values wrong, or only describes them.
     let assertsFormats: Bool
     private(set) var resources: SchemaResources
+    private let files: ReferencedFiles?
     private(set) var findings: [DocumentFinding] = []
     private(set) var problems: [DocumentError.Problem] = []
     private var indexByLocation: [SchemaLocation: Int] = [:]
@@ -25,7 +26,11 @@ final class SchemaCompiler {
 
     private static let uncompiled = SchemaNode(rules: SchemaRules(always: false), pointer: "#", resource: 0)
 
-    init(dialect: Dialect, assertsFormats: Bool, document: JSON, uri: String, others: [String: JSON]) {
+    init(
+        dialect: Dialect, assertsFormats: Bool, document: JSON, uri: String, others: [String: JSON],
+        files: ReferencedFiles? = nil
+    ) {
+        self.files = files
         self.dialect = dialect
         self.assertsFormats = assertsFormats
         resources = SchemaResources()
@@ -111,7 +116,7 @@ final class SchemaCompiler {
     func schema(referredToBy reference: String, at location: SchemaLocation, keyword: String) -> Int? {
         let isIndependent = location.document == 0 && !resources.hasIdentifiers
         if isIndependent, let index = indexByReference[reference] { return index }
-        switch resources.resolve(reference, from: location) {
+        switch resolve(reference, from: location) {
         case .found(let target, let json):
             let index = schema(at: target, json)
             if isIndependent { indexByReference[reference] = index }
@@ -122,6 +127,16 @@ final class SchemaCompiler {
             notGiven(uri.isEmpty ? reference : uri, at: resources.display(location.appending(keyword)))
         }
         return nil
+    }
+
+    /// What a reference means. Its file is read only now, because an example may also have a field `$ref`.
+    func resolve(_ reference: String, from location: SchemaLocation) -> SchemaResources.Target {
+        let target = resources.resolve(reference, from: location)
+        guard case .external(let uri) = target, let file = files?.file(at: uri) else { return target }
+        if let root = resources.addFile(file.json, uri: file.uri, alias: uri), dialect == .jsonSchema202012 {
+            resources.scan(root)
+        }
+        return resources.resolve(reference, from: location)
     }
 
     /// The indices of all schemas with the `$dynamicAnchor` `name`, by resource.
@@ -139,8 +154,8 @@ final class SchemaCompiler {
 
     /// Notes a reference to a text that is not among the resources.
     func notGiven(_ uri: String, at pointer: String) {
-        let message = "refers to \(uri), which was not given: nothing is checked here"
-        findings.append(DocumentFinding(kind: .externalReference, pointer: pointer, message: message, missingURI: uri))
+        if let failure = files?.failures[uri] { return problem(pointer, failure) }
+        finding(.externalReference, pointer, "refers to \(uri), which was not given: nothing is checked here")
     }
 
     func problem(_ pointer: String, _ message: String) {

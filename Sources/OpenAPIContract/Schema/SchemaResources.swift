@@ -31,6 +31,14 @@ struct SchemaResources {
         locationByURI[uri] = location
     }
 
+    /// Adds a file unless it is known, and lets a second URI lead to it. Returns its root if it is new.
+    mutating func addFile(_ json: JSON, uri: String, alias: String) -> SchemaLocation? {
+        let known = documents.count
+        if locationByURI[uri] == nil { addDocument(json, uri: uri) }
+        locationByURI[alias] = locationByURI[uri]
+        return documents.count > known ? locationByURI[uri] : nil
+    }
+
     private static func mentionsIdentifiers(_ json: JSON) -> Bool {
         switch json {
         case .object(let object):

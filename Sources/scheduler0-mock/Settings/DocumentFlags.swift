@@ -23,10 +23,11 @@ struct DocumentFlags: ParsableArguments {
             if let path { file = try InputFile(path: path, kind: .openAPI) }
             let source = try file.json()
             let folder = path?.lastIndex(of: "/").flatMap { path?[...$0] } ?? ""
-            let contract = try OpenAPIDocument(
-                source,
-                readingFiles: { try InputFile(path: $0.hasPrefix("/") ? $0 : "\(folder)\($0)", kind: .openAPI).json() })
-            return (contract, source)
+            let located = { (path: String) in path.hasPrefix("/") ? path : "\(folder)\(path)" }
+            let files = ReferencedFiles(
+                identify: { try InputFile.identity(of: located($0)) },
+                read: { try InputFile(path: located($0), kind: .openAPI).json() })
+            return (try OpenAPIDocument(source, reading: files), source)
         } catch let error as DocumentError {
             // The place of a problem in another file starts with that file's name.
             let pointer = error.problems.first.flatMap { $0.pointer.hasPrefix("#") ? $0.pointer : nil }
