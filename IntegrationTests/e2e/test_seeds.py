@@ -159,3 +159,30 @@ def test_filters_of_the_request_log(world):
     for sent, path in (("/jobz", "/jobz"), ("/projects/123", "/projects/{id}")):
         requests.get(f"{world.url}/api/v1{sent}", headers=LOGIN, timeout=60)
         assert admin(world, "GET", f"requests?path={path}").json()["total"] == 1
+
+
+@pytest.mark.parametrize(("name", "row", "fields"), [
+    ("accounts", {"id": 123}, ["tokens", "name", "apiLevel"]),
+    ("credentials", {"apiKey": "api-key"}, ["id", "scopes"]),
+    ("executors", {"id": 456}, ["webhookUrl", "type"]),
+    ("accountFeatures", {"featureId": 1, "accountId": 1}, []),
+])
+def test_null_under_extends_is_the_same_as_omitted(world, name, row, fields):
+    seed = {"extends": "quickstart", "clock": CLOCK}
+    assert load(world, {**seed, name: [row | dict.fromkeys(fields)]}) == load(world, {**seed, name: [row]})
+
+
+@pytest.mark.parametrize(("lines", "error"), [
+    ("jobs:\n- {spec: '@daily', projectId: 7}", 'at /jobs/0/projectId: there is no project 7; add it to "projects"'),
+    ("quotaStops:\n- {jobId: 7, stoppedAt: +1h}", 'at /quotaStops/0/jobId: there is no job 7; add it to "jobs"'),
+    (
+        "projects:\n- {name: Quickstart}",
+        'at /projects/0/name: a row with accountId 123 and name "Quickstart" already exists in the quickstart world; '
+        "choose another name, or write id: 123 to change that row",
+    ),
+    ("projects:\n  [{name: A}, {name: A}]", 'at /projects/1: a row with accountId 123 and name "A" already exists'),
+])
+def test_an_error_under_extends_names_its_cause_and_its_line(world, lines, error):
+    refused = admin(world, "PUT", "state", f"extends: quickstart\n{lines}").json()
+    assert refused["error"] == error
+    assert "line 3" in refused["hint"]

@@ -4,6 +4,8 @@ import WireJSON
 /// A seed or state document that is being loaded. The owner of each table reads its rows here and inserts them.
 struct StateInput {
     let source: StateSource
+    /// The source without the rows that `extends` adds.
+    let written: StateSource
     let reader: StateReader
     let db: Database
 
@@ -74,7 +76,8 @@ struct StateInput {
             try db.run(table.insertion, SQLArguments(values))
         } catch let error as DatabaseError {
             if case .missingReference = error.cause { try explain() }
-            throw reader.fail(pointer, error.cause == .notUnique ? "already exists (\(error.message))" : error.message)
+            if error.cause == .notUnique { throw try duplicate(row, in: table, pointer: pointer, error) }
+            throw reader.fail(pointer, error.message)
         }
     }
 }

@@ -25,7 +25,7 @@ struct StateDocument {
             throw reader.unknown(key, in: "", known: known)
         }
         try readWorld(source.members(fields), &reader)
-        let input = StateInput(source: source, reader: reader, db: db)
+        let input = StateInput(source: source, written: given, reader: reader, db: db)
         let plannings = try world.apis.map { try $0.loadRows(input) }
         try readOwnRows(input)
         try engine.agenda.reload(db)

@@ -32,6 +32,7 @@ extension Recording {
         guard try file.number("stepCount") == steps.count, orders == Array(orders.indices), starts == starts.sorted(),
             steps.allSatisfy({ $0.response?.order ?? .max > $0.order })
         else { throw RecordingError(description: "it is damaged: steps are missing or out of order") }
+        upgradeSeeds()
     }
 
     private static func options(_ start: Fields) throws(RecordingError) -> WorldOptions {

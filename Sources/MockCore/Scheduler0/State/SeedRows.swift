@@ -220,7 +220,9 @@ final class SeedRows {
         try rules.check(row, of: table, pointer: pointer)
         var row = row
         if table.name == "accounts" { row.fill("executionCount", .int(Quota(api: api, db: db).ordinary)) }
-        try input.insert(row, into: table, pointer: pointer) { try rules.checkReferences(row, pointer: pointer) }
+        try input.insert(row, into: table, pointer: pointer) {
+            try rules.checkReferences(row, pointer: pointer, in: input.source)
+        }
     }
 
     private func number(_ sql: String, _ arguments: SQLArguments = []) throws -> Int64? {

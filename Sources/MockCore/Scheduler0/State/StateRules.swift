@@ -29,15 +29,17 @@ struct StateRules {
     }
 
     /// Names the reference that the database rejected.
-    func checkReferences(_ row: JSONObject, pointer: String) throws {
-        for kind in ["account", "project", "executor"] {
+    func checkReferences(_ row: JSONObject, pointer: String, in source: StateSource) throws {
+        for kind in ["account", "project", "executor", "job"] {
             guard let id = row["\(kind)Id"]?.intValue,
                 try db.count("SELECT COUNT(*) FROM \(kind)s WHERE id = ?", [id]) == 0
             else { continue }
-            throw reader.fail(
-                "\(pointer)/\(kind)Id",
-                "there is no \(kind) \(id); a seed replaces the quickstart world, so add it to \"\(kind)s\""
-                    + ", or write extends: quickstart for that world's rows")
+            var remedy = "add it to \"\(kind)s\""
+            if !source.has("extends"), kind != "job" {
+                remedy =
+                    "a seed replaces the quickstart world, so \(remedy), or write extends: quickstart for that world's rows"
+            }
+            throw reader.fail("\(pointer)/\(kind)Id", "there is no \(kind) \(id); \(remedy)")
         }
     }
 

@@ -1,0 +1,27 @@
+import WireJSON
+
+extension StateInput {
+    /// The error for a row that repeats what must be unique, at a place that the user's file has.
+    func duplicate(_ row: JSONObject, in table: StateTable, pointer: String, _ error: DatabaseError) throws
+        -> WorldError
+    {
+        // SQLite names the columns only in its message: "UNIQUE constraint failed: projects.account_id, projects.name".
+        let named = error.message.split { $0 == " " || $0 == "," }
+        let keys = table.columns.filter { named.contains("\(table.table).\($0.column)") }.map(\.key)
+        guard let key = keys.last else { return reader.fail(pointer, "already exists") }
+        let values = keys.map { "\($0) \(row[$0]?.text ?? "omitted")" }.joined(separator: " and ")
+        let reason = "a row with \(values) already exists"
+        guard written.has("extends") else { return reader.fail(pointer, reason) }
+
+        var isWritten = !pointer.hasPrefix("/\(table.name)/"), conflicting = "/extends"
+        _ = try written.rows(of: table.name) { index, own in
+            let place = "/\(table.name)/\(index)"
+            if place == pointer { isWritten = true }
+            let agrees = keys.allSatisfy { own[$0]?.isNull != false || own[$0] == row[$0] }
+            if agrees, own[key] == row[key] { conflicting = "\(place)/\(key)" }
+        }
+        guard !isWritten else { return reader.fail(pointer, reason) }
+        let remedy = row["id"].map { "choose another \(key), or write id: \($0.text) to change that row" }
+        return reader.fail(conflicting, "\(reason) in the quickstart world; \(remedy ?? "leave it out")")
+    }
+}
