@@ -7,7 +7,15 @@ import WireJSON
 
 /// A world with a clock of its own and short ways to call it. Every response is held against the document.
 final class TestWorld {
+    enum Step {
+        case api(HTTPRequest)
+        case control(HTTPRequest)
+        case advance(by: String)
+    }
+
     let world: World
+    /// What the test has done so far, so that it can be repeated in another world.
+    private(set) var steps: [Step] = []
     var wall = Instant(rfc3339: "2026-01-01T00:00:00Z") ?? .epoch
 
     init(_ change: (inout WorldOptions) -> Void = { _ in }, database: String? = nil) throws {
@@ -39,6 +47,7 @@ final class TestWorld {
         let call = HTTPRequest(
             method: method, path: "/api/v1\(parts[0])", query: query,
             headers: headers.map { (name: $0.0, value: $0.1) }, body: bytes)
+        steps.append(.api(call))
         guard let answer = world.handle(call, wall: wall).now else {
             Issue.record("\(method) \(target) has no reply yet")
             return .pageNotFound
@@ -55,6 +64,7 @@ final class TestWorld {
         _ method: String, _ path: String, _ body: JSON? = nil, query: [(name: String, value: String)] = []
     ) -> HTTPResponse {
         let call = HTTPRequest(method: method, path: "/\(path)", query: query, body: body?.serialized() ?? [])
+        steps.append(.control(call))
         do throws(ControlError) {
             let document = try ControlDocument.builtIn
             let read = try document.read(call)
@@ -76,6 +86,7 @@ final class TestWorld {
     /// Advances the frozen clock; every delivery ends as `outcome` says.
     @discardableResult
     func advance(by: String, outcome: (Delivery) -> Bool = { _ in true }) throws -> JSON {
+        steps.append(.advance(by: by))
         try world.beginAdvance(JSON.object(["by": .string(by)]).serialized(), wall: wall)
         while true {
             let step = world.stepAdvance()

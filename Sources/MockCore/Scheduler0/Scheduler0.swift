@@ -12,7 +12,7 @@ final class Scheduler0 {
     var identifiers: Identifiers { shared.identifiers }
     /// Members of the response under way that do not depend on how it ends: the headers of the quotas.
     var headers: Headers = []
-    private(set) var timetables: TimetableCache
+    var timetables: TimetableCache
     let credentials = CredentialCache()
     var quotaCounts = AIQuotaCounts()
     var quirkState = QuirkState()

@@ -27,6 +27,8 @@ public final class Differences {
         /// Something stays behind there, whatever the response.
         case always
 
+        var isStatus: Bool { if case .status = self { true } else { false } }
+
         func holds(_ status: Int) -> Bool {
             switch self {
             case .status(let other): status != other
@@ -93,6 +95,19 @@ public final class Differences {
         }
         return try body()
     }
+
+    /// Runs `body` and forgets what it has met.
+    func unreported(_ body: () throws -> Void) rethrows {
+        let before = (pending, counted, metQuirks)
+        defer { (pending, counted, metQuirks) = before }
+        try body()
+    }
+
+    func predictsStatus(otherThan status: Int) -> Bool {
+        pending?.contains { $0.condition.isStatus && $0.condition.holds(status) } ?? false
+    }
+
+    func dropPredictedStatuses() { pending?.removeAll(where: \.condition.isStatus) }
 
     func beginRequest() { pending = [] }
 

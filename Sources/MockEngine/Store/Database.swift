@@ -12,6 +12,7 @@ package final class Database {
     /// Nil for a file on a disk.
     let memory: MemoryFile?
     private var statements: [String: OpaquePointer] = [:]
+    var refusesWrites = false
 
     /// Opens the file at `path`, which is made when it is not there.
     package convenience init(path: String, _ access: Access = .readWrite) throws {

@@ -57,8 +57,12 @@ extension Scheduler0 {
                 case .refused(let response): return .response(response)
                 case .admitted(let admitted): request = admitted
                 }
-                guard route.writes else { return try route.handler(request).result }
-                return try write(route, request)
+                do {
+                    return try route.writes ? write(route, request) : route.handler(request).result
+                } catch let problem as Problem {
+                    confirmDifferences(of: request, route, refusedWith: problem.response(under: quirks).status)
+                    throw problem
+                }
             }
         } catch let problem as Problem {
             if let there = problem.there {
@@ -72,6 +76,16 @@ extension Scheduler0 {
             let message = "internal error: \(Self.summary(of: error))"
             return engine.result(ofFailure: error, .failure(.string(message), status: 500))
         }
+    }
+
+    /// What both servers refuse with the same status is no difference, whatever the words.
+    private func confirmDifferences(of request: Request, _ route: Route, refusedWith status: Int) {
+        guard differences.predictsStatus(otherThan: status) else { return }
+        let isSame = isRefusedByRealServer(with: status, request.db) {
+            let admission = try admit(request.call, route: route, parameters: request.parameters, db: request.db)
+            if case .admitted(let request) = admission { _ = try route.handler(request) }
+        }
+        if isSame { differences.dropPredictedStatuses() }
     }
 
     private enum Admission {
