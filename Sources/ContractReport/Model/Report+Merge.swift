@@ -31,6 +31,7 @@ extension Report {
         for check in json["checks"]?.arrayValue ?? [] where check["outcome"] == "failed" {
             checks.append(Check(name: check.string("name"), scenario: check.string("story"), outcome: .failed))
         }
+        add(strictFailures: (json["strictFailures"]?.arrayValue ?? []).map(StrictFailure.init))
         sweepRows += (json["sweep"]?.arrayValue ?? []).map { SweepRow($0) }
         notes += json.strings("notes").filter { !notes.contains($0) }
         for row in json["coverage"]?["rows"]?.arrayValue ?? [] {

@@ -48,6 +48,8 @@ public struct Report: Sendable {
     private(set) var uncheckedBodyCount = 0
     /// What the OpenAPI document demands and the validator does not apply, each with its place.
     package let uncheckedParts: [String]
+    /// One for each cause. See ``countStrictFailures()``.
+    private(set) var strictFailures: [StrictFailure] = []
     /// What a sweep has tried.
     package var sweepRows: [SweepRow] = []
     /// What else the reader should know, one line each.
@@ -155,6 +157,37 @@ public struct Report: Sendable {
             finding.severity = .accepted
         }
         return finding
+    }
+
+    package mutating func add(strictFailures failures: [StrictFailure]) {
+        for failure in failures where strictFailures.count < findingLimit {
+            let isKnown = strictFailures.contains { ($0.kind, $0.cause) == (failure.kind, failure.cause) }
+            if !isKnown { strictFailures.append(failure) }
+        }
+    }
+
+    /// Ends a test run: if the test runner has failed, what failed its tests in strict mode becomes a breach. A runner
+    /// that passes has expected or retried those failures, and the report must not contradict it.
+    package mutating func countStrictFailures() {
+        guard counts.failed > 0 else { return }
+        for (index, finding) in findings.enumerated() where finding.severity == .warning {
+            guard let failure = strictFailures.first(where: { $0.isAbout(finding) }) else { continue }
+            findings[index].severity = .violation
+            // The same cause may have come first in a test that is not strict.
+            findings[index].source = failure.source ?? finding.source
+        }
+    }
+
+    /// Makes this the report of a run whose breaches have become the baseline. Such a run passes.
+    package mutating func acceptBreaches() {
+        for index in findings.indices where findings[index].severity == .violation {
+            findings[index].severity = .accepted
+        }
+        for index in checks.indices where checks[index].outcome == .failed {
+            checks[index].outcome = .skipped(reason: "accepted in the new baseline")
+        }
+        failedOperations = []
+        minimumCoverage = nil
     }
 
     /// What the baseline has accepted and a whole run did not meet.

@@ -42,7 +42,7 @@ public struct GitHubReport: Sendable {
     }
 
     private static func escaped(_ text: String) -> String {
-        PlainText.block(text).replacingScalars(["%": "%25", "\r": "%0D", "\n": "%0A"])
+        PlainText.printable(PlainText.block(text)).replacingScalars(["%": "%25", "\r": "%0D", "\n": "%0A"])
     }
 
     // MARK: - Summary

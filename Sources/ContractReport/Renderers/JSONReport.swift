@@ -52,7 +52,7 @@ public struct JSONReport: Sendable {
         return [
             "kind": .string(report.kind.rawValue), "counts": ["exchanges": .int(Int64(report.exchangeCount))],
             "findings": .array(report.findings.map(finding)), "coverage": ["rows": .array(rows)],
-            "unchecked": unchecked, "omitted": omitted,
+            "unchecked": unchecked, "omitted": omitted, "strictFailures": .array(report.strictFailures.map(\.json)),
         ]
     }
 

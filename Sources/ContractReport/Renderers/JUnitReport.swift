@@ -10,6 +10,8 @@ public struct JUnitReport: Sendable {
         var seconds: Double
         var failures: [Finding] = []
         var hasFailed = false
+        /// Why a case without a finding has failed, if its name does not say so.
+        var failureReason: String?
         var skipReason: String?
         /// Where the case is one operation of a finding: the occurrences at that operation.
         var occurrences: [Finding.Occurrence]?
@@ -54,9 +56,12 @@ public struct JUnitReport: Sendable {
         if let omitted = ReportWords(report).omitted, report.omitted[.violation, default: 0] > 0 {
             cases.append(Case(suite: "contract", name: omitted, seconds: 0, hasFailed: true))
         }
-        if !report.isCoveredEnough {
-            cases.append(
-                Case(suite: "contract", name: ReportWords(report).coverage, seconds: 0, hasFailed: true))
+        if let reason = ReportWords(report).lowCoverage {
+            let name = ReportWords(report).coverage
+            cases.append(Case(suite: "contract", name: name, seconds: 0, hasFailed: true, failureReason: reason))
+        }
+        if report.isInterrupted {
+            cases.append(Case(suite: "contract", name: "the run was interrupted", seconds: 0, hasFailed: true))
         }
         return cases
     }
@@ -131,7 +136,9 @@ public struct JUnitReport: Sendable {
         }
         guard test.hasFailed else { return xml + "/>\n" }
         xml += ">\n"
-        if test.failures.isEmpty { xml += "      <failure message=\"failed\"/>\n" }
+        if test.failures.isEmpty {
+            xml += "      <failure message=\"\(MarkupText.attribute(test.failureReason ?? test.name))\"/>\n"
+        }
         // The format has room for one failure a case.
         if let first = test.failures.first {
             let message = FindingText(first, in: report.coverage).sentence

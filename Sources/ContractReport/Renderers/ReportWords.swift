@@ -33,13 +33,22 @@ struct ReportWords {
                     ? PlainText.count(report.findings.count(where: \.isOpenSweepFinding), "finding", "findings")
                     : PlainText.count(counts.contractViolations, "breach", "breaches"))
         }
-        if counts.contractViolations == 0, counts.failed > 0 {
+        if report.kind == .tests {
+            // These checks are no findings: the tests have failed, or could not be swept. Shards may repeat one.
+            let failed = report.checks.filter { $0.outcome == .failed }.map { PlainText.oneLine($0.fullName) }
+            reasons += Set(failed).sorted()
+        } else if counts.contractViolations == 0, counts.failed > 0 {
             reasons.append(PlainText.count(counts.failed, "check failed", "checks failed"))
         }
-        if !report.isCoveredEnough, let least = report.minimumCoverage {
-            reasons.append("coverage \(percent(report.coverage.provocablePercentage)) is below \(percent(least))")
-        }
+        if let lowCoverage { reasons.append(lowCoverage) }
+        if report.isInterrupted { reasons.append("interrupted") }
         return "RED: " + reasons.joined(separator: ", ")
+    }
+
+    /// Nil if the coverage is enough.
+    var lowCoverage: String? {
+        guard !report.isCoveredEnough, let least = report.minimumCoverage else { return nil }
+        return "coverage \(percent(report.coverage.provocablePercentage)) is below \(percent(least))"
     }
 
     /// `3 accepted, 12 known deviations`; nil without any.

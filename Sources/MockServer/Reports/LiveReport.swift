@@ -43,6 +43,10 @@ package final class LiveReport: Sendable {
         state.withLock { $0?.add(checked, of: exchange, source: source, bodyLimitBytes: 16 << 10) }
     }
 
+    func add(failures: [StrictMode.Failure]) {
+        state.withLock { $0?.add(strictFailures: failures.map { StrictFailure($0.finding) }) }
+    }
+
     /// An entry with a negative count takes back what an earlier one has added.
     func add(_ differences: [Differences.Entry], source: String?, accepting accepted: Set<String> = []) {
         state.withLock { report in

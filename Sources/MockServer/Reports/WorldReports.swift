@@ -50,6 +50,11 @@ final class WorldReports: WorldObserver {
         for report in reports { report.add(checked, of: exchange, source: test.name) }
     }
 
+    /// Notes the findings for which strict mode has failed this world's test.
+    func add(failures: [StrictMode.Failure]) {
+        for report in reports(of: test.withLock { $0 }) { report.add(failures: failures) }
+    }
+
     func didMeet(_ differences: [Differences.Entry]) {
         let test = test.withLock { $0 }
         for report in reports(of: test) {

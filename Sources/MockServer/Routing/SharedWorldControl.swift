@@ -12,10 +12,13 @@ enum SharedWorldControl {
         }
         let options = context.call.body.json["options"] ?? [:], environment = try TestEnvironment(context.call.body)
         let strictMode = try StrictMode(options: options, environment)
-        let reports = try context.worlds.statistics.unclaimed.take(context.call.body.has("worlds") ? worlds : [nil])
+        var reports = try context.worlds.statistics.unclaimed.take(context.call.body.has("worlds") ? worlds : [nil])
+        let failures = reports.flatMap { strictMode.failures(in: $0) }
+        context.worlds.statistics.liveReport.add(failures: failures)
+        if !reports.isEmpty { reports[0].add(strictFailures: failures.map { StrictFailure($0.finding) }) }
         return ControlResponse.json([
             "reports": .array(reports.map { JSONReport($0).partial }),
-            "findings": .array(reports.flatMap { strictMode.failures(in: $0) }.map(\.json)),
+            "findings": .array(failures.map(\.json)),
             "warnings": TestSummary.printableList(environment.warnings),
         ])
     }

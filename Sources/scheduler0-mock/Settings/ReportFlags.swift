@@ -47,10 +47,10 @@ struct ReportFlags: ParsableArguments {
                 do { try OutputFile(path: path, option: "--report").write(text) } catch {
                     failures.append(error.message ?? path)
                 }
-            } else if destination.format == .text || destination.format == .json {
+            } else if destination.format != .github {
                 Standard.output.write(text)
             } else {
-                // Markup and GitHub's annotations have their own escaping.
+                // These lines are meant as commands. Users' text in them is escaped already.
                 Standard.output.write(Array(text.utf8))
             }
             guard destination.format == .github, let path = environment.variables["GITHUB_STEP_SUMMARY"], !path.isEmpty

@@ -151,10 +151,12 @@ struct Contract: ParsableCommand {
         if !isTaken {
             Standard.output.write(TerminalReport(report, .screen, usesColors: Standard.output.isTerminal).text)
         }
-        try ReportFlags.write(report, to: destinations, environment)
+        // The screen has shown what a new baseline accepts. The reports are for CI, and agree with the exit code.
+        var result = report
+        if !isInterrupted, try baseline.write(report, environment) { result.acceptBreaches() }
+        try ReportFlags.write(result, to: destinations, environment)
         if isInterrupted { throw .exit(Interruptible.exitCode) }
-        if try baseline.write(report, environment) { return }
-        if report.hasFailed { throw .checkFailed("contract: \(TerminalReport(report).verdict)") }
+        if result.hasFailed { throw .checkFailed("contract: \(TerminalReport(report).verdict)") }
     }
 
     // MARK: - Recorded traffic

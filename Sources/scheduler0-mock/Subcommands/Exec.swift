@@ -74,6 +74,7 @@ struct Exec: ParsableCommand {
         report = server.statistics.liveReport.report ?? report
         if exitCode != 0 {
             report.checks.append(Check(name: "exited with code \(exitCode)", scenario: "command", outcome: .failed))
+            report.countStrictFailures()
         }
         Standard.error.write(
             RunSummary(report).text(

@@ -46,6 +46,7 @@ struct ReportCommand: ParsableCommand {
             }
         }
         if isDryRun { return }
+        report.countStrictFailures()
         report.minimumCoverage = givenMinimum ?? report.minimumCoverage
         Standard.error.write(
             RunSummary(report).text(

@@ -1,0 +1,22 @@
+package import WireJSON
+
+/// A finding for which strict mode has failed a test.
+package struct StrictFailure: Sendable {
+    let kind: String
+    let cause: String
+    /// The test.
+    let source: String?
+
+    /// - Parameter json: The finding as a JSON report has it.
+    package init(_ json: JSON) {
+        kind = json["kind"]?.stringValue ?? ""
+        cause = json["cause"]?.stringValue ?? ""
+        source = json["source"]?.stringValue
+    }
+
+    var json: JSON { ["kind": .string(kind), "cause": .string(cause), "source": source.map(JSON.string) ?? .null] }
+
+    func isAbout(_ finding: Finding) -> Bool {
+        finding.kind.rawValue == kind && finding.causes.contains { $0.id == cause }
+    }
+}
