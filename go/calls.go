@@ -2,11 +2,10 @@ package scheduler0mock
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
-	"net/http/httptest"
 	"net/url"
-	"runtime/debug"
 	"time"
 )
 
@@ -19,19 +18,26 @@ func (w *World) list(path string, result any) {
 	w.Call("GET", fmt.Sprint(path, "?limit=", limit), nil, &page)
 	for _, target := range []any{&counts, result} {
 		if err := json.Unmarshal(page, target); err != nil {
-			w.t.Fatalf("scheduler0mock: GET %s: %v", path, err)
+			w.fail(fmt.Errorf("GET %s: %w", path, err))
 		}
 	}
 	if counts.Evicted > 0 || counts.Total > limit {
-		w.t.Fatalf("scheduler0mock: %s has more rows than the server keeps or returns; Call reads the newest", path)
+		w.fail(fmt.Errorf("%s has more rows than the server keeps or returns; Call reads the newest", path))
 	}
 }
 
 // Now returns the world's time. Give the application this method in place of time.Now.
+// After the test has ended it returns the last known time, so a goroutine that is still running can call it.
 func (w *World) Now() time.Time {
 	w.t.Helper()
 	var clock struct{ Now time.Time }
-	w.Call("GET", "clock", nil, &clock)
+	err := w.control("GET", "clock", nil, &clock)
+	if last := w.endedAt.Load(); last != nil {
+		return *last
+	}
+	if err != nil {
+		w.fail(err)
+	}
 	return clock.Now
 }
 
@@ -78,6 +84,14 @@ func (w *World) Requests() []Request {
 	return list.Requests
 }
 
+// Differences returns where the real server would have handled a request of the log differently.
+func (w *World) Differences(request Request) []Difference {
+	w.t.Helper()
+	var row struct{ Differences []Difference }
+	w.Call("GET", fmt.Sprint("requests/", request.ID), nil, &row)
+	return row.Differences
+}
+
 // Deliveries returns the webhooks that were sent, oldest first.
 func (w *World) Deliveries() []Delivery {
 	w.t.Helper()
@@ -89,6 +103,10 @@ func (w *World) Deliveries() []Delivery {
 // Fault switches on a fault of `scheduler0-mock faults`, such as Fault("status", Fault{Status: 503, Times: 1}).
 func (w *World) Fault(name string, fault Fault) {
 	w.t.Helper()
+	w.Call("PUT", "faults/"+url.PathEscape(name), faultBody(fault), nil)
+}
+
+func faultBody(fault Fault) any {
 	body := struct {
 		Fault
 		Delay string `json:"delay,omitempty"`
@@ -100,41 +118,13 @@ func (w *World) Fault(name string, fault Fault) {
 	if fault.For != 0 {
 		body.For = duration(fault.For)
 	}
-	w.Call("PUT", "faults/"+url.PathEscape(name), body, nil)
+	return body
 }
 
 // EndFaults switches all faults off.
 func (w *World) EndFaults() {
 	w.t.Helper()
 	w.Call("DELETE", "faults", nil, nil)
-}
-
-// DeliverTo sends the world's webhooks to handler, one at a time. Executors keep their path and query, whatever
-// their host. Unless path is empty, the seed's executor 456 calls it. A panic is logged and becomes a 500.
-func (w *World) DeliverTo(handler http.Handler, path string) {
-	w.t.Helper()
-	w.DeliverWithSecret(handler, path, "")
-}
-
-// DeliverWithSecret is DeliverTo, with a webhook secret for executor 456.
-func (w *World) DeliverWithSecret(handler http.Handler, path, secret string) {
-	w.t.Helper()
-	receiver := httptest.NewServer(http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
-		defer func() {
-			if problem := recover(); problem != nil {
-				w.t.Logf("scheduler0mock: the handler of %s panicked: %v\n%s", request.URL.Path, problem, debug.Stack())
-				http.Error(response, fmt.Sprint("panic: ", problem), http.StatusInternalServerError)
-			}
-		}()
-		handler.ServeHTTP(response, request)
-	}))
-	w.t.Cleanup(receiver.Close)
-	w.Call("PUT", "forwarding", struct {
-		To        string `json:"to"`
-		Path      string `json:"path,omitempty"`
-		Secret    string `json:"webhookSecret,omitempty"`
-		InProcess bool   `json:"inProcess"`
-	}{receiver.URL, path, secret, true}, nil)
 }
 
 // Sink is a built-in webhook receiver that keeps what it receives.
@@ -157,6 +147,20 @@ func (s Sink) Received() []Received {
 	var list struct{ Received []Received }
 	s.world.list(s.path, &list)
 	return list.Received
+}
+
+// Wait returns what has arrived, as soon as that is count requests or more. It fails the test after timeout.
+func (s Sink) Wait(count int, timeout time.Duration) []Received {
+	s.world.t.Helper()
+	err := s.world.control("GET", fmt.Sprintf("%s?atLeast=%d&within=%s", s.path, count, duration(timeout)), nil, nil)
+	var response errorResponse
+	if errors.As(err, &response) && response.status == http.StatusRequestTimeout {
+		err = fmt.Errorf("%s got %d of %d requests in time", s.path, len(s.Received()), count)
+	}
+	if err != nil {
+		s.world.fail(err)
+	}
+	return s.Received()
 }
 
 // Respond sets the statuses of the next responses. The last one repeats.

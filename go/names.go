@@ -20,17 +20,25 @@ var (
 	uses        = map[string]int{}
 )
 
-// describe adds to setUp the test's name and how to run it alone, and returns that name.
-func describe(t testing.TB, setUp object) string {
-	name := t.Name()
-	if folder := folderInModule(); folder != "." {
-		name = folder + "::" + name
-	}
-	setUp["name"] = name
+// identity is a test's name, and how to run it alone.
+type identity struct {
+	Name      string   `json:"name"`
+	Command   []string `json:"command,omitempty"`
+	Arguments []string `json:"arguments,omitempty"`
+}
+
+func identify(t testing.TB) identity {
+	test := identity{Name: qualified(t.Name())}
 	if _, isTest := t.(*testing.T); isTest {
-		arguments := []string{"-count=1", "-run=^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"}
-		setUp["arguments"] = arguments
-		setUp["command"] = append([]string{"go", "test", packageFolder}, arguments...)
+		test.Arguments = []string{"-count=1", "-run=^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"}
+		test.Command = append([]string{"go", "test", packageFolder}, test.Arguments...)
+	}
+	return test
+}
+
+func qualified(name string) string {
+	if folder := folderInModule(); folder != "." {
+		return folder + "::" + name
 	}
 	return name
 }

@@ -54,6 +54,13 @@ type Request struct {
 	Fault  string
 }
 
+// Difference is one way in which the real server would have behaved differently. docs/differences.md has the names.
+type Difference struct {
+	Name, Sentence string
+	// In is "request" or "answer", and Pointer is the place in its body.
+	In, Pointer string
+}
+
 // Delivery is a row of the delivery log.
 type Delivery struct {
 	ID, ExecutorID int64

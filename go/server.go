@@ -7,50 +7,97 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
 	"time"
 )
 
-const startLimit = 15 * time.Second
+const (
+	startLimit = 15 * time.Second
+	// The oldest version of the program that has every route that this package calls.
+	neededMajor, neededMinor = 0, 2
+)
 
-// server has the fields of SCHEDULER0_EXEC, in which `exec` and `sweep` describe their server.
 type server struct {
-	URL               string
-	Settings          map[string]any
-	APILevel          any
-	HasClock          bool `json:"clock"`
-	AcceptDifferences []string
-	isOurs            bool
+	URL    string
+	token  string
+	isOurs bool
 }
 
-var shared struct {
-	once   sync.Once
-	server server
-	err    error
-}
+var (
+	ownServer struct {
+		once sync.Once
+		url  string
+		err  error
+		// The garbage collector would close the server's output otherwise.
+		output io.Reader
+	}
+	checkedServers sync.Map
+)
 
-// sharedServer returns the server of `exec` or `sweep`, or else starts one for this process.
-func sharedServer() (server, error) {
-	shared.once.Do(func() {
-		if given := os.Getenv("SCHEDULER0_EXEC"); given == "" {
-			shared.server.isOurs = true
-			shared.server.URL, shared.err = startServer()
-		} else if err := json.Unmarshal([]byte(given), &shared.server); err != nil {
-			shared.err = fmt.Errorf("SCHEDULER0_EXEC was not set by `scheduler0-mock exec`: %w", err)
+// findServer returns the server of `exec` or `sweep`, or that of SCHEDULER0_MOCK_URL, or else one for this process.
+func findServer() (server, error) {
+	found := server{token: os.Getenv("SCHEDULER0_MOCK_TOKEN")}
+	if given := os.Getenv("SCHEDULER0_EXEC"); given != "" {
+		if err := json.Unmarshal([]byte(given), &found); err != nil {
+			return found, fmt.Errorf("SCHEDULER0_EXEC was not set by `scheduler0-mock exec`: %w", err)
 		}
-	})
-	return shared.server, shared.err
+	} else if url := os.Getenv("SCHEDULER0_MOCK_URL"); url != "" {
+		if !strings.Contains(url, "://") {
+			url = "http://" + url
+		}
+		found.URL = strings.TrimSuffix(strings.TrimRight(url, "/"), "/api/v1")
+	} else {
+		ownServer.once.Do(func() { ownServer.url, ownServer.err = startServer() })
+		if ownServer.err != nil {
+			return found, ownServer.err
+		}
+		found.URL, found.isOurs = ownServer.url, true
+	}
+	return found, found.checkVersion()
+}
+
+func (s server) headers() map[string]string {
+	if s.token == "" {
+		return nil
+	}
+	return map[string]string{"Authorization": "Bearer " + s.token}
+}
+
+func (s server) checkVersion() error {
+	if _, isChecked := checkedServers.Load(s.URL); isChecked {
+		return nil
+	}
+	var health struct{ Version string }
+	if err := send("GET", s.URL+"/__admin/", "health", s.headers(), nil, &health); err != nil {
+		return fmt.Errorf("cannot use the server at %s: %w", s.URL, err)
+	}
+	var major, minor int
+	_, _ = fmt.Sscanf(health.Version, "%d.%d", &major, &minor) // An unreadable version counts as 0.0.
+	if major < neededMajor || major == neededMajor && minor < neededMinor {
+		source := s.URL
+		if s.isOurs {
+			source = program()
+		}
+		return fmt.Errorf("this package needs scheduler0-mock %d.%d.0 or later, but %s has version %s",
+			neededMajor, neededMinor, source, health.Version)
+	}
+	checkedServers.Store(s.URL, true)
+	return nil
+}
+
+func program() string {
+	if path := os.Getenv("SCHEDULER0_MOCK_BINARY"); path != "" {
+		return path
+	}
+	return "scheduler0-mock"
 }
 
 // startServer returns the URL of a new server, which ends when this process does.
 func startServer() (string, error) {
-	program := os.Getenv("SCHEDULER0_MOCK_BINARY")
-	if program == "" {
-		program = "scheduler0-mock"
-	}
-	command := exec.Command(program, "serve", "--port", "0", "--parent", strconv.Itoa(os.Getpid()))
+	command := exec.Command(program(), "serve", "--port", "0", "--parent", strconv.Itoa(os.Getpid()))
 	// These variables set the options of servers that people start. A test's server is the same everywhere.
 	command.Env = []string{}
 	for _, variable := range os.Environ() {
@@ -58,28 +105,42 @@ func startServer() (string, error) {
 			command.Env = append(command.Env, variable)
 		}
 	}
+	// A pipe would need a goroutine to drain it, which goleak and synctest do not allow.
+	log, err := os.CreateTemp("", "scheduler0-mock-*.log")
+	if err != nil {
+		return "", err
+	}
+	defer os.Remove(log.Name())
+	defer log.Close()
+	command.Stderr = log
 	stdout, err := command.StdoutPipe()
 	if err != nil {
 		return "", err
 	}
-	stderr, err := command.StderrPipe()
-	if err != nil {
-		return "", err
-	}
+	ownServer.output = stdout
 	if err := command.Start(); err != nil {
-		return "", fmt.Errorf("cannot run %s: %w\nInstall it with `pip install scheduler0_mock-*.whl` "+
-			"(see docs/installing.md), or set SCHEDULER0_MOCK_BINARY to its path", program, err)
+		return "", fmt.Errorf("cannot run %s: %w\n%s", program(), err, adviceFor(program()))
 	}
-	timeout := time.AfterFunc(startLimit, func() { _ = command.Process.Kill() })
+	timeout := time.AfterFunc(startLimit, func() {
+		_ = command.Process.Kill()
+		_ = stdout.Close() // The child of a wrapper script would keep it open.
+	})
 	defer timeout.Stop()
 	line, err := bufio.NewReader(stdout).ReadString('\n')
 	if err != nil {
-		log, _ := io.ReadAll(stderr)
-		return "", fmt.Errorf("%s failed to start (%v): %s", program, command.Wait(), log)
+		ending := command.Wait()
+		text, _ := os.ReadFile(log.Name())
+		return "", fmt.Errorf("%s failed to start (%v): %s", program(), ending, text)
 	}
-	go func() {
-		_, _ = io.Copy(io.Discard, stderr)
-		_ = command.Wait()
-	}()
 	return strings.TrimSpace(line[strings.LastIndex(line, " ")+1:]), nil
+}
+
+func adviceFor(program string) string {
+	if filepath.IsAbs(program) || filepath.Base(program) == program {
+		return "Install it with `pip install scheduler0_mock-*.whl` (see docs/installing.md), " +
+			"or set SCHEDULER0_MOCK_BINARY to its path"
+	}
+	folder, _ := os.Getwd()
+	return fmt.Sprintf("It was looked for from %s, since `go test` runs each package in its own folder. "+
+		"Set SCHEDULER0_MOCK_BINARY to an absolute path", folder)
 }

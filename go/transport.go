@@ -17,7 +17,7 @@ var client = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
 func (w *World) Call(method, path string, body, result any) {
 	w.t.Helper()
 	if err := w.control(method, path, body, result); err != nil {
-		w.t.Fatalf("scheduler0mock: %v", err)
+		w.fail(err)
 	}
 }
 
@@ -29,12 +29,26 @@ func (w *World) API(method, path string, body, result any) {
 		"X-API-Key": w.APIKey, "X-Secret-Key": w.APISecret, "X-Account-ID": w.AccountID, "X-Mock-Caller": "test",
 	}
 	if err := send(method, w.URL+"/api/v1/", path, headers, body, &struct{ Data any }{result}); err != nil {
-		w.t.Fatalf("scheduler0mock: %v", err)
+		w.fail(err)
 	}
 }
 
+// control sends a request of the control API. Every such request of a world passes through here.
 func (w *World) control(method, path string, body, result any) error {
-	return send(method, w.URL+"/__admin/", path, nil, body, result)
+	return send(method, w.URL+"/__admin/", path, w.server.headers(), body, result)
+}
+
+type errorResponse struct {
+	status int
+	body   []byte
+}
+
+func (e errorResponse) Error() string {
+	var problem struct{ Error, Hint string }
+	if json.Unmarshal(e.body, &problem) != nil || problem.Error == "" {
+		return fmt.Sprintf("%d: %s", e.status, bytes.TrimSpace(e.body))
+	}
+	return fmt.Sprintf("%d: %s\nhint: %s", e.status, problem.Error, problem.Hint)
 }
 
 func send(method, base, path string, headers map[string]string, body, result any) (err error) {
@@ -68,11 +82,7 @@ func send(method, base, path string, headers map[string]string, body, result any
 		return err
 	}
 	if response.StatusCode >= 400 {
-		var problem struct{ Error, Hint string }
-		if json.Unmarshal(text, &problem) != nil || problem.Error == "" {
-			return fmt.Errorf("%d: %s", response.StatusCode, bytes.TrimSpace(text))
-		}
-		return fmt.Errorf("%d: %s\nhint: %s", response.StatusCode, problem.Error, problem.Hint)
+		return errorResponse{response.StatusCode, text}
 	}
 	if result == nil || len(text) == 0 {
 		return nil

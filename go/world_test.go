@@ -182,7 +182,7 @@ func TestErrorsFailTheTest(t *testing.T) {
 	failsWith(t, func(t testing.TB) { New(t).API("GET", "/jobs/9", nil, nil) }, "GET /jobs/9: 404")
 	failsWith(t, func(t testing.TB) { New(t, Options{Profile: "real"}) }, "PUT test: 400", "documented")
 	failsWith(t, func(t testing.TB) { New(t, Options{Seed: "missing.json"}) }, "missing.json")
-	failsWith(t, func(t testing.TB) { New(t, Options{Seed: "go.mod"}) }, "go.mod: PUT state: 400")
+	failsWith(t, func(t testing.TB) { New(t, Options{Seed: "go.mod"}) }, "go.mod: PUT test/seed: 400")
 }
 
 func TestStrictMode(t *testing.T) {
@@ -203,5 +203,52 @@ func TestAnIncompleteListFailsTheTest(t *testing.T) {
 	for megabytes := 0; megabytes < 33; megabytes++ {
 		w.API("GET", "/healthcheck", make([]byte, 1<<20), nil)
 	}
-	failsWith(t, func(t testing.TB) { (&World{URL: w.URL, t: t}).Requests() }, "more rows than the server keeps")
+	failsWith(t, func(t testing.TB) { w.For(t).Requests() }, "more rows than the server keeps")
+}
+
+func TestNowReturnsTheLastTimeAfterTheTest(t *testing.T) {
+	stop, last := make(chan bool), make(chan time.Time)
+	t.Run("with a worker", func(t *testing.T) {
+		w := New(t)
+		go func() {
+			for {
+				select {
+				case <-stop:
+					last <- w.Now()
+					return
+				default:
+					w.Now()
+				}
+			}
+		}()
+		w.Advance(day)
+	})
+	close(stop)
+	equal(t, <-last, start.Add(day))
+}
+
+func TestWaitingForASink(t *testing.T) {
+	w := New(t)
+	dailyJob(w, "0 0 9 * * *")
+	failsWith(t, func(t testing.TB) { w.For(t).Sink("quickstart").Wait(1, time.Millisecond) }, "got 0 of 1 requests")
+	w.Call("PUT", "clock", object{"mode": "ticking", "now": "2026-01-01T08:59:59.900Z"}, nil)
+	equal(t, len(w.Sink("quickstart").Wait(1, time.Minute)), 1)
+}
+
+func TestDifferencesOfALoggedRequest(t *testing.T) {
+	w := New(t)
+	dailyJob(w, "0 0 9 * * *")
+	dailyJob(w, "0 9 * * *")
+	requests := w.Requests()
+	equal(t, w.Differences(requests[0]), []Difference{})
+	equal(t, w.Differences(requests[1])[0].Name, "cron-seconds-first")
+}
+
+func TestASeedMayBeLargerThanOtherBodies(t *testing.T) {
+	seed := filepath.Join(t.TempDir(), "seed.json")
+	text := `{"jobs": [{"spec": "0 0 9 * * *"}]` + strings.Repeat(" ", 9<<20) + "}"
+	if err := os.WriteFile(seed, []byte(text), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	equal(t, len(New(t, Options{Seed: seed}).Jobs()), 1)
 }

@@ -2,13 +2,17 @@
 
 import os
 import re
+import shutil
 import subprocess
 import time
 from pathlib import Path
 from urllib.error import URLError
 from urllib.request import ProxyHandler, build_opener
 
+import pytest
+
 ROOT = Path(__file__).resolve().parents[2]
+PACKAGES = ROOT / "IntegrationTests/e2e/packages"
 
 
 def run(folder, *command, **variables):
@@ -51,3 +55,33 @@ def sweep(folder, *arguments):
     code, output = run(folder, "scheduler0-mock", "sweep", "--timeout=5m", *arguments)
     findings = re.findall(r"^\d+\. [^\n]*\[(\S+)\]$.*?Reproduce: ([^\n]*)", output, re.MULTILINE | re.DOTALL)
     return code, output, dict(findings)
+
+
+def write_go_module(folder, version):
+    dependency = f"require scheduler0mock v0.0.0\nreplace scheduler0mock => {ROOT}/go\n"
+    (folder / "go.mod").write_text(f"module cases\ngo {version}\n{dependency}")
+
+
+def go_results(output, prefix=""):
+    """From `go test -v`: by each test's name after `prefix`, whether it has passed and what it has logged."""
+    parts = re.findall(rf"^=== \w+ +{prefix}(\S+)\n(.*?)(?=^=== |\Z)", output, re.MULTILINE | re.DOTALL)
+    return {
+        name: (outcome == "PASS", "".join(text for test, text in parts if test == name))
+        for outcome, name in re.findall(rf"--- (\w+): {prefix}(\S+)", output)
+    }
+
+
+def tap_results(output):
+    """The same from the TAP reporter of `node:test`."""
+    parts = re.findall(r"^ *(not )?ok \d+ - ([^\n]*)(.*?)(?=^ *(?:not )?ok \d|\Z)", output, re.MULTILINE | re.DOTALL)
+    return {name: (not failed, text) for failed, name, text in parts}
+
+
+def newer_tool(package, program):
+    """The path of a program from conda-forge, for what Debian's version lacks."""
+    folder = ROOT / ".venv" / package.replace("=", "-")
+    if not (folder / "bin" / program).exists():
+        if not shutil.which("micromamba"):
+            pytest.skip(f"micromamba is needed to install {package}")
+        succeed(ROOT, "micromamba", "create", "--quiet", "--yes", "--prefix", folder, "--channel=conda-forge", package)
+    return folder / "bin" / program

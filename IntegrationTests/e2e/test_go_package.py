@@ -116,7 +116,8 @@ def test_a_server_that_cannot_start(module, program, message):
 
 def test_the_manuals_sample(module):
     (module / "app_test.go").write_text(
-        'package app\nimport ("net/http"; "strings"; "testing"; "time"; "scheduler0mock")\n' + samples("go")[0] + """
+        'package app\nimport ("net/http"; "os"; "strings"; "testing"; "time"; "scheduler0mock")\n'
+        + "".join(samples("go")) + """
 type application struct{}
 var app application
 func (application) Handler() http.Handler { return http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}) }
@@ -149,3 +150,20 @@ def test_a_reproduction_runs_one_test_with_the_commands_flags(module):
     assert re.findall(r"(?:Test|Also in): +(.*)", output) == ["TestProjects/it's_(a/b)"], output
     code, output = run(module, "sh", "-c", findings["transient-503:createJobs"])
     assert (code, re.findall(r"=== RUN +TestProjects/(.*)", output)) == (1, ["it's_(a/b)"]), output
+
+
+def test_a_library_with_a_copy_does_not_burden_its_users(tmp_path):
+    library, user = tmp_path / "sdk", tmp_path / "user"
+    for folder in library, user:
+        folder.mkdir()
+        succeed(folder, "go", "mod", "init", f"example.com/{folder.name}")
+    (copy,) = [sample for sample in samples("sh") if "internal/" in sample]
+    succeed(library, "sh", "-ec", copy.replace("../scheduler0-mock", str(ROOT)))
+    (library / "app.go").write_text("package app\n")
+    (library / "app_test.go").write_text(TESTS.replace('"scheduler0mock"', '"example.com/sdk/internal/scheduler0mock"'))
+    assert "PASS: TestSettings" in succeed(library, "go", "test", "-v", "-run=Settings", "./...")
+    (user / "user.go").write_text('package user\nimport _ "example.com/sdk"\n')
+    succeed(user, "go", "mod", "edit", "-require=example.com/sdk@v0.0.0", "-replace=example.com/sdk=../sdk")
+    succeed(user, "go", "mod", "tidy")
+    succeed(user, "go", "build")
+    assert "scheduler0mock" not in (user / "go.mod").read_text()

@@ -1,0 +1,82 @@
+package scheduler0mock
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"os"
+	"strings"
+)
+
+// setUpRequest is the body of PUT test. The server decides what the options and variables mean.
+type setUpRequest struct {
+	identity
+	Options     object            `json:"options"`
+	Environment map[string]string `json:"environment"`
+	ProfileFile []byte            `json:"profileFile"`
+	SeedFollows bool              `json:"seedFollows"`
+}
+
+type setUpResponse struct {
+	Login struct {
+		APIKey, APISecret, Username, Password string
+		AccountID                             json.Number
+	}
+	Warnings []string
+}
+
+func begin(t reporter, test identity, options []Options) (*World, error) {
+	if len(options) > 1 {
+		return nil, errors.New("a world takes at most one Options")
+	}
+	server, err := findServer()
+	if err != nil {
+		return nil, err
+	}
+	w := &World{URL: server.URL + "/worlds/" + worldName(test.Name, server), t: t, state: &state{server: server}}
+	response, err := w.setUp(test, append(options, Options{})[0])
+	if err != nil {
+		_ = w.control("DELETE", "test?failed=true", nil, nil) // The world may not exist.
+		return nil, err
+	}
+	warn(response.Warnings...)
+	login := response.Login
+	w.APIKey, w.APISecret, w.AccountID = login.APIKey, login.APISecret, login.AccountID.String()
+	w.Username, w.Password = login.Username, login.Password
+	return w, nil
+}
+
+func (w *World) setUp(test identity, options Options) (response setUpResponse, err error) {
+	request := setUpRequest{identity: test, Environment: mockVariables(), SeedFollows: options.Seed != ""}
+	if request.Options, err = options.body(); err != nil {
+		return response, err
+	}
+	// The server knows whether it needs this file, and says so if it is missing.
+	request.ProfileFile, _ = os.ReadFile(os.Getenv("SCHEDULER0_MOCK_PROFILE_FILE"))
+	if err := w.control("PUT", "test", request, &response); err != nil || !request.SeedFollows {
+		return response, err
+	}
+	return w.loadSeed(options.Seed)
+}
+
+func (w *World) loadSeed(path string) (response setUpResponse, err error) {
+	seed, err := os.ReadFile(path)
+	if err != nil {
+		return response, fmt.Errorf("cannot read the seed: %w", err)
+	}
+	if err := w.control("PUT", "test/seed", seed, &response); err != nil {
+		return response, fmt.Errorf("%s: %w", path, err)
+	}
+	return response, nil
+}
+
+func mockVariables() map[string]string {
+	variables := map[string]string{}
+	for _, variable := range os.Environ() {
+		name, value, _ := strings.Cut(variable, "=")
+		if strings.HasPrefix(name, "SCHEDULER0_MOCK_") || name == "SCHEDULER0_EXEC" {
+			variables[name] = value
+		}
+	}
+	return variables
+}
