@@ -2,9 +2,10 @@ import type { RequestListener } from "node:http";
 
 /**
  * Creates a world for a `node:test` test and deletes it at the end. If the test fails, it prints what happened there.
+ * The world of a suite's `before` lasts until you close it, or until the process ends.
  */
-export function newWorld(t: TestContext, options?: Options): Promise<World>;
-/** Creates a world under another test runner. Close it yourself. */
+export function newWorld(t: TestContext | SuiteContext, options?: Options): Promise<World>;
+/** Creates a world under another test runner. Close it yourself, or declare it with `await using`. */
 export function newWorld(options?: Options): Promise<World>;
 
 /** Runs `body` in a new world under any test runner. If it throws, prints what happened in the world. */
@@ -17,20 +18,41 @@ export interface TestContext {
   diagnostic(message: string): void;
 }
 
-/** What these leave out comes from `exec`, or else has its default. */
+/** What `node:test` passes to the `before` hook of a suite. */
+export interface SuiteContext {
+  name: string;
+  signal: { aborted: boolean };
+}
+
+/** What these leave out comes from `exec` or the environment, or else has its default. */
 export interface Options {
   /** A JSON or YAML seed file, or a seed as an object. */
   seed?: string | { href: string } | Record<string, unknown>;
-  /** Where the clock is frozen; by default 2026-01-01T00:00:00Z. */
+  /** Where the clock starts; by default 2026-01-01T00:00:00Z. */
   now?: Date | string;
+  /** By default "frozen". */
+  clock?: "frozen" | "ticking" | "real";
   profile?: "documented" | "server";
+  /** Single deviations of the real server, on or off. */
+  quirks?: Record<string, boolean>;
+  deliveries?: "live" | "simulated";
+  /** The runs that an account has a month. */
+  executionQuota?: number | "unlimited";
+  /** How long a handler may take: `"2m"`, milliseconds or `"none"`. By default 30 s. */
+  webhookTimeout?: string | number;
+  /** The faults that are on from the start, by name. */
+  faults?: Record<string, Fault>;
   /** By default "1.2". */
   apiLevel?: "1.0" | "1.2";
   /** Fail a test that violates the OpenAPI document or meets a difference from the real server. */
   strict?: boolean;
   /** The differences that `strict` allows. */
   acceptDifferences?: string[];
-  /** The test's name in reports and sweeps, for runners other than `node:test` and Jest. */
+  /** A variant of the sweep that the test always runs under, such as `"response-lost:createJobs"`. */
+  variant?: string;
+  /** The causes that a sweep accepts in this test, such as `"webhook-twice"`. */
+  accept?: string[];
+  /** The test's name in reports and sweeps. Worlds with the same name count as one test. */
   name?: string;
 }
 
@@ -39,8 +61,22 @@ export class MockError extends Error {
   readonly status: number;
 }
 
+// These exist only with some of TypeScript's libraries, and the package must compile without them.
+type AsyncDispose = SymbolConstructor extends { asyncDispose: infer Key } ? Key & symbol : never;
+type Global<Name extends string> = typeof globalThis extends Record<Name, { prototype: infer T }> ? T : never;
+
+export type FetchHandler = (request: Global<"Request">) => Global<"Response"> | Promise<Global<"Response">>;
+
+/** The part of an `http.Server` that identifies it. */
+export interface HttpServer {
+  listening: boolean;
+  listeners(event: "request"): unknown[];
+}
+
+export type Handler = RequestListener | HttpServer | FetchHandler | { fetch: FetchHandler };
+
 /** An isolated copy of the mock, with its own data, clock and logs. An error response rejects with a `MockError`. */
-export interface World {
+export interface World extends Record<AsyncDispose, () => Promise<void>> {
   /** The base URL for an SDK, without `/api/v1`. */
   readonly url: string;
   /** The seed's first credential; empty if it has none. */
@@ -63,9 +99,13 @@ export interface World {
   /** Runs a job now, without changing its schedule. */
   run(job: JobId): Promise<{ state: "success" | "failed"; reason: string | null }>;
   /** What clients sent to the API, oldest first. */
-  requests(filters?: { method?: string; path?: string; operation?: string; status?: number }): Promise<Request[]>;
+  requests(
+    filters?: LogFilters & { method?: string; path?: string; operation?: string; status?: number },
+  ): Promise<Request[]>;
   /** The webhooks that were sent, oldest first. */
-  deliveries(filters?: { job?: JobId; executor?: number; outcome?: "success" | "failed" }): Promise<Delivery[]>;
+  deliveries(
+    filters?: LogFilters & { job?: JobId; executor?: number; outcome?: "success" | "failed" },
+  ): Promise<Delivery[]>;
   /** A built-in webhook receiver. The default seed's executor 456 calls `"quickstart"`. */
   sink(name: string): Sink;
 
@@ -79,12 +119,16 @@ export interface World {
    * it, and sends `secret`.
    */
   deliverTo(target: string | RequestListener, path?: string, secret?: string): Promise<void>;
+  /** The same for an `http.Server`, which need not listen, a fetch handler, or an object with a `fetch` method. */
+  deliverTo(target: string | Handler, path?: string, secret?: string): Promise<void>;
 
   /** Sends any request of the control API, such as `call("PUT", "tasks", { mode: "manual" })`. */
   call<T = unknown>(method: string, path: string, body?: unknown): Promise<T>;
   /** Calls the Scheduler0 API with the seed's credential and returns `data`. A sweep injects no faults here. */
   api<T = unknown>(method: string, path: string, body?: unknown): Promise<T>;
 
+  /** For a suite's world: strict mode fails this `node:test` test, and it gets the report. Call it in `beforeEach`. */
+  attach(t: TestContext | SuiteContext): void;
   /** Deletes the world; with `failed`, prints its report first. Rejects if strict mode fails the test. */
   close(outcome?: { failed?: boolean }): Promise<void>;
 }
@@ -118,6 +162,18 @@ export interface Job {
   reason: string | null;
 }
 
+export interface LogFilters {
+  /** Only this many rows, the newest. */
+  limit?: number;
+  /** Only rows after the one with this ID. */
+  since?: number;
+  /** Words that must all match, as in the web UI. */
+  search?: string;
+  /** Waits until this many rows match, for at most `within`, such as `"5s"`. */
+  atLeast?: number;
+  within?: string;
+}
+
 export interface Request {
   id: number;
   at: string;
@@ -128,6 +184,12 @@ export interface Request {
   /** Null if no response was sent. */
   status: number | null;
   fault: string | null;
+  /** Where the real server would have behaved differently. */
+  differences: { name: string; in: "request" | "answer"; pointer: string; sentence: string }[];
+  /** Where the request or its response violates the OpenAPI document. */
+  violations: { in: string; pointer: string; sentence: string }[];
+  /** The input that the server ignored. */
+  ignored: { sentence: string }[];
 }
 
 export interface Delivery {
@@ -143,11 +205,21 @@ export interface Delivery {
   fault: string | null;
 }
 
+export interface Received {
+  at: string;
+  method: string;
+  path: string;
+  headers: Record<string, string>;
+  body: string;
+}
+
 export interface Sink {
   /** The address for an executor. */
   readonly url: string;
   /** What has arrived, oldest first. */
-  received(): Promise<{ at: string; method: string; path: string; headers: Record<string, string>; body: string }[]>;
+  received(): Promise<Received[]>;
+  /** The same, as soon as that is `count` requests (1) or more. Rejects after `timeout` (`"5s"`, or milliseconds). */
+  wait(count?: number, timeout?: string | number): Promise<Received[]>;
   /** Sets the statuses of the next responses. The last one repeats. */
   respond(...statuses: number[]): Promise<void>;
 }

@@ -1,48 +1,66 @@
-// What the server is told about a test: its name, and how to run it alone.
-import { randomBytes } from "node:crypto";
-import { relative } from "node:path";
-import process from "node:process";
+// What tests and their worlds are called.
+"use strict";
+const { randomBytes } = require("node:crypto");
+const { dirname, relative, resolve } = require("node:path");
+const process = require("node:process");
+const { fileURLToPath } = require("node:url");
+const { ofProcess } = require("./server.js");
+
+/**
+ * What the server is told about a test: its name and how to run it alone, or else its place in the source.
+ * @typedef {{ name: string, command?: string[] } | { place: string }} Identity
+ */
 
 // A test may leave the folder.
 const START_FOLDER = process.cwd();
 
+/** @type {WeakMap<object, string>} */
+const testNames = new WeakMap();
+/** @type {Map<string, number>} */
+const titleUses = new Map();
+
+/** @param {string} file */
+function relativePath(file) {
+  return relative(START_FOLDER, resolve(START_FOLDER, file));
+}
+
 /**
- * @param {{ name: string, fullName?: string } | undefined} t The context of a `node:test` test.
- * @returns {{ name: string, command?: string[] }}
+ * All worlds of one test get one name. Two tests with the same title get different names.
+ * @param {object} test @param {string} file @param {string} title
  */
-export function describeTest(t) {
-  if (t) {
-    const file = relative(START_FOLDER, process.argv[1] ?? ""), name = t.fullName ?? t.name;
-    // A subtest runs only if the tests around it do.
-    const patterns = [...new Set([...name.split(" > "), t.name])].map((part) => `--test-name-pattern=${exactly(part)}`);
-    return { name: `${file}::${name}`, command: ["node", ...nodeOptions(), "--test", ...patterns, file] };
+function testName(test, file, title) {
+  if (!testNames.has(test)) {
+    const name = `${relativePath(file)}::${title}`, number = countUse(titleUses, name);
+    testNames.set(test, number === 1 ? name : `${name} #${number}`);
   }
-  // Jest names the running test here.
-  const { testPath, currentTestName } = globalThis.expect?.getState?.() ?? {};
-  const file = relative(START_FOLDER, testPath ?? process.argv[1] ?? "");
-  return { name: currentTestName ? `${file}::${currentTestName}` : file };
+  return testNames.get(test);
+}
+
+/**
+ * The line that has called the package.
+ * @returns {Identity}
+ */
+function describePlace() {
+  for (const [, source, line] of `${new Error().stack}`.matchAll(/[ (]((?:file:\/\/)?\/.*):(\d+):\d+\)?$/gm)) {
+    const file = source.startsWith("file:") ? fileURLToPath(source) : source;
+    if (dirname(file) !== __dirname) return { place: `${relativePath(file)}:${line}` };
+  }
+  return { place: relativePath(process.argv[1] ?? "") };
 }
 
 /**
  * Never the same twice. A name seeds its world's IDs, so it is random only if other processes share the server.
- * @param {string} test
- * @param {import("./server.js").Server} server
+ * @param {string} test @param {import("./server.js").Server} server
  */
-export function worldName(test, { uses }) {
+function worldName(test, { isOurs }) {
   const name = test.replace(/\W+/g, "-").slice(-100);
-  if (!uses) return `${name}-${randomBytes(6).toString("hex")}`;
+  return `${name}-${isOurs ? countUse(ofProcess.worldNames, name) : randomBytes(6).toString("hex")}`;
+}
+
+/** @param {Map<string, number>} uses @param {string} name */
+function countUse(uses, name) {
   uses.set(name, (uses.get(name) ?? 0) + 1);
-  return `${name}-${uses.get(name)}`;
+  return uses.get(name);
 }
 
-/** @param {string} text */
-function exactly(text) {
-  const code = (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, "0")}`;
-  return `^${text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&").replace(/\p{Cc}/gu, code)}$`;
-}
-
-/** Options such as `--import tsx`, without those of the test runner and their values. */
-function nodeOptions() {
-  const words = process.execArgv;
-  return words.filter((word, index) => !(word.startsWith("-") ? word : words[index - 1] ?? "").startsWith("--test"));
-}
+module.exports = { describePlace, relativePath, testName, worldName };

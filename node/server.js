@@ -1,49 +1,74 @@
 // The server of this process.
-import childProcess from "node:child_process";
-import process from "node:process";
-import { clearTimeout, setTimeout } from "node:timers";
+"use strict";
+const childProcess = require("node:child_process");
+const { basename, isAbsolute } = require("node:path");
+const process = require("node:process");
+const { clearTimeout, setTimeout } = require("node:timers");
+const { send } = require("./transport.js");
 
 const START_LIMIT_MS = 15_000;
-const SHARED = Symbol.for("scheduler0-mock.server");
+// The oldest version of the program that has every route that this package calls.
+const NEEDED = { major: 0, minor: 2 };
+
+/** @typedef {{ url: string, headers: Record<string, string>, isOurs: boolean }} Server */
+
+// Jest gives each test file its own modules and globals. Only Node's built-in modules are shared.
+const ofProcess = childProcess[Symbol.for("scheduler0-mock.process")] ??= {
+  ownServer: undefined,
+  checkedServers: new Set(),
+  worldNames: new Map(),
+  warnings: new Set(),
+};
 
 /**
- * The fields of SCHEDULER0_EXEC, in which `exec` and `sweep` describe their server.
- * @typedef {object} Server
- * @property {string} url
- * @property {object} [settings]
- * @property {string} [apiLevel]
- * @property {boolean} [clock] Whether `exec` has set the clock.
- * @property {string[]} [acceptDifferences]
- * @property {Map<string, number>} [uses] Only of a server started here: how often each world name was used.
+ * The server of `exec` or `sweep`, or that of SCHEDULER0_MOCK_URL, or else one that is started once for this process.
+ * @returns {Promise<Server>}
  */
-
-/**
- * The server of `exec` or `sweep`, or else one that is started once for this process.
- * @returns {Server | Promise<Server>}
- */
-export function sharedServer() {
-  if (process.env.SCHEDULER0_EXEC) return JSON.parse(process.env.SCHEDULER0_EXEC);
-  // Jest gives each test file its own modules and globals. Only Node's built-in modules are shared.
-  return childProcess[SHARED] ??= startServer();
+async function findServer() {
+  const program = process.env.SCHEDULER0_MOCK_BINARY || "scheduler0-mock", token = process.env.SCHEDULER0_MOCK_TOKEN;
+  const given = givenURL();
+  const url = given ?? await (ofProcess.ownServer ??= startServer(program));
+  const server = { url, headers: token ? { Authorization: `Bearer ${token}` } : {}, isOurs: !given };
+  if (!ofProcess.checkedServers.has(url)) await checkVersion(server, given ?? program);
+  ofProcess.checkedServers.add(url);
+  return server;
 }
 
-/** @returns {Promise<Server>} A server that ends when this process does. */
-function startServer() {
-  const program = process.env.SCHEDULER0_MOCK_BINARY || "scheduler0-mock";
+/** @returns {string | undefined} */
+function givenURL() {
+  const { SCHEDULER0_EXEC: exec, SCHEDULER0_MOCK_URL: url } = process.env;
+  if (exec) return JSON.parse(exec).url;
+  if (!url) return undefined;
+  return (url.includes("://") ? url : `http://${url}`).replace(/(\/api\/v1)?\/*$/, "");
+}
+
+/** @param {Server} server @param {string} source The server's URL or its program. */
+async function checkVersion({ url, headers }, source) {
+  const { version } = await send("GET", `${url}/__admin/`, "health", headers).then(JSON.parse).catch((error) => {
+    throw new Error(`cannot use the server at ${url}: ${error.message}`, { cause: error });
+  });
+  const [major, minor] = `${version}`.split(".").map(Number);
+  if (major > NEEDED.major || (major === NEEDED.major && minor >= NEEDED.minor)) return;
+  const needed = `${NEEDED.major}.${NEEDED.minor}.0`;
+  throw new Error(`this package needs scheduler0-mock ${needed} or later, but ${source} has version ${version}`);
+}
+
+/** @param {string} program @returns {Promise<string>} The URL of a server that ends when this process does. */
+function startServer(program) {
   // These variables set the options of servers that people start. A test's server is the same everywhere.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("SCHEDULER0_MOCK_")));
   const child = childProcess.spawn(program, ["serve", "--port", "0", "--parent", `${process.pid}`], {
     env,
     stdio: ["ignore", "pipe", "pipe"],
   });
-  const timeout = setTimeout(() => child.kill("SIGKILL"), START_LIMIT_MS);
+  const timeout = setTimeout(() => {
+    child.kill("SIGKILL");
+    // The child of a wrapper script would keep them open.
+    for (const stream of [child.stdout, child.stderr]) stream.destroy();
+  }, START_LIMIT_MS);
   let output = "", log = "";
   return new Promise((resolve, reject) => {
-    child.on("error", (error) => {
-      const advice = "Install it with `pip install scheduler0_mock-*.whl` (see docs/installing.md), " +
-        "or set SCHEDULER0_MOCK_BINARY to its path";
-      reject(new Error(`cannot run ${program}: ${error.message}\n${advice}`));
-    });
+    child.on("error", (error) => reject(new Error(`cannot run ${program}: ${error.message}\n${adviceFor(program)}`)));
     child.on("close", (code, signal) => {
       reject(new Error(`${program} failed to start (${signal ?? `exit status ${code}`}): ${log}`));
     });
@@ -52,7 +77,18 @@ function startServer() {
       output += chunk;
       if (!output.includes("\n")) return;
       for (const handle of [child, child.stdout, child.stderr]) handle.unref();
-      resolve({ url: output.split("\n")[0].split(" ").at(-1), uses: new Map() });
+      resolve(output.split("\n")[0].split(" ").at(-1));
     });
   }).finally(() => clearTimeout(timeout));
 }
+
+/** @param {string} program */
+function adviceFor(program) {
+  if (isAbsolute(program) || basename(program) === program) {
+    return "Install it with `pip install scheduler0_mock-*.whl` (see docs/installing.md), " +
+      "or set SCHEDULER0_MOCK_BINARY to its path";
+  }
+  return `It was looked for from ${process.cwd()}. Set SCHEDULER0_MOCK_BINARY to an absolute path`;
+}
+
+module.exports = { findServer, ofProcess };

@@ -1,40 +1,35 @@
 // The calls of a world. index.d.ts documents them.
-import { Buffer } from "node:buffer";
-import { once } from "node:events";
-import http from "node:http";
-import process from "node:process";
-import { text } from "node:stream/consumers";
+"use strict";
+const process = require("node:process");
+const { send } = require("./transport.js");
 
 // The most rows that the server returns at once.
 const ALL = 100_000;
 
-/** An error response, with the server's hint. */
-export class MockError extends Error {
-  name = "MockError";
+class World {
+  #adminHeaders;
+  #handlers;
 
-  /** @param {string} request @param {number} status @param {string} body */
-  constructor(request, status, body) {
-    let problem;
-    try {
-      problem = JSON.parse(body);
-    } catch { /* The body is quoted instead. */ }
-    super(`${request}: ${status}: ${problem?.error ? `${problem.error}\nhint: ${problem.hint}` : body.trim()}`);
-    this.status = status;
-  }
-}
-
-export class World {
-  /** What a webhook handler has thrown last. */
-  handlerError;
-  #receivers = [];
-
-  /** @param {string} url */
-  constructor(url) {
+  /**
+   * @param {string} url @param {Record<string, string>} adminHeaders
+   * @param {import("./handlers.js").Handlers} handlers
+   */
+  constructor(url, adminHeaders, handlers) {
     this.url = url;
+    this.#adminHeaders = adminHeaders;
+    this.#handlers = handlers;
   }
 
-  call(method, path, body) {
-    return send(method, `${this.url}/__admin/`, path, {}, body);
+  async call(method, path, body) {
+    return parse(await this.callForText(method, path, body));
+  }
+
+  /**
+   * Every control call of a world passes through here.
+   * @param {string} method @param {string} path @param {unknown} [body]
+   */
+  callForText(method, path, body) {
+    return send(method, `${this.url}/__admin/`, path, this.#adminHeaders, body);
   }
 
   async api(method, path, body) {
@@ -44,7 +39,7 @@ export class World {
       "X-Account-ID": this.accountId,
       "X-Mock-Caller": "test",
     };
-    return (await send(method, `${this.url}/api/v1/`, path, headers, body))?.data;
+    return parse(await send(method, `${this.url}/api/v1/`, path, headers, body))?.data;
   }
 
   async now() {
@@ -56,7 +51,7 @@ export class World {
   }
 
   advance(by) {
-    return this.call("POST", "clock/advance", { by: typeof by === "number" ? `${by}ms` : by });
+    return this.call("POST", "clock/advance", { by: duration(by) });
   }
 
   advanceTo(to) {
@@ -81,9 +76,18 @@ export class World {
 
   sink(name) {
     const segment = encodeURIComponent(name);
+    const received = (filters) => this.#list(`sinks/${segment}`, "received", filters);
     return {
       url: `${this.url}/__sink/${segment}`,
-      received: () => this.#list(`sinks/${segment}`, "received"),
+      received: () => received(),
+      wait: async (count = 1, timeout = "5s") => {
+        try {
+          return await received({ atLeast: count, within: duration(timeout) });
+        } catch (error) {
+          if (error.status !== 408) throw error;
+          throw new Error(`the sink ${name} got ${(await received()).length} of ${count} requests in time`);
+        }
+      },
       respond: async (...statuses) => {
         await this.call("PUT", `sinks/${segment}`, { answers: statuses.map((status) => ({ status })) });
       },
@@ -99,39 +103,21 @@ export class World {
   }
 
   async deliverTo(target, path, secret) {
-    const inProcess = typeof target === "function";
-    const to = inProcess ? await this.#serve(target) : target;
+    const inProcess = typeof (target?.href ?? target) !== "string";
+    const to = inProcess ? await this.#handlers.serve(target) : target;
     await this.call("PUT", "forwarding", { to, path, webhookSecret: secret, inProcess });
   }
 
-  closeReceivers() {
-    for (const receiver of this.#receivers.splice(0)) receiver.close().closeAllConnections();
-  }
-
   async #list(path, field, filters = {}) {
-    const given = Object.entries({ limit: ALL, ...filters }).filter(([, value]) => value !== undefined);
+    const parameters = { ...filters, limit: filters.limit ?? ALL };
+    const given = Object.entries(parameters).filter(([, value]) => value !== undefined);
     const page = await this.call("GET", `${path}?${new URLSearchParams(given).toString().replaceAll("+", "%20")}`);
     if (page.warning) process.emitWarning(page.warning);
-    if (page.evicted > 0 || page.total > ALL) {
+    const hasAllAskedFor = page[field].length === filters.limit;
+    if (!hasAllAskedFor && (page.evicted > 0 || page.total > ALL)) {
       throw new RangeError(`${path} has more rows than the server keeps or returns; call() reads the newest`);
     }
     return page[field];
-  }
-
-  /** @param {http.RequestListener} handler */
-  async #serve(handler) {
-    const receiver = http.createServer(async (request, response) => {
-      try {
-        await handler(request, response);
-      } catch (error) {
-        this.handlerError = error;
-        if (response.headersSent) response.destroy();
-        else response.writeHead(500).end(`${error}`);
-      }
-    });
-    this.#receivers.push(receiver);
-    await once(receiver.listen(0, "127.0.0.1").unref(), "listening");
-    return `http://127.0.0.1:${receiver.address().port}`;
   }
 }
 
@@ -139,22 +125,18 @@ export class World {
  * JSON would turn an invalid Date into null, which the server reads as "not given". This throws instead.
  * @param {Date | string} value
  */
-export function date(value) {
+function date(value) {
   return value?.toISOString?.() ?? value;
 }
 
-/** Not with `fetch`, which tests replace, and which gives up on a long advance. */
-async function send(method, base, path, headers, body) {
-  const content = body === undefined || ArrayBuffer.isView(body) ? body : JSON.stringify(body);
-  const request = http.request(base + path.replace(/^\//, ""), { method, agent: false });
-  for (const [name, value] of Object.entries(headers)) request.setHeader(name, value);
-  if (content !== undefined) {
-    request.setHeader("Content-Type", "application/json");
-    // Node frames no body of a DELETE by itself.
-    request.setHeader("Content-Length", Buffer.byteLength(content));
-  }
-  const [response] = await once(request.end(content), "response");
-  const received = await text(response);
-  if (response.statusCode >= 400) throw new MockError(`${method} ${path.split("?")[0]}`, response.statusCode, received);
-  return received ? JSON.parse(received) : undefined;
+/** @param {string | number | undefined} value A number is milliseconds. */
+function duration(value) {
+  return typeof value === "number" ? `${value}ms` : value;
 }
+
+/** @param {string} text */
+function parse(text) {
+  return text ? JSON.parse(text) : undefined;
+}
+
+module.exports = { date, duration, World };

@@ -98,6 +98,12 @@ def test_the_manuals_sample_with_the_package_from_a_folder(tmp_path):
     assert "# pass 1" in succeed(tmp_path, "node", "--test", "--test-reporter=tap")
 
 
+def test_the_manuals_suite(project):
+    hooks = 'import { after, before, beforeEach, it } from "node:test";'
+    (project / "a.test.js").write_text(IMPORTS + hooks + samples("js")[2])
+    assert "# pass 1" in succeed(project, "node", "--test", "--test-reporter=tap")
+
+
 def test_a_failed_test_prints_its_world_and_saves_a_recording(project):
     (project / "a.test.js").write_text(IMPORTS + FAILING)
     code, output = run(project, "node", "--test", "--test-reporter=spec", SCHEDULER0_MOCK_SAVE="it's saved")

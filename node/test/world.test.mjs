@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import process from "node:process";
 import { text } from "node:stream/consumers";
 import { describe, test } from "node:test";
-import { MockError, newWorld, withWorld } from "../index.js";
+import { MockError, newWorld, withWorld } from "../index.mjs";
 
 function dailyJob(world, spec = "0 0 9 * * *") {
   const job = { projectId: 123, executorId: 456, timezone: "UTC", createdBy: "test", data: "tea", spec };
@@ -110,7 +110,7 @@ test("errors reject", async (t) => {
   await assert.rejects(world.advance("a week"), { status: 400 });
   await assert.rejects(newWorld(t, { profile: "real" }), /documented/);
   await assert.rejects(newWorld(t, { seed: "missing.json" }), /missing\.json/);
-  await assert.rejects(newWorld(t, { seed: new URL(import.meta.url) }), /PUT state: 400/);
+  await assert.rejects(newWorld(t, { seed: new URL(import.meta.url) }), /PUT test\/seed: 400/);
   await assert.rejects(newWorld(t, { now: new Date("never") }), RangeError);
   await assert.rejects(newWorld(t, { date: "2026-02-01" }), /options seed, now.*; not date/);
 });
@@ -129,4 +129,49 @@ test("an incomplete list rejects", async (t) => {
   const world = await newWorld(t);
   for (let megabytes = 0; megabytes < 33; megabytes++) await world.api("GET", "/healthcheck", new Uint8Array(1 << 20));
   await assert.rejects(world.requests(), /more rows than the server keeps/);
+});
+
+describe("every kind of handler gets the webhook and sets the status", () => {
+  const fetchHandler = async (request) => {
+    const { pathname } = new URL(request.url), { job } = await request.json();
+    return new Response(`${pathname} ${request.headers.get("x-webhook-secret")} ${job.data}`, { status: 202 });
+  };
+  const server = createServer(async (request, response) => {
+    const { job } = JSON.parse(await text(request));
+    response.writeHead(202).end(`${request.url} ${request.headers["x-webhook-secret"]} ${job.data}`);
+  });
+  for (const [kind, target] of Object.entries({ fetchHandler, server, object: { fetch: fetchHandler } })) {
+    test(kind, async (t) => {
+      const world = await newWorld(t);
+      await world.deliverTo(target, "/hook", "s3");
+      await dailyJob(world);
+      await world.advance("1d");
+      const { status, answer } = await world.call("GET", "deliveries/1");
+      assert.deepEqual([status, answer.body], [202, "/hook s3 tea"]);
+    });
+  }
+});
+
+test("a target that cannot respond is an error", async (t) => {
+  const world = await newWorld(t);
+  await assert.rejects(world.deliverTo(createServer()), /deliverTo takes/);
+  await world.deliverTo({ fetch() {} }, "/hook");
+  await dailyJob(world);
+  await world.advance("1d");
+  assert.match((await world.call("GET", "deliveries/1")).answer.body, /did not return a Response/);
+});
+
+test("waiting for a sink", async (t) => {
+  const world = await newWorld(t), sink = world.sink("quickstart");
+  await dailyJob(world);
+  await assert.rejects(sink.wait(1, 1), /got 0 of 1 requests/);
+  await world.call("PUT", "clock", { mode: "ticking", now: "2026-01-01T08:59:59.900Z" });
+  assert.equal((await sink.wait(1, "1m")).length, 1);
+});
+
+test("a logged request has its differences", async (t) => {
+  const world = await newWorld(t);
+  await dailyJob(world);
+  await dailyJob(world, "0 9 * * *");
+  assert.equal((await world.requests({ limit: 1 }))[0].differences[0].name, "cron-seconds-first");
 });

@@ -1,0 +1,77 @@
+// The set-up of a test's world. The server decides what the options and variables mean.
+"use strict";
+const { readFile } = require("node:fs/promises");
+const process = require("node:process");
+const { Handlers } = require("./handlers.js");
+const { worldName } = require("./names.js");
+const { findServer, ofProcess } = require("./server.js");
+const { date, duration, World } = require("./world.js");
+
+const OPTIONS = [
+  "seed", "now", "clock", "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout", "faults",
+  "strict", "acceptDifferences", "variant", "accept", "name",
+];
+
+/**
+ * @param {import("./names.js").Identity} test
+ * @param {import("./index.d.ts").Options} options
+ * @returns {Promise<{ world: World, handlers: Handlers }>}
+ */
+async function begin(test, options) {
+  const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
+  if (unknown) {
+    throw new TypeError(`newWorld takes a node:test context and the options ${OPTIONS.join(", ")}; not ${unknown}`);
+  }
+  const server = await findServer(), handlers = new Handlers();
+  const url = `${server.url}/worlds/${worldName(test.name ?? test.place, server)}`;
+  const world = new World(url, server.headers, handlers);
+  try {
+    const { login, warnings } = await setUp(world, test, options);
+    for (const [name, value] of Object.entries(login)) world[name] = `${value ?? ""}`;
+    warnings.forEach(warn);
+  } catch (error) {
+    await world.call("DELETE", "test?failed=true").catch(() => {}); // The world may not exist.
+    throw error;
+  }
+  return { world, handlers };
+}
+
+/**
+ * @param {World} world
+ * @param {import("./names.js").Identity} test
+ * @param {import("./index.d.ts").Options} options
+ */
+async function setUp(world, test, { seed, now, webhookTimeout, acceptDifferences, ...options }) {
+  const variables = Object.entries(process.env).filter(([name]) => /^SCHEDULER0_(MOCK_|EXEC$)/.test(name));
+  const profilePath = process.env.SCHEDULER0_MOCK_PROFILE_FILE;
+  const begun = await world.call("PUT", "test", {
+    ...test,
+    options: {
+      ...options,
+      now: date(now),
+      webhookTimeout: duration(webhookTimeout),
+      acceptDifferences: [acceptDifferences ?? []].flat(),
+    },
+    environment: Object.fromEntries(variables),
+    // The server knows whether it needs this file, and says so if it is missing.
+    profileFile: profilePath ? await readFile(profilePath, "base64").catch(() => null) : null,
+    seedFollows: seed !== undefined,
+  });
+  if (seed === undefined) return begun;
+  const isFile = typeof seed === "string" || typeof seed.href === "string";
+  return world.call("PUT", "test/seed", isFile ? await readFile(seed) : seed).catch((error) => {
+    if (isFile) error.message = `${seed}: ${error.message}`;
+    throw error;
+  });
+}
+
+/**
+ * Prints each warning once in a process.
+ * @param {string} warning
+ */
+function warn(warning) {
+  if (!ofProcess.warnings.has(warning)) process.stderr.write(`scheduler0-mock: warning: ${warning}\n`);
+  ofProcess.warnings.add(warning);
+}
+
+module.exports = { begin, warn };

@@ -1,0 +1,129 @@
+// The end of a world's test: the server's verdict, the failure report and the recording.
+"use strict";
+const { mkdirSync, writeFileSync } = require("node:fs");
+const { basename, dirname, resolve } = require("node:path");
+const { warn } = require("./begin.js");
+
+const CLOCK_ADVICE = "Let the application read world.now() in place of new Date().";
+
+/** @typedef {(text: string) => void} Print */
+/** @typedef {{ text: string, file?: string, recording?: string | Error }} Report */
+
+class Ending {
+  /** @type {Print} */
+  print = (text) => console.error(text);
+  /** Whether the world belongs to a `withWorld`, which has failed if its test ends first. */
+  endsWithTest = false;
+  /** Whether we would hear of a failure after the world is closed, so that its report has to be kept. */
+  isFollowed = false;
+  #world;
+  #handlers;
+  /** @type {Promise<void> | undefined} */
+  #closing;
+  /** @type {Report | undefined} */
+  #keptReport;
+  /** @type {string | undefined} */
+  #lastPrinted;
+
+  /** @param {import("./world.js").World} world @param {import("./handlers.js").Handlers} handlers */
+  constructor(world, handlers) {
+    this.#world = world;
+    this.#handlers = handlers;
+  }
+
+  get isClosed() {
+    return this.#closing !== undefined;
+  }
+
+  /**
+   * Judges the test and deletes the world. Rejects if the server fails a test that has passed.
+   * @param {boolean} [failed] Undefined if that is not known, as at the end of `await using`.
+   */
+  close(failed) {
+    return this.#closing ??= this.#close(failed);
+  }
+
+  /**
+   * Judges one of several tests that share the world.
+   * @param {boolean} failed @param {Print} print
+   */
+  async judge(failed, print) {
+    await this.#obey(await this.#verdict(failed ? "failed" : "passed", true), print);
+  }
+
+  /** Prints the report, also of a world that was closed before the test was known to have failed. */
+  async reportFailure() {
+    if (!this.isClosed) return this.judge(true, this.print);
+    await this.#closing.catch(() => {}); // Whoever closed the world has got this error.
+    this.showKeptReport();
+  }
+
+  /** This is synchronous, so that it works while the process exits. */
+  showKeptReport() {
+    if (this.#keptReport) this.#show(this.#keptReport, this.print);
+  }
+
+  /** @param {boolean} [failed] */
+  async #close(failed) {
+    let verdict;
+    try {
+      verdict = await this.#verdict(failed ? "failed" : "passed", false);
+      await this.#obey(verdict, this.print);
+      if (!verdict.failed && this.isFollowed) {
+        this.#keptReport = await this.#collect(await this.#verdict("unfinished", true));
+      }
+    } finally {
+      this.#handlers.close();
+      if (verdict?.failed || this.#lastPrinted) failed = true;
+      const outcome = failed === undefined ? "" : `&failed=${Boolean(failed)}`;
+      await this.#world.call("DELETE", `test?keep=${verdict?.keep ?? false}${outcome}`);
+    }
+  }
+
+  /** @param {"passed" | "failed" | "unfinished"} outcome @param {boolean} continues */
+  #verdict(outcome, continues) {
+    const facts = { outcome, continues, handlerErrors: this.#handlers.errors, clockAdvice: CLOCK_ADVICE };
+    return this.#world.call("POST", "test/verdict", facts);
+  }
+
+  /** @param {object} verdict @param {Print} print */
+  async #obey(verdict, print) {
+    for (const warning of verdict.warnings) warn(`${basename(this.#world.url)}: ${warning}`);
+    if (verdict.failed) this.#show(await this.#collect(verdict), print);
+    if (verdict.failure) throw new Error(verdict.failure);
+  }
+
+  /** @param {{ report: string, saveTo: string }} verdict @returns {Promise<Report>} */
+  async #collect({ report, saveTo }) {
+    const text = `scheduler0-mock: ${this.#world.url}\n${report}`;
+    if (!saveTo) return { text };
+    // Parsing it would round large numbers.
+    const recording = await this.#world.callForText("GET", "recording").catch((error) => error);
+    return { text, recording, file: resolve(saveTo, `${basename(this.#world.url)}.json`) };
+  }
+
+  /** @param {Report} report @param {Print} print */
+  #show({ text, file, recording }, print) {
+    // Both the runner and the test's own hook may tell of one failure.
+    if (text === this.#lastPrinted && print === this.print) return;
+    this.#lastPrinted = text;
+    print(file ? `${text}\n${save(file, recording)}` : text);
+  }
+}
+
+/**
+ * Returns a line for the report.
+ * @param {string} file @param {string | Error} recording
+ */
+function save(file, recording) {
+  try {
+    if (typeof recording !== "string") throw recording;
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, recording);
+    return `recording: scheduler0-mock replay '${file.replaceAll("'", "'\\''")}' --serve`;
+  } catch (error) {
+    return `cannot save the recording: ${error.message}`;
+  }
+}
+
+module.exports = { Ending };

@@ -1,0 +1,137 @@
+// Serves the webhook handlers of one world, and keeps what they throw.
+"use strict";
+const { Buffer } = require("node:buffer");
+const { once } = require("node:events");
+const http = require("node:http");
+
+// The server limits the size of a verdict's request.
+const LONGEST_ERROR = 8_000;
+
+class Handlers {
+  /** @type {http.Server[]} */
+  #servers = [];
+  /** @type {Map<string, { text: string, count: number }>} */
+  #errorsByPlace = new Map();
+
+  /** The first error from each place in the source, with the number of all errors from there. */
+  get errors() {
+    return [...this.#errorsByPlace.values()];
+  }
+
+  /**
+   * Returns the base URL at which the target is served.
+   * @param {import("./index.d.ts").Handler} target
+   */
+  async serve(target) {
+    const listener = listenerFor(target);
+    const server = http.createServer((request, response) => this.#call(listener, request, response));
+    this.#servers.push(server);
+    await once(server.listen(0, "127.0.0.1").unref(), "listening");
+    return `http://127.0.0.1:${server.address().port}`;
+  }
+
+  close() {
+    for (const server of this.#servers.splice(0)) server.close().closeAllConnections();
+  }
+
+  /**
+   * Every webhook passes through here.
+   * @param {http.RequestListener} listener @param {http.IncomingMessage} request @param {http.ServerResponse} response
+   */
+  async #call(listener, request, response) {
+    try {
+      const result = await listener(request, response);
+      if (isResponse(result) && !response.headersSent) await respond(response, result);
+    } catch (error) {
+      this.#note(error);
+      if (response.headersSent) response.destroy();
+      else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
+    }
+  }
+
+  /** @param {unknown} error */
+  #note(error) {
+    const whole = `${error?.stack ?? error}`, place = whole.match(/^ +at .*/gm)?.join() ?? "";
+    const text = whole.length > LONGEST_ERROR ? `${whole.slice(0, LONGEST_ERROR).toWellFormed()}…` : whole;
+    if (!this.#errorsByPlace.has(place)) this.#errorsByPlace.set(place, { text, count: 0 });
+    this.#errorsByPlace.get(place).count += 1;
+  }
+}
+
+/** @param {import("./index.d.ts").Handler} target @returns {http.RequestListener} */
+function listenerFor(target) {
+  if (typeof target?.fetch === "function") return fetchListener((request) => target.fetch(request));
+  if (typeof target === "function") {
+    if (target.handle && target.use) return expressListener(target);
+    // A request listener cannot respond without its second parameter.
+    return target.length === 1 ? fetchListener(target) : target;
+  }
+  if (typeof target?.listeners === "function" && target.listeners("request").length > 0) return serverListener(target);
+  throw new TypeError(
+    "deliverTo takes a base URL, a request listener, an http.Server that has one, a fetch handler, or { fetch }",
+  );
+}
+
+/**
+ * The server need not listen. Its listeners are called directly, because `emit` would lose their errors.
+ * @param {http.Server} server @returns {http.RequestListener}
+ */
+function serverListener(server) {
+  return (request, response) => {
+    const listeners = server.rawListeners("request").map((each) => each.handle ? expressListener(each) : each);
+    return Promise.all(listeners.map((each) => each.call(server, request, response)));
+  };
+}
+
+/**
+ * Express would turn an unhandled error into an HTML page. This gets the error, and keeps the status of that page.
+ * @param {Function} application @returns {http.RequestListener}
+ */
+function expressListener(application) {
+  return async (request, response) => {
+    const error = await new Promise((passedOn) => application(request, response, passedOn));
+    if (error) {
+      const status = [error.status, error.statusCode].find((each) => each >= 400 && each < 600);
+      if (status) response.statusCode = status;
+      throw error;
+    }
+    if (!response.headersSent) response.writeHead(404).end(`Cannot ${request.method} ${request.url}`);
+  };
+}
+
+/** @param {import("./index.d.ts").FetchHandler} handler @returns {http.RequestListener} */
+function fetchListener(handler) {
+  return async (incoming) => {
+    const { method, headers, url } = incoming;
+    const body = ["GET", "HEAD"].includes(method) ? undefined : incoming;
+    const request = new Request(`http://${headers.host}${url}`, { method, headers, body, duplex: "half" });
+    // A request listener that only reads, and never responds, has one parameter too. It keeps its stream.
+    let isListener = false;
+    for (const name of ["on", "once", "resume", "pipe", "destroy", Symbol.asyncIterator]) {
+      request[name] = (...parameters) => {
+        isListener = true;
+        return incoming[name](...parameters);
+      };
+    }
+    Object.defineProperty(request, "socket", { value: incoming.socket });
+    const result = await handler(request);
+    if (!isResponse(result) && !isListener) throw new TypeError("the fetch handler did not return a Response");
+    return result;
+  };
+}
+
+/**
+ * Frameworks have classes of their own for it.
+ * @param {unknown} value
+ */
+function isResponse(value) {
+  return typeof value?.arrayBuffer === "function";
+}
+
+/** @param {http.ServerResponse} response @param {Response} result */
+async function respond(response, result) {
+  const body = Buffer.from(await result.arrayBuffer());
+  response.writeHead(result.status, [...result.headers].flat()).end(body);
+}
+
+module.exports = { Handlers };
