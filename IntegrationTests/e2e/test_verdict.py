@@ -300,8 +300,9 @@ def test_pytest_names_the_variables_that_it_does_not_read(pytester, monkeypatch,
     result = pytester.runpytest_subprocess("-q", "-n", workers)
     assert result.ret == 0
     assert [line for line in result.outlines if "SCHEDULER0_MOCK_" in line] == [
-        "scheduler0-mock: warning: pytest does not read SCHEDULER0_MOCK_STRIKT; did you mean SCHEDULER0_MOCK_STRICT?",
-        "scheduler0-mock: warning: pytest does not read SCHEDULER0_MOCK_SWEEP",
+        "scheduler0-mock: warning: SCHEDULER0_MOCK_STRIKT is ignored: did you mean SCHEDULER0_MOCK_STRICT?",
+        "scheduler0-mock: warning: SCHEDULER0_MOCK_SWEEP is ignored: tests do not read it; "
+        "give options of the server or of reports to `scheduler0-mock exec`",
     ]
 
 

@@ -15,13 +15,14 @@ from .control import as_json
 from .errors import ServerError
 from .files import real_files
 from .forwarding import close_receiver, close_receivers_of_server
-from .version import __version__
 from .world import World, sdk_level
 
 # pytest shows the line of the test, not those of this file.
 __tracebackhide__ = True
 START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
+#: The oldest version of the program that has every route that this package calls.
+NEEDED_VERSION = (0, 2)
 
 
 class _Observer(Protocol):
@@ -173,10 +174,11 @@ class Server:
 
     def _check_version(self) -> None:
         version = self._control("GET", "health")["version"]
-        if __version__ != "0" and version.split(".")[:2] != __version__.split(".")[:2]:
+        if tuple(map(int, version.split(".")[:2])) < NEEDED_VERSION:
             server = find_program(self._binary) if self._is_ours else self.url
             self.stop()
-            raise ServerError(f"{server} has version {version}, this package {__version__}: they must be the same")
+            needed = "{}.{}.0".format(*NEEDED_VERSION)
+            raise ServerError(f"this package needs scheduler0-mock {needed} or later, but {server} has version {version}")
 
     def _has_ended(self) -> bool:
         return bool(self._process and self._starter == os.getpid() and self._process.poll() is not None)

@@ -157,8 +157,8 @@ def test_a_program_for_another_processor(tmp_path):
 
 
 def test_a_program_of_another_version(monkeypatch):
-    monkeypatch.setattr("scheduler0_mock.server.__version__", "7.1.0")
-    with pytest.raises(ServerError, match="has version .*, this package 7.1.0"):
+    monkeypatch.setattr("scheduler0_mock.server.NEEDED_VERSION", (7, 1))
+    with pytest.raises(ServerError, match="needs scheduler0-mock 7.1.0 or later, but .* has version"):
         Server().start()
 
 

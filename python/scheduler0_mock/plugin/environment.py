@@ -14,8 +14,9 @@ import pytest
 
 from ..errors import MockError
 from ..world import World
-from .options import ENVIRONMENT, EXEC, RUN_SETTINGS, START, fail, is_on
+from .options import ENVIRONMENT, EXEC, START, fail, is_on
 from .run_servers import servers_of
+from .set_up import settings_of_run
 
 
 class Environment:
@@ -50,7 +51,7 @@ class Environment:
 
     def pytest_sessionstart(self, session: pytest.Session) -> None:
         with suppress(MockError):  # Each test reports wrong settings.
-            for settings in session.config.stash[RUN_SETTINGS]:
+            if settings := settings_of_run(session.config, self._server):
                 self._world.call("PUT", "settings", settings)
 
     def pytest_scheduler0_mock_configure(self, options: dict[str, Any]) -> None:

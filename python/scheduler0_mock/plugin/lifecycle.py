@@ -1,38 +1,27 @@
 """The worlds of one test, from set-up to deletion."""
 
-import json
 import os
 import re
 import zlib
 from contextlib import suppress
 from functools import partial
-from typing import Any, Dict, Optional, Set
+from typing import Any, Dict, List, Optional, Set
 
 import pytest
 
 from .. import control
-from ..control import members, query, rfc3339
-from ..errors import MockError, Refused
+from ..errors import MockError
 from ..files import read_bytes
 from ..forwarding import close_receiver
 from ..server import Server
 from ..world import World, sdk_level
 from . import run_report
-from .options import EXEC, RUN_SETTINGS, SETTINGS, START, ProfileFile, fail, marked
+from .options import EXEC, fail, marked
 from .run_servers import servers_of
-from .strict import Gate, fail_on
+from .set_up import set_up_request
+from .strict import fail_on
 
 _USED_NAMES = pytest.StashKey[Set[str]]()
-
-
-def _blame_profile_file(config: pytest.Config, world: World) -> None:
-    """Raises an error that names the profile file, if the server rejects its settings."""
-    for layer in config.stash[RUN_SETTINGS]:
-        if isinstance(layer, ProfileFile):
-            try:
-                world.call("PUT", "settings", layer)
-            except Refused as error:
-                raise MockError(f"{layer.path}: {error}") from None
 
 
 class WorldsOfTest:
@@ -44,8 +33,10 @@ class WorldsOfTest:
         self._item = item
         self._server = server
         self._options: Dict[str, Dict[str, Any]] = {}
-        #: For each world in which findings fail the test.
-        self._strict: Dict[str, Gate] = {}
+        #: The worlds in which findings fail the test.
+        self._strict: Set[str] = set()
+        #: What the verdicts on those worlds have forbidden.
+        self._forbidden: List[Any] = []
         #: The reports of worlds whose server the test has ended.
         self._saved: Dict[str, Any] = {}
         #: The findings that have already failed the test.
@@ -68,14 +59,11 @@ class WorldsOfTest:
                 if not self._server.is_running:
                     self._server.start()  # Another test has brought it down.
                 self._servers.started(self._server)
-                gate = Gate(item.config, options)
-                if gate.forbidden:
-                    self._strict[name] = gate
                 unique = self._unused_name(item, name)
                 item.config.stash[_USED_NAMES].add(unique)
                 world = self._server._world(unique)
                 try:
-                    world.begin(lambda world: self._set_up(world, options, gate))
+                    world.begin(partial(self._set_up, name))
                 except BaseException:
                     self._end(name, world, keep=False)
                     raise
@@ -92,7 +80,7 @@ class WorldsOfTest:
                 item=self._item, name=name, world=world, failed=False
             )
             self._end(name, world, keep=False)
-        self._strict.pop(name, None)
+        self._strict.discard(name)
 
     def _unused_name(self, item: pytest.Item, suffix: str) -> str:
         """Readable in a URL, and never used twice. It seeds the world's IDs, so it is random only where it must be."""
@@ -107,50 +95,31 @@ class WorldsOfTest:
             attempt += 1
         return name
 
-    def _set_up(self, world: World, options: Dict[str, Any], gate: Gate) -> None:
-        """One control call, and one more for a seed and for each fault."""
-        config = self._item.config
-        own = members({name: options[name] for name in SETTINGS if name in options})
-        if "apiLevel" in own:
-            own["apiLevel"] = str(own["apiLevel"])
-        counted = options.get("audit", True)
+    def _set_up(self, name: str, world: World) -> None:
+        config, options = self._item.config, self._options[name]
         set_up = self._last_set_up = {
-            "name": self._item.nodeid, "counted": counted, "clock": self._clock(options),
-            "clockIsDefault": "now" not in options and options.get("clock") != "real",
-            "report": counted and (self._collects_reports or bool(gate.forbidden)),
+            **set_up_request(config, options),
+            "name": self._item.nodeid,
+            "report": options.get("audit", True) and self._collects_reports,
             "defaults": {"apiLevel": self._server._api_level or sdk_level()},
-            "settings": [*config.stash[RUN_SETTINGS], own],
-            **({"acceptDifferences": gate.accepted} if gate.accepted else {}),
         }
-        try:
-            begun = (self._overlap and self._overlap.take(world, set_up)) or world.call("PUT", "test", set_up)
-        except Refused:
-            _blame_profile_file(config, world)
-            raise
-        world._has_api_level, world._login = True, begun["login"]
+        begun = (self._overlap and self._overlap.take(world, set_up)) or world.call("PUT", "test", set_up)
         if "seed" in options:
-            seed: Any = options["seed"]
-            place = "seed"
-            if isinstance(seed, (str, os.PathLike)):
-                place = os.fspath(seed)
-                seed = read_bytes(os.path.join(self._item.path.parent, place))
-            try:
-                world.call("PUT", "state" + query(settings=json.dumps(begun["settings"])), seed)
-            except MockError as error:
-                raise MockError(f"{place}: {error}") from None
-        faults = options.get("faults", {})
-        if not isinstance(faults, dict):
-            faults = {name: {} for name in ([faults] if isinstance(faults, str) else faults)}
-        for name, parameters in faults.items():
-            world.fault(name, **parameters)
+            begun = self._load_seed(world, options)
+        world._has_api_level, world._login = True, begun["login"]
+        run_report.note_warnings(config, begun["warnings"])
+        if begun["rules"]:
+            self._strict.add(name)
 
-    def _clock(self, options: Dict[str, Any]) -> Optional[Dict[str, Any]]:
-        """None leaves the clock as `exec` has set it."""
-        is_set = self._item.config.stash[EXEC].get("clock")
-        if is_set and "clock" not in options and "now" not in options:
-            return None
-        mode, now = options.get("clock", "frozen"), options.get("now", None if is_set else START)
-        return {"mode": mode} if mode == "real" or now is None else {"mode": mode, "now": rfc3339(now)}
+    def _load_seed(self, world: World, options: Dict[str, Any]) -> Any:
+        seed, place = options["seed"], "seed"
+        if isinstance(seed, (str, os.PathLike)):
+            place = os.fspath(seed)
+            seed = read_bytes(os.path.join(self._item.path.parent, place))
+        try:
+            return world.call("PUT", "test/seed", seed)
+        except MockError as error:
+            raise MockError(f"{place}: {error}") from None
 
     def _has_report(self, name: str) -> bool:
         return name in self._strict or (self._collects_reports and self._options[name].get("audit", True))
@@ -159,23 +128,26 @@ class WorldsOfTest:
         for name, world in self.worlds.items() if server is self._server else ():
             if self._has_report(name) and name not in self._saved:
                 with suppress(MockError):  # Noted when the test ends.
+                    self._judge(name)
                     self._saved[name] = world.call("GET", "test")
 
     def check(self) -> None:
         """Fails the test if it has met something that its options forbid."""
         self.has_passed = True
-        strict = [name for name in self.worlds if name in self._strict]
         try:
-            reports = {name: self._saved.get(name) or self.worlds[name].call("GET", "test") for name in strict}
+            for name in self.worlds:
+                self._judge(name)
         except MockError as error:
             fail(error)
-        self._fail_on_new_findings(reports)
+        self._fail_on_new_findings()
 
-    def _fail_on_new_findings(self, reports: Dict[str, Any]) -> None:
-        gates = [(gate, reports[name]) for name, gate in self._strict.items() if name in reports]
-        met = [each for gate, report in gates for each in gate.violations(report)]
-        new = [(option, finding) for option, finding in met if finding["cause"] not in self._reported]
-        self._reported.update(finding["cause"] for _, finding in new)
+    def _judge(self, name: str) -> None:
+        if name in self._strict and name not in self._saved:
+            self._forbidden += self.worlds[name].call("POST", "test/verdict", {"outcome": "passed"})["findings"]
+
+    def _fail_on_new_findings(self) -> None:
+        new = [finding for finding in self._forbidden if finding["cause"] not in self._reported]
+        self._reported.update(finding["cause"] for finding in new)
         if self.has_passed:
             fail_on(new)
 
@@ -189,18 +161,17 @@ class WorldsOfTest:
                 item.ihook.pytest_scheduler0_mock_world_finished(item=item, name=name, world=world, failed=self.failed)
         finally:
             self._prepare_next()
-            reports = {
-                name: self._end(name, world, keep and self._options[name].get("audit", True))
-                for name, world in self.worlds.items()
-            }
-        # Fixtures make requests in their teardown too.
-        self._fail_on_new_findings({name: report for name, report in reports.items() if report})
+            for name, world in self.worlds.items():
+                with suppress(MockError):  # `_end` notes the loss.
+                    self._judge(name)  # Fixtures make requests in their teardown too.
+                self._end(name, world, keep and self._options[name].get("audit", True))
+        self._fail_on_new_findings()
 
     def _prepare_next(self) -> None:
         """Only a frozen clock does not show that a world was set up early."""
         following, set_up = self.next_item, self._last_set_up
         if (
-            self._overlap and following and set_up and (set_up["clock"] or {}).get("mode") == "frozen"
+            self._overlap and following and set_up and set_up["options"].get("clock", "frozen") == "frozen"
             and "scheduler0_mock" in getattr(following, "fixturenames", ()) and self._server.url
             and following.get_closest_marker("scheduler0_mock") is self._item.get_closest_marker("scheduler0_mock")
         ):
@@ -211,20 +182,18 @@ class WorldsOfTest:
         if "x-mock-quota" in headers and self._options[name].get("audit", True):
             run_report.note_quota(self._item.config, self._item.nodeid)
 
-    def _end(self, name: str, world: World, keep: bool) -> Any:
-        """Returns the world's report, if it has one."""
+    def _end(self, name: str, world: World, keep: bool) -> None:
         close_receiver(world.url)
         url = f"{world.url}/__admin/test" + ("?keep=true" if keep else "")
         start = partial(control.start, url, "DELETE", token=world._token, on_headers=partial(self._note_quota, name))
         try:
             if self._overlap and not self._strict:
                 self._overlap.delete(start)
-                return None
+                return
             report = self._saved.get(name) or start()()
         except MockError:
             if name in self.worlds and self._has_report(name):
                 run_report.note_loss(self._item.config)
-            return None
+            return
         if report and self._collects_reports:
             run_report.add_part(self._item.config, report)
-        return report

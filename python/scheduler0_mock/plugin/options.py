@@ -1,5 +1,6 @@
 """The plugin's options: command line, ini file, environment and marker."""
 
+import base64
 import json
 import os
 import re
@@ -16,7 +17,7 @@ START = "2026-01-01T00:00:00Z"
 
 #: The marker's keywords; the second list has those of `World.settings`.
 MARKER = ["now", "clock", "seed", "faults", "strict", "sync_time", "variant", "accept", "accept_difference"]
-SETTINGS = ["api_level", "profile", "quirks", "deliveries", "execution_quota"]
+SETTINGS = ["api_level", "profile", "quirks", "deliveries", "execution_quota", "webhook_timeout"]
 CLOCKS = ["frozen", "ticking", "real"]
 
 OPTIONS = {
@@ -28,6 +29,7 @@ OPTIONS = {
     "accept_difference": "do not fail on this difference from the real server; repeatable",
     "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
     "execution_quota": "the runs that an account may make in a month: a number, or unlimited",
+    "webhook_timeout": "how long a webhook handler may take: a duration such as 2m, or none (default: 30s)",
     "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
     "sync_time": "make datetime.now() and time.time() return the time of the test's world; needs time-machine",
     "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
@@ -42,12 +44,16 @@ _KINDS: Dict[str, Dict[str, Any]] = {
     "report": {"action": "append", "metavar": "FORMAT=FILE"},
 }
 
+_PREFIX = "SCHEDULER0_MOCK_"
+#: The server would warn of these, since no other test package reads them.
+_OWN_VARIABLES = [_PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE"]]
+
 ENVIRONMENT = "scheduler0_mock_environment"
 
 #: What `scheduler0-mock exec` says of its server: `url`, `command`, its `settings`, and whether it set the `clock`.
 EXEC = pytest.StashKey[Dict[str, Any]]()
-#: The settings for all worlds of the run, weakest first.
-RUN_SETTINGS = pytest.StashKey[List[Dict[str, Any]]]()
+#: The `environment`, `commandLine` and `profileFile` from which the server works out the settings of all worlds.
+RUN_SETTINGS = pytest.StashKey[Dict[str, Any]]()
 #: Set on a test while the sweep reruns it. Such a run is left out of reports and strict mode.
 IS_RERUN = pytest.StashKey[bool]()
 
@@ -73,34 +79,41 @@ def detect_exec(config: pytest.Config) -> None:
 
 
 def read_run_settings(config: pytest.Config) -> None:
-    """Profile files, then options. What was given to `exec` ranks below pytest's command line and above the rest."""
-    from_command_line: List[Dict[str, Any]] = []
-    others: List[Dict[str, Any]] = []
-    path, profile = option(config, "profile_file"), option(config, "profile")
-    is_given = config.getoption("scheduler0_mock_profile_file")
-    ini = config.inipath if config.getini("scheduler0_mock_profile_file") and not is_given else None
-    # `exec` has already read the file that the environment names.
-    if path and (is_given or ini or not config.stash[EXEC]):
-        folder = ini.parent if ini else config.invocation_params.dir
-        (from_command_line if is_given else others).append(_profile_file(os.path.join(folder, path)))
-    if profile:
-        (from_command_line if config.getoption("scheduler0_mock_profile") else others).append({"profile": profile})
-    if quota := option(config, "execution_quota"):
-        layers = from_command_line if config.getoption("scheduler0_mock_execution_quota") else others
-        layers.append({"executionQuota": int(quota) if quota.isdecimal() else quota})
-    config.stash[RUN_SETTINGS] = list(filter(None, [*others, config.stash[EXEC].get("settings"), *from_command_line]))
+    """Reads the environment and the profile file before any test can change them."""
+    fields: Dict[str, Any] = run_variables(config, ["profile_file", "profile", "execution_quota", "webhook_timeout"])
+    for name, value in os.environ.items():
+        if name.startswith(_PREFIX) and name not in _OWN_VARIABLES:
+            fields["environment"].setdefault(name, value)
+    if config.stash[EXEC]:
+        fields["environment"]["SCHEDULER0_EXEC"] = json.dumps(config.stash[EXEC])
+    if path := option(config, "profile_file"):
+        is_given = config.getoption("scheduler0_mock_profile_file")
+        ini = config.inipath if config.getini("scheduler0_mock_profile_file") and not is_given else None
+        if is_given or ini or not was_read_by_exec(config, "profile_file"):
+            path = os.path.join(ini.parent if ini else config.invocation_params.dir, path)
+            fields["commandLine" if is_given else "environment"][_PREFIX + "PROFILE_FILE"] = path
+            fields["profileFile"] = base64.b64encode(_read_profile_file(path)).decode()
+    config.stash[RUN_SETTINGS] = fields
 
 
-class ProfileFile(Dict[str, Any]):
-    """Settings that know the file they come from."""
+def run_variables(config: pytest.Config, names: List[str]) -> Dict[str, Dict[str, str]]:
+    """These options under the names of their variables. For the server, the ini file is part of the environment."""
+    fields: Dict[str, Dict[str, str]] = {"environment": {}, "commandLine": {}}
+    for name in names:
+        source = "commandLine" if command_line(config, f"scheduler0_mock_{name}") else "environment"
+        value: Any = option(config, name) or ""
+        fields[source][_PREFIX + name.upper()] = ",".join(value) if isinstance(value, list) else str(value)
+    return fields
 
-    def __init__(self, settings: Dict[str, Any], path: str) -> None:
-        super().__init__(settings)
-        self.path = path
+
+def was_read_by_exec(config: pytest.Config, name: str) -> bool:
+    """Whether `exec` has already obeyed the variable of this option."""
+    variable = _PREFIX + name.upper()
+    return bool(config.stash.get(EXEC, {}).get("variables", {}).get(variable) == os.environ.get(variable))
 
 
-def _profile_file(path: str) -> Dict[str, Any]:
-    """The server validates the settings."""
+def _read_profile_file(path: str) -> bytes:
+    """A file that is not JSON stops the run before it starts. The server validates the settings."""
 
     def unique(pairs: List[Tuple[str, Any]]) -> Dict[str, Any]:
         fields: Dict[str, Any] = {}
@@ -112,12 +125,12 @@ def _profile_file(path: str) -> Dict[str, Any]:
 
     try:
         with open(path, "rb") as file:
-            settings = json.loads(file.read(), object_pairs_hook=unique)
-        if not isinstance(settings, dict):
+            content = file.read()
+        if not isinstance(json.loads(content, object_pairs_hook=unique), dict):
             raise ValueError('expected an object such as {"profile": "server"}')
     except (OSError, ValueError) as error:
         raise pytest.UsageError(f"--scheduler0-mock-profile-file: {path}: {error}") from None
-    return ProfileFile(settings, path)
+    return content
 
 
 def option(config: pytest.Config, name: str) -> Optional[str]:
@@ -137,10 +150,9 @@ def as_list(value: Any) -> List[str]:
     return [name.strip() for each in values for name in re.split("[,\n]", str(each)) if name.strip()]
 
 
-def accepted_differences(config: pytest.Config, options: Dict[str, Any]) -> List[str]:
-    """Those of `exec`, of the run, and in the options of a test."""
-    of_exec = config.stash[EXEC].get("acceptDifferences")
-    sources = [of_exec, option(config, "accept_difference"), options.get("accept_difference")]
+def accepted_differences(config: pytest.Config) -> List[str]:
+    """Those of `exec` and of the run, for the run's summary."""
+    sources = [config.stash[EXEC].get("acceptDifferences"), option(config, "accept_difference")]
     return sorted({name for each in sources for name in as_list(each)})
 
 
@@ -169,18 +181,6 @@ def check_switches(config: pytest.Config) -> None:
         value = option(config, name)
         if _is_misspelt(value):
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
-
-
-def unread_variables() -> List[str]:
-    """A warning for each variable with the plugin's prefix that is not one of its options."""
-    prefix, warnings = "SCHEDULER0_MOCK_", []
-    for variable in sorted(os.environ):
-        name = variable[len(prefix):].lower()
-        # Kubernetes sets these for a Service named scheduler0-mock.
-        if variable.startswith(prefix) and name not in OPTIONS and not re.search(r"(^|_)(service|port)(_|$)", name):
-            guess = "".join(f"; did you mean {prefix}{near.upper()}?" for near in get_close_matches(name, OPTIONS, 1))
-            warnings.append(f"scheduler0-mock: warning: pytest does not read {variable}{guess}")
-    return warnings
 
 
 def is_strict(item: pytest.Item) -> bool:

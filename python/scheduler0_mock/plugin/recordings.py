@@ -15,7 +15,7 @@ import pytest
 from ..errors import MockError
 from ..files import real_files
 from ..printing import printable
-from .options import IS_RERUN
+from .options import IS_RERUN, was_read_by_exec
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -25,6 +25,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    if config.option.scheduler0_mock_save is None and not was_read_by_exec(config, "save"):
+        config.option.scheduler0_mock_save = os.environ.get("SCHEDULER0_MOCK_SAVE") or None
     if directory := folder(config):
         try:
             directory.mkdir(parents=True, exist_ok=True)

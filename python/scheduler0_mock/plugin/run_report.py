@@ -13,13 +13,16 @@ import pytest
 
 from ..files import real_files
 from ..printing import printable
-from .options import EXEC, accepted_differences, has_gate, is_on, option, unread_variables
+from .options import EXEC, accepted_differences, has_gate, is_on, option
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
 _SUMMARY = pytest.StashKey[str]()
 #: The tests in which the execution quota has stopped jobs.
 _STOPPED = pytest.StashKey[List[str]]()
 _STOPPED_KEY = "scheduler0_mock_stopped"
+#: What the server has said of options and variables without effect.
+_WARNINGS = pytest.StashKey[set[str]]()
+_WARNINGS_KEY = "scheduler0_mock_warnings"
 _WORKER_KEY = "scheduler0_mock_reports"
 _LOSS = "a server or world ended before its findings were read, so requests are missing from this run's checks"
 _LOST_PART = {"kind": "tests", "findings": [], "notes": [_LOSS]}
@@ -37,6 +40,10 @@ def note_loss(config: pytest.Config) -> None:
 
 def note_quota(config: pytest.Config, test: str) -> None:
     config.stash.setdefault(_STOPPED, []).append(test)
+
+
+def note_warnings(config: pytest.Config, warnings: List[str]) -> None:
+    config.stash.setdefault(_WARNINGS, set()).update(warnings)
 
 
 def add_finding(
@@ -74,7 +81,7 @@ def _arguments(config: pytest.Config) -> List[str]:
 
 
 def _accepting(config: pytest.Config) -> List[str]:
-    return [f"--accept-difference={name}" for name in accepted_differences(config, {})]
+    return [f"--accept-difference={name}" for name in accepted_differences(config)]
 
 
 def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str]) -> Tuple[int, str]:
@@ -112,6 +119,7 @@ def pytest_testnodedown(node: Any) -> None:
         add_part(node.config, part)
     for test in getattr(node, "workeroutput", {}).pop(_STOPPED_KEY, []):
         note_quota(node.config, test)
+    note_warnings(node.config, getattr(node, "workeroutput", {}).pop(_WARNINGS_KEY, []))
 
 
 @pytest.hookimpl(trylast=True)
@@ -120,6 +128,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
     parts = config.stash.get(_PARTS, [])
     if hasattr(config, "workeroutput"):
         config.workeroutput[_WORKER_KEY] = json.dumps(parts)
+        config.workeroutput[_WARNINGS_KEY] = list(config.stash.get(_WARNINGS, ()))
         config.workeroutput[_STOPPED_KEY] = config.stash.get(_STOPPED, [])
         return
     arguments = _arguments(config)
@@ -156,9 +165,7 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
         tests = stopped[0] if len(stopped) == 1 else f"{len(stopped)} tests, first in {stopped[0]}"
         lines.append(f"scheduler0-mock: the execution quota stopped jobs in {tests}")
         lines.append("  lift it with scheduler0_mock_execution_quota = unlimited, or execution_quota= in the marker")
-    # `exec` reads more variables, and rejects unknown ones itself.
-    if _PARTS in config.stash and not config.stash[EXEC]:
-        lines += unread_variables()
+    lines += [f"scheduler0-mock: warning: {each}" for each in sorted(config.stash.get(_WARNINGS, ()))]
     if lines:
         terminalreporter.write_sep("=", "scheduler0-mock")
         terminalreporter.write_line(printable("\n".join(lines)))

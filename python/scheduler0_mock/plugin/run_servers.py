@@ -17,7 +17,8 @@ from ..server import Server
 from . import run_report
 from .options import EXEC, IS_RERUN, has_gate, marked, option
 from .overlap import Overlap
-from .strict import Gate, fail_on
+from .set_up import options_of_run, strict_options
+from .strict import fail_on
 
 _SERVERS = pytest.StashKey["RunServers"]()
 #: How long a server that is about to be ended may take to hand over its findings.
@@ -52,9 +53,10 @@ class RunServers:
         self._config = config
         self._process = os.getpid()
         self._watches: dict[Server, _Watch] = {}
-        #: Reports that no test has been checked against yet.
+        #: Forbidden findings that have failed no test yet.
         self._unchecked: list[Any] = []
-        self._gate: Optional[Gate] = None
+        #: The running test's options of strict mode; None if no finding can fail it.
+        self._gate: Optional[dict[str, Any]] = None
         self._is_rerun = False
 
     def start_own(self) -> Server:
@@ -121,15 +123,18 @@ class RunServers:
         """The findings since the last call. The first call for a world starts to collect them."""
         if watch.names == set():
             return
+        body = {**options_of_run(self._config), "options": self._gate}
+        if watch.names is not None:
+            body["worlds"] = sorted(watch.names)
         try:
-            body = {} if watch.names is None else {"worlds": sorted(watch.names)}
-            reports = server._control("POST", "report/take", body)["reports"]
+            taken = server._control("POST", "report/take", body)
         except MockError:
             return run_report.note_loss(self._config)
         if self._is_rerun:
             return
-        self._unchecked += reports
-        for report in reports if not watch.has_report and run_report.is_wanted(self._config) else ():
+        run_report.note_warnings(self._config, taken["warnings"])
+        self._unchecked += taken["findings"]
+        for report in taken["reports"] if not watch.has_report and run_report.is_wanted(self._config) else ():
             run_report.add_part(self._config, report)
 
     # Each test answers for what happens in those worlds while it and its fixtures run.
@@ -137,13 +142,12 @@ class RunServers:
     def _take_all(self) -> list[Any]:
         for server, watch in list(self._watches.items()):
             self._take(server, watch)
-        reports, self._unchecked = self._unchecked, []
-        return reports
+        findings, self._unchecked = self._unchecked, []
+        return findings
 
     def _check(self) -> None:
         if self._gate:
-            violations = [each for report in self._take_all() for each in self._gate.violations(report)]
-            fail_on(violations, explains=True)
+            fail_on(self._take_all(), explains=True)
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_setup(self, item: pytest.Item) -> None:
@@ -154,10 +158,10 @@ class RunServers:
         if is_rerun or not (has_gate(self._config) or item.get_closest_marker("scheduler0_mock")):
             return
         with suppress(pytest.fail.Exception):  # The fixture reports a wrong marker.
-            gate = Gate(self._config, marked(item))
+            gate = strict_options(self._config, marked(item))
             if has_gate(self._config):
                 self._gate = gate
-            elif gate.forbidden:
+            elif gate.get("strict"):
                 self._take_all()  # Of earlier tests, which were not strict.
                 self._gate = gate
 

@@ -1,0 +1,69 @@
+"""The options of the run and of a test, in the form in which the server takes them. It decides what they mean."""
+
+import sys
+from typing import Any
+
+import pytest
+
+from ..control import members, rfc3339
+from ..server import Server
+from .options import RUN_SETTINGS, SETTINGS, as_list, is_switched_on, run_variables
+
+
+def options_of_run(config: pytest.Config) -> dict[str, Any]:
+    """The settings were read when pytest started. A fixture may still set the variables of strict mode."""
+    fields = config.stash.get(RUN_SETTINGS, {})  # A server can start before pytest is configured.
+    current = run_variables(config, ["strict", "fail_on_ignored", "accept_difference"])
+    return {source: {**fields.get(source, {}), **variables} for source, variables in current.items()}
+
+
+def strict_options(config: pytest.Config, keywords: dict[str, Any]) -> dict[str, Any]:
+    """The marker's keywords that also apply to the worlds that a test shares with others."""
+    options: dict[str, Any] = {"acceptDifferences": as_list(keywords.get("accept_difference"))}
+    if "strict" in keywords:
+        options["strict"] = is_switched_on("strict", keywords, config)
+    return options
+
+
+def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str, Any]:
+    """The body of `PUT test`. The sweep begins a variant itself, because it also has work to do in this process."""
+    options = members({name: keywords.get(name) for name in [*SETTINGS, "clock", "now"]})
+    if "apiLevel" in options:
+        options["apiLevel"] = str(options["apiLevel"])
+    if "now" in options:
+        options["now"] = rfc3339(options["now"])
+    faults = keywords.get("faults", {})
+    if not isinstance(faults, dict):
+        faults = {name: {} for name in ([faults] if isinstance(faults, str) else faults)}
+    options["faults"] = {name: members(parameters) for name, parameters in faults.items()}
+    options["accept"] = as_list(keywords.get("accept"))
+    request = {
+        **options_of_run(config),
+        "profileFile": config.stash[RUN_SETTINGS].get("profileFile"),
+        "options": {**options, **strict_options(config, keywords)},
+        "seedFollows": "seed" in keywords,
+        "counted": keywords.get("audit", True),
+    }
+    if "now" in keywords and keywords["now"] is None:  # The test wants the server's time.
+        request["clock"] = {"mode": keywords.get("clock", "frozen")}
+    if _is_debugging(config) and not config.getoption("scheduler0_mock_webhook_timeout"):
+        request["settings"] = [{"webhookTimeout": "none"}]
+    return request
+
+
+def _is_debugging(config: pytest.Config) -> bool:
+    """A trace function alone proves nothing, because coverage installs one too."""
+    if config.getoption("usepdb", False) or config.getoption("trace", False):
+        return True
+    bdb, pydevd = sys.modules.get("bdb"), sys.modules.get("pydevd")  # PyCharm and VS Code use pydevd.
+    if bdb and isinstance(getattr(sys.gettrace(), "__self__", None), bdb.Bdb):
+        return True
+    if pydevd and pydevd.get_global_debugger():
+        return True
+    monitoring = getattr(sys, "monitoring", None)
+    return bool(monitoring and monitoring.get_tool(monitoring.DEBUGGER_ID))
+
+
+def settings_of_run(config: pytest.Config, server: Server) -> Any:
+    """The settings that a test without a marker gets, for a world that belongs to no test."""
+    return server._control("POST", "test/settings", config.stash[RUN_SETTINGS])
