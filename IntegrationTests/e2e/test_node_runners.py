@@ -85,6 +85,12 @@ def test_the_sweep_finds_the_bug_of_a_test_without_a_name(project):
     assert (code, list(findings)) == (1, ["transient-503:listJobs"]), output
 
 
+def test_a_test_can_accept_its_own_finding(project):
+    code, output = run(project, "scheduler0-mock", "sweep", "--budget=1", "--timeout=5m", "--", *MOCHA, "swept.js",
+                       ACCEPT="transient-503")
+    assert (code, "accepted" in output.lower()) == (0, True), output
+
+
 def test_require_and_import_give_the_same_objects(project):
     script = 'import("scheduler0-mock").then((api) => assert.deepEqual({ ...api }, require("scheduler0-mock")))'
     assert succeed(project, "node", "--eval", script) == ""

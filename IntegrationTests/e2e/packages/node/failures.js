@@ -38,4 +38,4 @@ test("express_in_server", (t) => deliver(t, createServer(express().post("/hook",
 test("express_rejects", (t) => deliver(t, express().post("/hook", () => Promise.reject(new Error("rejected")))));
 test("callback", (t) => deliver(t, (request) => request.resume().on("end", () => raise("in a callback"))));
 test("timeout", { timeout: 3000 }, (t) => deliver(t, () => {}));
-test("passes", (t) => deliver(t, express().use(express.json()).post("/hook", ({ body }, out) => out.json(body.job.id))));
+test("passes", (t) => deliver(t, express().use(express.json()).post("/hook", ({ body }, out) => out.json(body.job))));
