@@ -48,6 +48,7 @@ let package = Package(
         .library(name: "Cron", targets: ["Cron"]),
         .library(name: "ScheduleLanguage", targets: ["ScheduleLanguage"]),
         .library(name: "Scheduler0Client", targets: ["Scheduler0Client", "Scheduler0API", "CivilTime", "WireJSON"]),
+        .library(name: "Scheduler0Testing", targets: ["Scheduler0Testing"]),
     ],
     traits: [
         .trait(
@@ -110,6 +111,12 @@ let package = Package(
                 "OpenAPIContract", "Sockets", "SweepPlanner", "UserInput",
                 "WireJSON", logging, nioCore, nioHTTP1, nioPosix,
             ], exclude: ["Page"]),
+        module(
+            "Scheduler0Testing",
+            [
+                "CivilTime", "ContractReport", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0API",
+                "Scheduler0Client", "Sockets", "UserInput", "WireJSON",
+            ]),
         module(
             "ContractSuite",
             [
@@ -175,7 +182,9 @@ let package = Package(
                 "Scheduler0API",
                 "Scheduler0Client", "WireJSON", logging, nioCore, nioPosix,
             ]),
-        tests("SampleTests", ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "WireJSON"]),
+        tests(
+            "SampleTests",
+            ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "Scheduler0Testing", "WireJSON"]),
         tests("ScheduleLanguageTests", ["SeededTesting", "CivilTime", "Cron", "ScheduleLanguage", "WireJSON"]),
         tests("SuggestionsTests", ["SeededTesting", "CivilTime", "Suggestions", "WireJSON"]),
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),

@@ -83,20 +83,26 @@ def python(checkout):
         }
 
 
-def swift(checkout):
-    """The public declarations and conformances of the library products."""
+def swift_import_flags(checkout):
+    """What a Swift tool needs to import the modules of the debug build."""
     build = checkout / ".build"
     maps = [
         *(path for path in build.glob("debug/*.build/module.modulemap") if "-Swift.h" not in path.read_text()),
         *build.glob("checkouts/*/Sources/**/module.modulemap"),
         *checkout.glob("Sources/*/module.modulemap"),
     ]
+    flags = ["-I", build / "debug/Modules"]
+    for path in maps:
+        flags += ["-Xcc", f"-fmodule-map-file={path}", "-Xcc", f"-I{path.parent}"]
+    return flags
+
+
+def swift(checkout):
+    """The public declarations and conformances of the library products."""
     target = json.loads(output("swiftc", "-print-target-info"))["target"]["triple"]
-    command = ["swift-symbolgraph-extract", "-target", target, "-I", build / "debug/Modules"]
+    command = ["swift-symbolgraph-extract", "-target", target, *swift_import_flags(checkout)]
     if sys.platform == "darwin":
         command = ["xcrun", *command, "-sdk", output("xcrun", "--show-sdk-path").strip()]
-    for path in maps:
-        command += ["-Xcc", f"-fmodule-map-file={path}", "-Xcc", f"-I{path.parent}"]
     names = set()
     with tempfile.TemporaryDirectory() as folder:
         products = re.findall(r"\.library\(.*?targets: \[(.*?)\]", (checkout / "Package.swift").read_text(), re.DOTALL)

@@ -37,9 +37,14 @@ for way in "$@"; do
             cp -R "$consumer/Sources" .
             sed "s|@URL@|file://$clone|; s|@REVISION@|$(git -C "$clone" rev-parse HEAD)|" \
                 "$consumer/Package.swift" >Package.swift
-            swift build --product Consumer
+            mkdir -p Tests/ManualTests
+            # The first sample is part of a manifest.
+            awk '/^```/ { inside = /swift$/ && ++count > 1; next }
+                inside { print >("Tests/ManualTests/Sample" count ".swift") }' "$clone/docs/swift.md"
+            swift build --build-tests
             .build/debug/Consumer | tee output
             grep -qx "fired 7" output
+            for profile in documented server; do SCHEDULER0_MOCK_PROFILE=$profile swift test --skip-build; done
             ;;
         *) echo "unknown way to install: $way; expected folder, git, sdist or swiftpm" >&2 && exit 2 ;;
     esac

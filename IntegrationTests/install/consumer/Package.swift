@@ -19,5 +19,12 @@ let package = Package(
                 .product(name: "MockServer", package: "scheduler0-mock"),
                 .product(name: "Scheduler0Client", package: "scheduler0-mock"),
             ]),
+        // run.sh fills this target with the samples of docs/swift.md.
+        .testTarget(
+            name: "ManualTests",
+            dependencies: [
+                .product(name: "MockServer", package: "scheduler0-mock"),
+                .product(name: "Scheduler0Testing", package: "scheduler0-mock"),
+            ]),
     ]
 )

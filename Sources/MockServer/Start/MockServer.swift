@@ -45,11 +45,7 @@ public enum MockServer {
                 listeners.append(try await .bind(address, connectionLimit: options.limits.connections))
             }
             let opened = try Opened(options, port: listeners[0].port)
-            for listener in listeners {
-                try await listener.accept { channel, connection in
-                    try ConnectionHandler.install(in: channel, connection, options.limits, opened.router.respond)
-                }
-            }
+            for listener in listeners { try await listener.serve(limits: options.limits, opened.router.respond) }
             return RunningServer(opened, listeners, stopLimit: options.stopLimit)
         } catch {
             // Nobody is served yet.

@@ -57,11 +57,7 @@ public struct WorldHandle: Sendable {
     ///
     /// - Throws: ``ControlError`` if the sink no longer has all of them.
     public func received(bySink name: String) async throws(ControlError) -> [JSON] {
-        try Self.allRequests(ofSink: await call("GET", "sinks/\(PercentEncoding.segment(name))?limit=100000"))
-    }
-
-    /// The requests in a response to `GET sinks/{name}`. A part of them would let a test pass or fail wrongly.
-    package static func allRequests(ofSink sink: JSON) throws(ControlError) -> [JSON] {
+        let sink = try await call("GET", "sinks/\(PercentEncoding.segment(name))?limit=100000")
         let requests = sink["received"]?.arrayValue ?? []
         let total = (sink["total"]?.intValue ?? 0) + (sink["evicted"]?.intValue ?? 0)
         guard total <= requests.count else {

@@ -1,0 +1,13 @@
+package import MockCore
+package import Sockets
+
+extension Listener {
+    /// Serves HTTP/1.1 from now on.
+    package func serve(
+        limits: WireLimits = WireLimits(), _ respond: @escaping @Sendable (HTTPRequest) async -> HTTPResponse
+    ) async throws {
+        try await accept { channel, connection in
+            try ConnectionHandler.install(in: channel, connection, limits, respond)
+        }
+    }
+}

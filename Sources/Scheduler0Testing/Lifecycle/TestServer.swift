@@ -1,0 +1,60 @@
+import Foundation
+import MockServer
+import Synchronization
+import UserInput
+
+/// The server that all tests of this process share.
+final class TestServer: Sendable {
+    /// The variables from which the server works out a test's settings.
+    static let variables = ProcessInfo.processInfo.environment.filter { name, value in
+        !value.isEmpty && (name == "SCHEDULER0_EXEC" || name.hasPrefix(MockVariables.prefix))
+    }
+    static let shared = Task.detached { try await TestServer() }
+
+    let url: String
+    /// Nil if the server is another process's.
+    private let own: RunningServer?
+    private let uses = Mutex<[String: Int]>([:])
+
+    private init() async throws {
+        if let given = try Self.givenURL() {
+            url = given
+            own = nil
+            try await checkVersion()
+        } else {
+            let server = try await MockServer.start()
+            url = server.baseURL
+            own = server
+        }
+    }
+
+    private static func givenURL() throws -> String? {
+        if let exec = variables["SCHEDULER0_EXEC"] {
+            guard let url = (try? JSON.parse(exec))?["url"]?.stringValue else {
+                throw TestWorld.Failure("SCHEDULER0_EXEC was not set by `scheduler0-mock exec`; unset it")
+            }
+            return url
+        }
+        do { return try variables["SCHEDULER0_MOCK_URL"].map { try BaseURL($0).root } } catch {
+            throw TestWorld.Failure("SCHEDULER0_MOCK_URL: \(error)")
+        }
+    }
+
+    private func checkVersion() async throws {
+        let version = try await ControlClient(baseURL: url).call("GET", "health")["version"]?.stringValue ?? "none"
+        guard version.compare(mockServerVersion, options: .numeric) == .orderedAscending else { return }
+        throw TestWorld.Failure("\(url) has version \(version); this package needs \(mockServerVersion) or later")
+    }
+
+    /// A name that never repeats. It seeds its world's IDs, so it differs between runs only on a shared server.
+    func worldName(for test: String) -> String {
+        let name = String(test.replacing(/[^A-Za-z0-9_]+/.matchingSemantics(.unicodeScalar), with: "-").suffix(100))
+            .trimmingCharacters(in: ["-"])
+        let count = uses.withLock { uses in
+            uses[name, default: 0] += 1
+            return uses[name, default: 0]
+        }
+        guard own == nil else { return "\(name)-\(count)" }
+        return "\(name)-\(count)-\(ProcessInfo.processInfo.processIdentifier)-\(WallClock().now.milliseconds)"
+    }
+}

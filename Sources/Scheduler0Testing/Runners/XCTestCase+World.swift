@@ -1,0 +1,26 @@
+#if canImport(XCTest)
+    public import XCTest
+
+    extension XCTestCase {
+        /// Runs `body` with a world of its own, which is deleted afterwards.
+        ///
+        /// If `body` throws or an assertion in it fails, the world's report is printed.
+        ///
+        /// - Throws: What `body` throws, or ``TestWorld/Failure`` if the world cannot be set up or strict mode fails
+        ///   the test.
+        public func withWorld<Value>(
+            _ options: TestWorld.Options = .init(), isolation: isolated (any Actor)? = #isolation,
+            _ body: (TestWorld) async throws -> Value
+        ) async throws -> Value {
+            // The name is `Class.method` on Linux, and `-[Class method]` on macOS.
+            let method = name.split { ". ]".contains($0) }.last ?? ""
+            let test = "\(String(reflecting: type(of: self)))/\(method)"
+            let world = try await TestWorld(beginning: TestIdentity(name: test, selection: [test]), options)
+            let earlierFailures = testRun?.totalFailureCount
+            let result: Result<Value, any Error>
+            do { result = .success(try await body(world)) } catch { result = .failure(error) }
+            try await world.end(TestOutcome(result, hasFailedAssertion: testRun?.totalFailureCount != earlierFailures))
+            return try result.get()
+        }
+    }
+#endif

@@ -1,0 +1,128 @@
+public import Foundation
+import OpenAPIContract
+
+/// A test's isolated copy of the mock, with its own data, clock and logs. `withWorld` makes one.
+///
+/// Its methods throw ``Failure``, with the server's message and hint.
+public struct TestWorld: Sendable {
+    /// Why a request to the mock failed, or why the mock fails a test.
+    public struct Failure: LocalizedError, CustomStringConvertible {
+        public let description: String
+        /// The status of the control API's response, if that is the cause.
+        public let status: Int?
+
+        public var errorDescription: String? { description }
+
+        init(_ description: String, status: Int? = nil) {
+            self.description = description
+            self.status = status
+        }
+    }
+
+    /// The base URL for an SDK, without `/api/v1`.
+    public var baseURL: String { control.baseURL }
+    public let login: Login
+    /// A client for the test's own requests. A sweep injects no faults into them.
+    public let api: Scheduler0
+
+    let control: ControlClient
+    let testName: String
+    let receiver = WebhookReceiver()
+    private let applicationClient: Scheduler0
+
+    init(_ control: ControlClient, login: Login, testName: String) throws {
+        func client(_ transport: any Transport) throws -> Scheduler0 {
+            try Scheduler0(
+                baseURL: control.baseURL, authentication: login.authentication, account: login.accountID,
+                transport: transport)
+        }
+        self.control = control
+        self.login = login
+        self.testName = testName
+        // Connections are not shared between worlds, because a fault can leave one broken.
+        applicationClient = try client(HTTPTransport())
+        api = try client(OwnRequests())
+    }
+
+    /// A client for the application under test, logged in with the seed's first credential or else as the operator.
+    public func client() -> Scheduler0 { applicationClient }
+
+    /// Sends any request of the control API, and returns the body of its response; null if it has none.
+    ///
+    /// - Parameter path: What follows `/__admin/`, with its query, as it stands in a URL.
+    @discardableResult
+    public func call(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> JSON {
+        try await control.call(method, path, body)
+    }
+
+    // MARK: - Time
+
+    /// The world's time. Give this method to an application that computes dates.
+    public func now() async throws -> Date {
+        let clock = try await call("GET", "clock")
+        guard let now = clock["now"]?.stringValue.flatMap({ Timestamp(text: $0).date }) else {
+            throw Failure("GET clock returned no time: \(clock)")
+        }
+        return now
+    }
+
+    /// Sets the clock. An overdue job then runs once; use ``advance(to:)`` to get every run.
+    public func freeze(at date: Timestamp) async throws {
+        try await call("PUT", "clock", ["mode": "frozen", "now": .string(date.text)])
+    }
+
+    /// Moves the clock, runs every job that becomes due, and returns when all webhooks have completed.
+    @discardableResult
+    public func advance(by span: Span) async throws -> Advance {
+        try await control.read("POST", "clock/advance", ["by": .duration(span)])
+    }
+
+    /// Like ``advance(by:)``, up to a date.
+    @discardableResult
+    public func advance(to date: Timestamp) async throws -> Advance {
+        try await control.read("POST", "clock/advance", ["to": .string(date.text)])
+    }
+
+    /// Runs a job now, without changing its schedule.
+    @discardableResult
+    public func run(_ job: JobID) async throws -> Run {
+        try await control.read("POST", "jobs/\(PercentEncoding.segment(job.description))/run")
+    }
+
+    // MARK: - Faults
+
+    /// Switches a fault on, in place of an earlier one of the same name.
+    public func fault(_ fault: Fault) async throws {
+        try await call("PUT", "faults/\(PercentEncoding.segment(fault.name))", .object(fault.parameters))
+    }
+
+    /// Switches all faults off.
+    public func endFaults() async throws { try await call("DELETE", "faults") }
+
+    // MARK: - Lists
+
+    /// The jobs of all accounts.
+    public func jobs() async throws -> [ScheduledJob] { try await control.list("jobs") }
+
+    /// What clients sent to the API, oldest first.
+    public func requests() async throws -> [Request] { try await control.list("requests") }
+
+    /// The webhooks that were sent, oldest first.
+    public func deliveries() async throws -> [Delivery] { try await control.list("deliveries") }
+
+    /// Where the real server would have behaved differently so far.
+    public func differences() async throws -> [Difference] {
+        try await (call("GET", "differences")["differences"] ?? []).decoded()
+    }
+}
+
+/// Tells a sweep that the requests are the test's, and not the application's.
+private struct OwnRequests: Transport {
+    private let http = HTTPTransport()
+
+    func exchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
+        var request = request
+        request.headers.append(HeaderField("X-Mock-Caller", "test"))
+        return try await http.exchange(request, timeout: timeout)
+    }
+}

@@ -1,0 +1,63 @@
+import MockCore
+import MockServer
+import Sockets
+
+/// Serves a test's webhook handlers on loopback, and remembers what they threw.
+actor WebhookReceiver {
+    typealias Handler = @Sendable (TestWorld.Webhook) async throws -> Void
+    private typealias Call = (request: HTTPRequest, response: AsyncStream<HTTPResponse>.Continuation)
+
+    private var running: [(listener: Listener, worker: Task<Void, Never>)] = []
+    private var errorCounts: [String: Int] = [:]
+
+    /// The `handlerErrors` of `POST test/verdict`.
+    var errors: JSON {
+        .array(errorCounts.sorted { $0.key < $1.key }.map { ["text": .string($0.key), "count": .number($0.value)] })
+    }
+
+    /// Returns the base URL at which `handler` is served.
+    func listen(_ handler: @escaping Handler) async throws -> String {
+        let listener = try await Listener.bind(.tcp(host: "127.0.0.1", port: 0), connectionLimit: .max)
+        let (calls, queue) = AsyncStream.makeStream(of: Call.self)
+        // Unlike a connection's task, this one inherits the test's task-local values. An expectation in the handler
+        // needs them to find its test.
+        let worker = Task {
+            await withDiscardingTaskGroup { group in
+                for await call in calls {
+                    group.addTask { call.response.yield(await self.respond(to: call.request, with: handler)) }
+                }
+            }
+        }
+        running.append((listener, worker))
+        var limits = WireLimits()
+        limits.bodyBytes = .max
+        try await listener.serve(limits: limits) { request in
+            let (responses, response) = AsyncStream.makeStream(of: HTTPResponse.self)
+            queue.yield((request, response))
+            return await responses.first { _ in true } ?? HTTPResponse(status: 503, body: .empty)
+        }
+        return "http://127.0.0.1:\(listener.port)"
+    }
+
+    /// Cancels the handlers without waiting for them, because one may never return.
+    func close() async {
+        for (listener, worker) in running {
+            worker.cancel()
+            try? await listener.close(within: .zero)
+        }
+        running = []
+    }
+
+    private func respond(to request: HTTPRequest, with handler: Handler) async -> HTTPResponse {
+        do {
+            for webhook in try TestWorld.Webhook.all(in: request) { try await handler(webhook) }
+            return HTTPResponse(status: 200, body: .empty)
+        } catch let rejection as TestWorld.Rejection where (400...599).contains(rejection.status) {
+            return HTTPResponse(status: rejection.status, body: .empty)
+        } catch {
+            let text = "\(type(of: error)): \(error)"
+            errorCounts[text, default: 0] += 1
+            return HTTPResponse(status: 500, body: .text(text))
+        }
+    }
+}

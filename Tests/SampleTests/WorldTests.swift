@@ -1,0 +1,149 @@
+import Foundation
+import Scheduler0Testing
+import Synchronization
+import Testing
+
+/// The calls of a world. `IntegrationTests/e2e/test_swift_package.py` has the tests that must fail.
+@Suite struct WorldTests {
+    private let daily = JobCreate(projectID: 123, timezone: "UTC", executorID: 456, spec: "0 0 9 * * *", data: "tea")
+
+    @MainActor @Test func aTestAndItsHandlerCanUseTheMainActor() async throws {
+        var runs: [Timestamp?] = []
+        try await withWorld { world in
+            MainActor.assertIsolated()
+            try await world.deliver { @MainActor webhook in runs.append(webhook.lastExecutionDateTime) }
+            _ = try await world.client().createJobsAndWait([daily])
+            try await world.advance(by: .days(2))
+        }
+        #expect(runs == [nil, "2026-01-01T09:00:00Z"])
+    }
+
+    @Test func concurrentWorldsAreIsolated() async throws {
+        try await withThrowingDiscardingTaskGroup { group in
+            for count in 1...12 {
+                group.addTask {
+                    try await withWorld { world in
+                        try await world.deliver { _ throws in #expect(try await world.jobs().count == count) }
+                        _ = try await world.client().createJobsAndWait(Array(repeating: daily, count: count))
+                        #expect(try await world.advance(by: .days(1)).succeeded == count)
+                    }
+                }
+            }
+        }
+    }
+
+    @Test func aHandlerChoosesTheStatus() async throws {
+        try await withWorld { world in
+            let job = TestWorld.JobID(try await world.api.createJobsAndWait([daily])[0].id)
+            try await world.deliver(path: "/hook", secret: "s3") { webhook in
+                #expect([webhook.method, webhook.target, webhook.secret] == ["POST", "/hook", "s3"])
+            }
+            #expect(try await world.run(job).state == .success)
+            try await world.deliver { _ in throw TestWorld.Rejection(status: 401) }
+            try await world.run(job)
+            try await world.deliver { _ in throw CancellationError() }
+            try await world.run(job)
+            #expect(try await world.deliveries().map(\.status) == [200, 401, 500])
+        }
+    }
+
+    @Test func anAggregatedWebhookOfAnotherSeedCallsTheHandlerForEachJob() async throws {
+        let job: JSON = ["projectId": 1, "executorId": 1, "spec": "0 0 9 * * *"]
+        let executor: JSON = [
+            "id": 1, "name": "All", "type": "webhook_url", "webhookUrl": "http://127.0.0.1:1/all",
+            "payloadAggregation": true,
+        ]
+        let seed: JSON = [
+            "accounts": [["id": 7, "name": "Seven"]], "projects": [["id": 1, "name": "One"]], "executors": [executor],
+            "jobs": [job, job],
+        ]
+        try await withWorld(.init(seed: .document(seed))) { world in
+            let ids = Mutex<[Int64]>([])
+            try await world.deliver { webhook in ids.withLock { $0.append(webhook.job.id) } }
+            try await world.advance(by: .days(1))
+            #expect(ids.withLock { $0 } == [1, 2])
+            #expect(try await world.deliveries().map(\.jobIDs) == [[1, 2]])
+        }
+    }
+
+    @Test func webhooksGoToABaseURL() async throws {
+        try await withWorld { receiving in
+            let sink = receiving.sink("other world")
+            try await sink.respond(with: 500, 200)
+            try await withWorld { world in
+                try await world.deliver(to: sink.url, path: "/hook")
+                _ = try await world.client().createJobsAndWait([daily])
+                #expect(try await world.advance(by: .days(2)).failed == 1)
+            }
+            #expect(try await sink.wait(for: 2).map(\.method) == ["POST", "POST"])
+            let error = await #expect(throws: TestWorld.Failure.self) { try await sink.wait(for: 3, within: .zero) }
+            #expect(error?.description.contains("received 2 of 3 requests") == true)
+        }
+    }
+
+    @Test(arguments: [TestWorld.Profile.documented, .server], ["2026-01-05T14:00:00Z", "2026-07-05T14:00:00Z"])
+    func aStartInTheJobsZoneIsOnTime(profile: TestWorld.Profile, start: String) async throws {
+        try await withWorld(.init(profile: profile)) { world in
+            let zone = try #require(Zone(identifier: "America/New_York"))
+            let date = try #require(Timestamp(text: start).date)
+            try await world.freeze(at: Timestamp(date - 60))
+            _ = try await world.client().createJobsAndWait([
+                JobCreate(
+                    projectID: 123, timezone: zone.identifier, executorID: 456, startDate: Timestamp(date, in: zone),
+                    createdBy: "me")
+            ])
+            #expect(try await world.jobs().map(\.next?.date) == [date])
+            #expect(try await world.advance(to: Timestamp(date)).stopped.map(\.reason) == [.completed])
+            #expect(try await world.now() == date)
+        }
+    }
+
+    @Test func differencesAreListedForTheWorldAndForEachRequest() async throws {
+        try await withWorld { world in
+            var job = daily
+            job.spec = "0 9 * * *"
+            _ = try await world.client().createJobs([job])
+            #expect(try await world.differences().map(\.name).contains("cron-seconds-first"))
+            #expect(try await world.requests().flatMap(\.differences).map(\.name).contains("cron-seconds-first"))
+        }
+    }
+
+    @Test func theSameFaultCanBeListedTwice() async throws {
+        let faults: [TestWorld.Fault] = [
+            .status(503).times(1).where(operation: "listJobs").where(method: "GET"),
+            .status(500).after(1).every(1).chance(1).lasting(.hours(1)).where(path: "/projects"),
+        ]
+        try await withWorld(.init(faults: faults)) { world throws in
+            for _ in 1...2 {
+                _ = try? await world.client().listProjects()
+                _ = try? await world.client().listJobs()
+            }
+            #expect(try await world.requests().map(\.status) == [200, 503, 500, 200])
+        }
+    }
+
+    @Test func everyFaultOfTheCatalogueHasATypedForm() async throws {
+        let second = Span.seconds(1)
+        try await withWorld { world in
+            let faults: [TestWorld.Fault] = [
+                .gatewayPage, .keyRevoked, .reset, .garbage, .stall, .closedKeepAlive,
+                .status(503, body: "busy", retryAfterSeconds: 1), .slow(delay: second, jitter: second), .cut(bytes: 1),
+                .drip(bytes: 1, delay: second), .starting, .leaderNotReady, .noLeader, .writeFailure, .leaderChange,
+                .aiQuotaUsed, .noCredits, .classifierDown, .follower(leader: world.baseURL), .modelsFail(models: 1),
+                .taskStuck, .taskRepeated, .missedRun, .duplicateRun, .lostResult, .webhookTimeout, .webhookRefused,
+                .taskFails(output: "full"), .lateRun(by: second), .webhookStatus(500), .webhookSlow(delay: second),
+            ]
+            for fault in faults { try await world.fault(fault) }
+            let catalogue = try #require(await world.call("GET", "faults/catalog")["faults"]?.arrayValue)
+            #expect(Set(faults.map(\.name)) == Set(catalogue.compactMap { $0["name"]?.stringValue }))
+            try await world.endFaults()
+            #expect(try await world.call("GET", "faults")["faults"] == [])
+        }
+    }
+
+    @Test func aWorldEndsWithItsTest() async throws {
+        let world = try await withWorld { $0 }
+        let error = await #expect(throws: TestWorld.Failure.self) { try await world.jobs() }
+        #expect(error?.status == 410)
+    }
+}
