@@ -60,8 +60,9 @@ def test_exec_fails_on_a_difference(tests, tmp_path):
 def test_a_sweep_tells_the_cases_of_a_parameterised_test_apart(tests, tmp_path):
     code, output, findings = sweep(tmp_path, "--", tests, *SWIFT_TESTING, "--filter", "swept")
     assert code == 1, output
-    assert "swept(hidesErrors:) [true]" in findings["transient-503:createProject"]
-    assert not any("[false]" in reproduction for reproduction in findings.values())
+    assert "swept(hidesErrors:) [true]" in findings["transient-503:createJobs"]
+    assert "[false]" not in output[output.index("\n1. "):output.rindex("Reproduce:")]
+    assert "Expectation failed: (jobs.count → 0) == 1" in output
 
 
 def test_a_sweep_finds_the_examples_bugs_and_passes_the_fix(tmp_path):

@@ -9,6 +9,13 @@ struct ControlClient: Sendable {
     private static let timeout = Duration.seconds(1_000_000)
 
     let baseURL: String
+    var firstFailure = FirstFailure { nil }
+
+    /// Tells a sweep if the test has failed. This precedes each request of the test.
+    func reportFailure(thrown error: (any Error)? = nil) async throws {
+        guard TestServer.isSweeping, let report = firstFailure.takeReport(thrown: error) else { return }
+        _ = try await call("POST", "sweep/failure", report)
+    }
 
     func call(_ method: String, _ path: String, _ body: JSON? = nil) async throws -> JSON {
         let response = try await send(method, path, body?.serialized() ?? [])
@@ -37,6 +44,7 @@ struct ControlClient: Sendable {
     }
 
     func send(_ method: String, _ path: String, _ body: [UInt8] = []) async throws -> [UInt8] {
+        try await reportFailure()
         var request = HTTPClient.Request(
             method, "\(baseURL)/__admin/\(path.trimmingPrefix("/"))", headers: [("Content-Type", "application/json")],
             body: body, reading: .whole(limitBytes: .max))

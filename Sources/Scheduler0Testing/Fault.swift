@@ -102,7 +102,7 @@ extension TestWorld.Fault {
         Self("models-fail").setting(["models": models.map(JSON.number)])
     }
 
-    // MARK: - Tasks, runs and webhooks
+    // MARK: - Tasks, jobs, runs and webhooks
 
     public static let taskStuck = Self("task-stuck")
     public static let taskRepeated = Self("task-repeated")
@@ -111,6 +111,18 @@ extension TestWorld.Fault {
     public static let lostResult = Self("lost-result")
     public static let webhookTimeout = Self("webhook-timeout")
     public static let webhookRefused = Self("webhook-refused")
+    public static let taskUnfinished = Self("task-unfinished")
+    public static let jobGone = Self("job-gone")
+    public static let webhookTwice = Self("webhook-twice")
+    public static let webhookOverlap = Self("webhook-overlap")
+    public static let wrongSecret = Self("wrong-secret")
+    public static let webhookEarly = Self("webhook-early")
+    public static let webhookLate = Self("webhook-late")
+    public static let webhookNewField = Self("webhook-new-field")
+
+    public static func otherJobs(count: Int? = nil) -> Self {
+        Self("other-jobs").setting(["count": count.map(JSON.number)])
+    }
 
     public static func taskFails(output: String? = nil) -> Self {
         Self("task-fails").setting(["output": output.map(JSON.string)])

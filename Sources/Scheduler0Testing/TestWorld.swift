@@ -41,7 +41,7 @@ public struct TestWorld: Sendable {
         self.testName = testName
         // Connections are not shared between worlds, because a fault can leave one broken.
         applicationClient = try client(HTTPTransport())
-        api = try client(OwnRequests())
+        api = try client(OwnRequests(control: control))
     }
 
     /// A client for the application under test, logged in with the seed's first credential or else as the operator.
@@ -118,9 +118,11 @@ public struct TestWorld: Sendable {
 
 /// Tells a sweep that the requests are the test's, and not the application's.
 private struct OwnRequests: Transport {
+    let control: ControlClient
     private let http = HTTPTransport()
 
     func exchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
+        do { try await control.reportFailure() } catch { throw .unreachable("\(error)") }
         var request = request
         request.headers.append(HeaderField("X-Mock-Caller", "test"))
         return try await http.exchange(request, timeout: timeout)

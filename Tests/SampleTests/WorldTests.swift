@@ -132,6 +132,8 @@ import Testing
                 .aiQuotaUsed, .noCredits, .classifierDown, .follower(leader: world.baseURL), .modelsFail(models: 1),
                 .taskStuck, .taskRepeated, .missedRun, .duplicateRun, .lostResult, .webhookTimeout, .webhookRefused,
                 .taskFails(output: "full"), .lateRun(by: second), .webhookStatus(500), .webhookSlow(delay: second),
+                .taskUnfinished, .jobGone, .webhookTwice, .webhookOverlap, .wrongSecret, .webhookEarly, .webhookLate,
+                .webhookNewField, .otherJobs(count: 1),
             ]
             for fault in faults { try await world.fault(fault) }
             let catalogue = try #require(await world.call("GET", "faults/catalog")["faults"]?.arrayValue)

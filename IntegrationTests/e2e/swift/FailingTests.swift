@@ -71,12 +71,12 @@ struct Outcomes {
     try await withWorld { try await $0.schedule("0 9 * * *") }
 }
 
+/// Both cases go on after an error, but one has failed by then.
 @Test(arguments: [true, false]) func swept(hidesErrors: Bool) async throws {
     try await withWorld(.init(now: "2026-01-01T00:00:00Z")) { world in
-        do {
-            _ = try await world.client().createProject(.init(name: "Tea", description: "Green", createdBy: "me"))
-        } catch  where hidesErrors {}
-        #expect(try await world.call("GET", "state")["projects"]?.arrayValue?.count == 2)
+        do { try await world.schedule() } catch { #expect(hidesErrors) }
+        let jobs = try await world.jobs()
+        #expect(jobs.count == 1)
     }
 }
 

@@ -9,6 +9,7 @@ final class TestServer: Sendable {
     static let variables = ProcessInfo.processInfo.environment.filter { name, value in
         !value.isEmpty && (name == "SCHEDULER0_EXEC" || name.hasPrefix(MockVariables.prefix))
     }
+    static let isSweeping = ProcessInfo.processInfo.environment["SCHEDULER0_SWEEP"] != nil
     static let shared = Task.detached { try await TestServer() }
 
     let url: String

@@ -7,9 +7,10 @@ extension TestWorld {
     }
 
     /// Creates the world of a test. The server resolves the options and the variables.
-    init(beginning test: TestIdentity, _ options: Options) async throws {
+    init(beginning test: TestIdentity, _ options: Options, _ firstFailure: FirstFailure) async throws {
         let server = try await TestServer.shared.value
-        let control = ControlClient(baseURL: "\(server.url)/worlds/\(server.worldName(for: test.name))")
+        let control = ControlClient(
+            baseURL: "\(server.url)/worlds/\(server.worldName(for: test.name))", firstFailure: firstFailure)
         do {
             var begun: Begun = try await control.read("PUT", "test", Self.setUp(of: test, options))
             if let seed = options.seed { begun = try await Self.load(seed, with: control) }

@@ -13,9 +13,14 @@ extension TestWorld {
     }
 
     /// Has the server judge the test, prints what it says, and deletes the world.
-    func end(_ outcome: TestOutcome) async throws {
+    func end<Value>(after body: Result<Value, any Error>) async throws {
+        let thrown: (any Error)? = if case .failure(let error) = body { error } else { nil }
+        let outcome = control.firstFailure.isAssertion ? .failed : TestOutcome(thrown: thrown)
         // The task of a test that ran out of time is cancelled, and would send nothing.
-        let result = await Task { try await judge(outcome) }.result
+        let result = await Task {
+            if outcome == .failed { try await control.reportFailure(thrown: thrown) }
+            try await judge(outcome)
+        }.result
         await receiver.close()
         guard case .failure(let error) = result else { return }
         // This error must not replace the test's own.

@@ -22,18 +22,21 @@ public func withWorld<Value>(
     line: Int = #line, _ body: (TestWorld) async throws -> Value
 ) async throws -> Value {
     let test = Test.current.map(TestIdentity.init) ?? TestIdentity(name: "\(fileID):\(line)", isUnique: false)
-    let world = try await TestWorld(beginning: test, options)
-    let hasIssue = Atomic(false)
+    let first = Mutex<FirstFailure.Assertion?>(nil)
+    let world = try await TestWorld(beginning: test, options, FirstFailure { first.withLock { $0 } })
     var result = Result<Value, any Error>.failure(CancellationError())
     // A matcher that accepts nothing sees each issue and changes none, so a test needs no trait.
     await withKnownIssue(isIntermittent: true) {
         _ = isolation  // Capturing it keeps the closure on the caller's actor.
         do { result = .success(try await body(world)) } catch { result = .failure(error) }
     } matching: { issue in
-        if issue.isFailure { hasIssue.store(true, ordering: .relaxed) }
+        let assertion = FirstFailure.Assertion(
+            message: "\(issue.kind)" + issue.comments.map { ": \($0)" }.joined(),
+            location: issue.sourceLocation.map { "\($0.fileName):\($0.line)" })
+        if issue.isFailure { first.withLock { $0 = $0 ?? assertion } }
         return false
     }
-    try await world.end(TestOutcome(result, hasFailedAssertion: hasIssue.load(ordering: .relaxed)))
+    try await world.end(after: result)
     return try result.get()
 }
 

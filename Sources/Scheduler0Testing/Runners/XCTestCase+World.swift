@@ -15,11 +15,16 @@
             // The name is `Class.method` on Linux, and `-[Class method]` on macOS.
             let method = name.split { ". ]".contains($0) }.last ?? ""
             let test = "\(String(reflecting: type(of: self)))/\(method)"
-            let world = try await TestWorld(beginning: TestIdentity(name: test, selection: [test]), options)
-            let earlierFailures = testRun?.totalFailureCount
+            // XCTest counts failures from any thread, and this only reads the count.
+            nonisolated(unsafe) let run = testRun
+            let earlierFailures = run?.totalFailureCount
+            let failure = FirstFailure {
+                run?.totalFailureCount == earlierFailures ? nil : .init(message: "an XCTest assertion failed")
+            }
+            let world = try await TestWorld(beginning: TestIdentity(name: test, selection: [test]), options, failure)
             let result: Result<Value, any Error>
             do { result = .success(try await body(world)) } catch { result = .failure(error) }
-            try await world.end(TestOutcome(result, hasFailedAssertion: testRun?.totalFailureCount != earlierFailures))
+            try await world.end(after: result)
             return try result.get()
         }
     }

@@ -1,5 +1,7 @@
+import ContractReport
 import MockCore
 import MockServer
+import OpenAPIContract
 import Sockets
 
 /// Serves a test's webhook handlers on loopback, and remembers what they threw.
@@ -57,7 +59,9 @@ actor WebhookReceiver {
         } catch {
             let text = "\(type(of: error)): \(error)"
             errorCounts[text, default: 0] += 1
-            return HTTPResponse(status: 500, body: .text(text))
+            let facts: JSON = ["error": ["kind": "application", "message": .string(PlainText.short(text, 500))]]
+            let headers = TestServer.isSweeping ? [("X-Mock-Handler", PercentEncoding.segment(facts.text))] : []
+            return HTTPResponse(status: 500, headers: headers, body: .text(text))
         }
     }
 }
