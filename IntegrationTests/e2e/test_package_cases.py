@@ -13,6 +13,7 @@ from xml.etree import ElementTree
 
 import pytest
 from client_packages import PACKAGES, ROOT, go_results, run, succeed, tap_results, write_go_module
+from swift_programs import SWIFT_TESTING, build_tests
 
 from scheduler0_mock import Server
 
@@ -44,7 +45,17 @@ def node_driver(_):
     return ["node", "--test-reporter=tap", PACKAGES / "drivers/cases.mjs"], tap_results
 
 
-DRIVERS = [python_driver, *(pytest.param(each, marks=pytest.mark.extra) for each in [go_driver, node_driver])]
+def swift_driver(folder):
+    def results(output):
+        parts = re.split(r'Test case passing 1 argument name → "(\w+)"', output)[1:]
+        return {name: ("recorded an issue" not in text, text) for name, text in zip(parts[::2], parts[1::2])}
+
+    return [build_tests(folder, [PACKAGES / "drivers/Cases.swift"]), *SWIFT_TESTING, "--no-parallel"], results
+
+
+DRIVERS = [
+    python_driver, *(pytest.param(each, marks=pytest.mark.extra) for each in [go_driver, node_driver, swift_driver]),
+]
 
 
 @pytest.fixture(scope="module", params=DRIVERS)

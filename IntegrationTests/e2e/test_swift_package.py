@@ -4,7 +4,7 @@ import re
 import shutil
 
 import pytest
-from client_packages import ROOT, run, samples, succeed, sweep
+from client_packages import PACKAGES, ROOT, run, samples, succeed, sweep
 from swift_programs import SWIFT_TESTING, build_tests
 
 pytestmark = pytest.mark.extra
@@ -16,7 +16,7 @@ def tests(tmp_path_factory):
     folder = tmp_path_factory.mktemp("swift")
     for number, sample in enumerate(samples("swift", "docs/swift.md")[1:]):
         (folder / f"Sample{number}.swift").write_text(sample)
-    return build_tests(folder, [*folder.iterdir(), ROOT / "IntegrationTests/e2e/swift/FailingTests.swift"])
+    return build_tests(folder, [*folder.iterdir(), PACKAGES / "swift/FailingTests.swift"])
 
 
 def reported(output):
@@ -60,8 +60,8 @@ def test_exec_fails_on_a_difference(tests, tmp_path):
 def test_a_sweep_tells_the_cases_of_a_parameterised_test_apart(tests, tmp_path):
     code, output, findings = sweep(tmp_path, "--", tests, *SWIFT_TESTING, "--filter", "swept")
     assert code == 1, output
-    assert "swept(hidesErrors:) [true]" in findings["transient-503:createJobs"]
-    assert "[false]" not in output[output.index("\n1. "):output.rindex("Reproduce:")]
+    assert set(findings) == {"transient-503:createJobs", "task-fails:createJobs"}
+    assert re.findall("Test: +(.*)", output)[:2] == ["AppTests.swept(hidesErrors:) [true]"] * 2
     assert "Expectation failed: (jobs.count → 0) == 1" in output
 
 

@@ -11,6 +11,7 @@ final class TestServer: Sendable {
     }
     static let isSweeping = ProcessInfo.processInfo.environment["SCHEDULER0_SWEEP"] != nil
     static let shared = Task.detached { try await TestServer() }
+    private static let oldestVersion = "0.2.0"
 
     let url: String
     /// Nil if the server is another process's.
@@ -43,8 +44,9 @@ final class TestServer: Sendable {
 
     private func checkVersion() async throws {
         let version = try await ControlClient(baseURL: url).call("GET", "health")["version"]?.stringValue ?? "none"
-        guard version.compare(mockServerVersion, options: .numeric) == .orderedAscending else { return }
-        throw TestWorld.Failure("\(url) has version \(version); this package needs \(mockServerVersion) or later")
+        guard version.compare(Self.oldestVersion, options: .numeric) == .orderedAscending else { return }
+        throw TestWorld.Failure(
+            "this package needs scheduler0-mock \(Self.oldestVersion) or later, but \(url) has version \(version)")
     }
 
     /// A name that never repeats. It seeds its world's IDs, so it differs between runs only on a shared server.
