@@ -45,7 +45,7 @@ BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy b
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 
 .PHONY: help run build debug swift check test test-all test-extra test-wheel test-sockets test-e2e wheel debug-wheel \
-	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools \
+	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(SUITES) $(EXTRA_SUITES) $(BENCHMARKS) $(LINTERS)
 
 # Scripts start servers with the package of this checkout.
@@ -62,6 +62,7 @@ help:
 	@echo "make test-wheel     build the release wheel and run the black-box tests on it"
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
+	@echo "make sweep-score    count the bugs that the sweep finds in IntegrationTests/sweep (slow)"
 	@echo "make bench          measure the figures in docs/performance.md"
 	@echo "make soak           measure memory, disk use and latency over three minutes"
 	@echo "make lint           run swift-format, ruff, mypy, deno lint, gofmt and go vet"
@@ -190,6 +191,10 @@ test-receivers:
 	@python=$$(bash .ci/venv receivers IntegrationTests/receivers/requirements.txt) && \
 		PYTHONPATH="$(CURDIR)/python" SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" \
 		$$python -m pytest -p no:cacheprovider -p scheduler0_mock.pytest_plugin IntegrationTests/receivers
+
+sweep-score: test-packages debug
+	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && \
+		SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" $$python IntegrationTests/sweep/score.py $(ARGS)
 
 # The released SDKs against the program.
 test-sdk:

@@ -155,6 +155,7 @@ let package = Package(
             ]),
         tests("ContractReportTests", ["CivilTime", "ContractReport", "OpenAPIContract", "WireJSON"]),
         tests("APSchedulerTriggersTests", ["APSchedulerTriggers", "CivilTime"]),
+        tests("SweepPlannerTests", ["CivilTime", "SweepPlanner"]),
         tests("CronTests", ["SeededTesting", "CivilTime", "Cron"]),
         tests("SocketsTests", ["HTTPSyntax", "Sockets", nioCore, nioPosix, nioSSL]),
         tests(

@@ -34,11 +34,13 @@ func begin(t reporter, test identity, options []Options) (*World, error) {
 		return nil, err
 	}
 	w := &World{URL: server.URL + "/worlds/" + worldName(test.Name, server), t: t, state: &state{server: server}}
-	response, err := w.setUp(test, append(options, Options{})[0])
+	chosen := append(options, Options{})[0]
+	response, err := w.setUp(test, chosen)
 	if err != nil {
 		_ = w.control("DELETE", "test?failed=true", nil, nil) // The world may not exist.
 		return nil, err
 	}
+	w.isSwept = chosen.Variant != "" || os.Getenv("SCHEDULER0_SWEEP") != ""
 	warn(response.Warnings...)
 	login := response.Login
 	w.APIKey, w.APISecret, w.AccountID = login.APIKey, login.APISecret, login.AccountID.String()

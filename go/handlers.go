@@ -25,6 +25,9 @@ func (w *World) DeliverWithSecret(handler http.Handler, path, secret string) {
 	if isInBubble() {
 		warn("DeliverTo listens on a socket, so time.Sleep and synctest.Wait in the same bubble never return")
 	}
+	if w.isSwept {
+		handler = w.watched(handler)
+	}
 	url, err := w.handlers.serve(handler)
 	if err != nil {
 		w.fail(err)
@@ -79,6 +82,7 @@ func (h *handlers) call(handler http.Handler, response http.ResponseWriter, requ
 		delete(h.running, goroutine)
 		if problem := recover(); problem != nil {
 			h.failures = withFailure(h.failures, path, fmt.Sprint("panicked: ", problem), string(debug.Stack()))
+			response.Header().Set("X-Mock-Handler", describePanic(problem))
 			http.Error(response, fmt.Sprint("panic: ", problem), http.StatusInternalServerError)
 		} else if !hasReturned {
 			h.failures = withFailure(h.failures, path, "ended its goroutine, as t.Fatal does", string(debug.Stack()))

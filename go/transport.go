@@ -25,6 +25,7 @@ func (w *World) Call(method, path string, body, result any) {
 // The `data` of the response is decoded into result. A sweep injects no faults into these requests.
 func (w *World) API(method, path string, body, result any) {
 	w.t.Helper()
+	w.reportFirstFailure()
 	headers := map[string]string{
 		"X-API-Key": w.APIKey, "X-Secret-Key": w.APISecret, "X-Account-ID": w.AccountID, "X-Mock-Caller": "test",
 	}
@@ -35,6 +36,7 @@ func (w *World) API(method, path string, body, result any) {
 
 // control sends a request of the control API. Every such request of a world passes through here.
 func (w *World) control(method, path string, body, result any) error {
+	w.reportFirstFailure()
 	return send(method, w.URL+"/__admin/", path, w.server.headers(), body, result)
 }
 

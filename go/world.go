@@ -37,6 +37,11 @@ type state struct {
 	handlers handlers
 	// endedAt is the world's last time, and nil while the world exists.
 	endedAt atomic.Pointer[time.Time]
+	// isSwept says that a sweep or a variant needs to hear what happens in the test.
+	isSwept            bool
+	hasReportedFailure atomic.Bool
+	// unanswered has the goroutines of the handlers that have not begun their response.
+	unanswered sync.Map
 }
 
 // reporter is the part of testing.TB that a world writes to.

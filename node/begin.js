@@ -5,6 +5,7 @@ const process = require("node:process");
 const { Handlers } = require("./handlers.js");
 const { worldName } = require("./names.js");
 const { findServer, ofProcess } = require("./server.js");
+const { SweepFacts } = require("./sweep.js");
 const { date, duration, World } = require("./world.js");
 
 const OPTIONS = [
@@ -15,16 +16,17 @@ const OPTIONS = [
 /**
  * @param {import("./names.js").Identity} test
  * @param {import("./index.d.ts").Options} options
- * @returns {Promise<{ world: World, handlers: Handlers }>}
+ * @returns {Promise<{ world: World, handlers: Handlers, sweep: SweepFacts }>}
  */
 async function begin(test, options) {
   const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
   if (unknown) {
     throw new TypeError(`newWorld takes a node:test context and the options ${OPTIONS.join(", ")}; not ${unknown}`);
   }
-  const server = await findServer(), handlers = new Handlers();
+  const server = await findServer();
   const url = `${server.url}/worlds/${worldName(test.name ?? test.place, server)}`;
-  const world = new World(url, server.headers, handlers);
+  const sweep = new SweepFacts(url, server.headers, Boolean(options.variant || process.env.SCHEDULER0_SWEEP));
+  const handlers = new Handlers(sweep), world = new World(url, server.headers, handlers, sweep);
   try {
     const { login, warnings } = await setUp(world, test, options);
     for (const [name, value] of Object.entries(login)) world[name] = `${value ?? ""}`;
@@ -33,7 +35,7 @@ async function begin(test, options) {
     await world.call("DELETE", "test?failed=true").catch(() => {}); // The world may not exist.
     throw error;
   }
-  return { world, handlers };
+  return { world, handlers, sweep };
 }
 
 /**

@@ -12,6 +12,12 @@ class Handlers {
   #servers = [];
   /** @type {Map<string, { text: string, count: number }>} */
   #errorsByPlace = new Map();
+  #sweep;
+
+  /** @param {import("./sweep.js").SweepFacts} sweep */
+  constructor(sweep) {
+    this.#sweep = sweep;
+  }
 
   /** The first error from each place in the source, with the number of all errors from there. */
   get errors() {
@@ -31,6 +37,7 @@ class Handlers {
   }
 
   close() {
+    this.#sweep.close();
     for (const server of this.#servers.splice(0)) server.close().closeAllConnections();
   }
 
@@ -40,10 +47,11 @@ class Handlers {
    */
   async #call(listener, request, response) {
     try {
-      const result = await listener(request, response);
+      const result = await this.#sweep.whileHandling(request, response, () => listener(request, response));
       if (isResponse(result) && !response.headersSent) await respond(response, result);
     } catch (error) {
       this.#note(error);
+      this.#sweep.noteHandlerError(response, error);
       if (response.headersSent) response.destroy();
       else response.writeHead(response.statusCode >= 400 ? response.statusCode : 500).end(`${error}`);
     }

@@ -121,6 +121,11 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
   deliverTo(target: string | RequestListener, path?: string, secret?: string): Promise<void>;
   /** The same for an `http.Server`, which need not listen, a fetch handler, or an object with a `fetch` method. */
   deliverTo(target: string | Handler, path?: string, secret?: string): Promise<void>;
+  /**
+   * For a fake to call: the handler must not acknowledge a webhook when the call of this name has failed.
+   * It does nothing, except that it throws `error` once in a sweep's rerun.
+   */
+  mustSucceed(name: string, error?: unknown): void;
 
   /** Sends any request of the control API, such as `call("PUT", "tasks", { mode: "manual" })`. */
   call<T = unknown>(method: string, path: string, body?: unknown): Promise<T>;

@@ -16,13 +16,14 @@ async function newWorld(first, second) {
 
 /** @type {typeof import("./index.d.ts").withWorld} */
 async function withWorld(body, options) {
-  const { world, ending } = await open(undefined, options);
+  const { world, ending, sweep } = await open(undefined, options);
   ending.endsWithTest = true;
   closeAtExit(ending);
   let result;
   try {
     result = await body(world);
   } catch (error) {
+    sweep.errorOfTest = () => error;
     await world.close({ failed: true }).catch(console.error);
     throw error;
   }
@@ -37,7 +38,9 @@ async function withWorld(body, options) {
 async function open(context, { name, ...options } = {}) {
   const running = context ? undefined : runningTest();
   const known = context ? describeContext(context) : running?.identity;
-  const { world, handlers } = await begin(name ? { name } : known ?? describePlace(), options);
+  const { world, handlers, sweep } = await begin(name ? { name } : known ?? describePlace(), options);
+  // node:test wraps the error, Mocha keeps it in `err`, and Jest pairs it with the test's place.
+  sweep.errorOfTest = () => context?.error?.cause ?? running?.test.err ?? running?.test.errors?.flat()[0];
   const ending = new Ending(world, handlers);
   world.close = ({ failed } = {}) => ending.close(failed);
   world.attach = (t) => judgeWithTest(t, ending);
@@ -45,7 +48,7 @@ async function open(context, { name, ...options } = {}) {
   world[Symbol.asyncDispose ?? Symbol.for("nodejs.asyncDispose")] = () => world.close();
   if (context) closeWithTest(context, ending);
   else followRunner(ending, running?.test);
-  return { world, ending };
+  return { world, ending, sweep };
 }
 
 module.exports = { MockError, newWorld, withWorld };

@@ -9,15 +9,17 @@ const ALL = 100_000;
 class World {
   #adminHeaders;
   #handlers;
+  #sweep;
 
   /**
    * @param {string} url @param {Record<string, string>} adminHeaders
-   * @param {import("./handlers.js").Handlers} handlers
+   * @param {import("./handlers.js").Handlers} handlers @param {import("./sweep.js").SweepFacts} sweep
    */
-  constructor(url, adminHeaders, handlers) {
+  constructor(url, adminHeaders, handlers, sweep) {
     this.url = url;
     this.#adminHeaders = adminHeaders;
     this.#handlers = handlers;
+    this.#sweep = sweep;
   }
 
   async call(method, path, body) {
@@ -28,11 +30,13 @@ class World {
    * Every control call of a world passes through here.
    * @param {string} method @param {string} path @param {unknown} [body]
    */
-  callForText(method, path, body) {
+  async callForText(method, path, body) {
+    await this.#sweep.reportFirstFailure();
     return send(method, `${this.url}/__admin/`, path, this.#adminHeaders, body);
   }
 
   async api(method, path, body) {
+    await this.#sweep.reportFirstFailure();
     const headers = {
       "X-API-Key": this.apiKey,
       "X-Secret-Key": this.apiSecret,
@@ -106,6 +110,10 @@ class World {
     const inProcess = typeof (target?.href ?? target) !== "string";
     const to = inProcess ? await this.#handlers.serve(target) : target;
     await this.call("PUT", "forwarding", { to, path, webhookSecret: secret, inProcess });
+  }
+
+  mustSucceed(name, error) {
+    this.#sweep.mustSucceed(name, error);
   }
 
   async #list(path, field, filters = {}) {

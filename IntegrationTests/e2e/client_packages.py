@@ -1,5 +1,6 @@
 """What the tests of the Go and Node packages share."""
 
+import json
 import os
 import re
 import shutil
@@ -55,6 +56,21 @@ def sweep(folder, *arguments):
     code, output = run(folder, "scheduler0-mock", "sweep", "--timeout=5m", *arguments)
     findings = re.findall(r"^\d+\. [^\n]*\[(\S+)\]$.*?Reproduce: ([^\n]*)", output, re.MULTILINE | re.DOTALL)
     return code, output, dict(findings)
+
+
+def assert_verdicts(folder, *command):
+    """Sweeps five tests that exist in Go and in Node, and are named after what their application does."""
+    skip = "--skip=response-lost,real-server,webhook-twice,webhook-overlap,webhook-new-field,delivery-fails"
+    code, output, findings = sweep(folder, skip, "--report=json=report.json", "--", *command)
+    rows = [row for row in json.loads((folder / "report.json").read_text())["sweep"] if row["outcome"] != "passed"]
+    assert sorted((re.search("[A-Z][a-z]+$", row["test"])[0], row["outcome"], row["rule"]) for row in rows) == [
+        ("Acknowledges", "accepted", "failure-acknowledged"),
+        ("Crashes", "finding", "handler-accident"),
+        ("Fails", "reported", "dependency-failure-reported"),
+        ("Refuses", "risk", "handler-raised"),
+        ("Reports", "reported", "error-reported"),
+    ], output
+    assert (code, run(folder, "sh", "-c", findings["handler-crashes"])[0]) == (1, 1)
 
 
 def write_go_module(folder, version):

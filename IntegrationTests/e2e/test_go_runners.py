@@ -3,7 +3,7 @@
 import shutil
 
 import pytest
-from client_packages import PACKAGES, ROOT, go_results, newer_tool, run, succeed, write_go_module
+from client_packages import PACKAGES, ROOT, assert_verdicts, go_results, newer_tool, run, succeed, write_go_module
 
 pytestmark = pytest.mark.extra
 
@@ -81,3 +81,7 @@ def test_the_first_world_may_be_in_a_synctest_bubble(tmp_path):
     quickly = ["-vet=off", "-gcflags=all=-N -l -dwarf=false"]  # This Go has to compile its standard library first.
     output = succeed(tmp_path, newer_tool("go-nocgo=1.26", "go"), "test", "-v", *quickly, CGO_ENABLED="0")
     assert "PASS: TestFirstWorldInABubble" in output
+
+
+def test_the_sweep_checks_handlers_and_stops_at_a_soft_assertion(go_test):
+    assert_verdicts(go_test.folder, "./runners.test", "-test.run=TestSwept")

@@ -5,7 +5,7 @@ import re
 import shutil
 
 import pytest
-from client_packages import PACKAGES, ROOT, newer_tool, run, samples, succeed, sweep, tap_results
+from client_packages import PACKAGES, ROOT, assert_verdicts, newer_tool, run, samples, succeed, sweep, tap_results
 
 pytestmark = pytest.mark.extra
 TOOLS = ROOT / ".venv/node-tools/usr"
@@ -130,3 +130,8 @@ let kept;
 await kept.now().catch((error) => console.log(error.status));
 """)
     assert succeed(project, newer_tool("nodejs=24", "node"), "using.mjs") == "410\n"
+
+
+@pytest.mark.parametrize("runner", [["node"], JEST, MOCHA], ids=["node", "jest", "mocha"])
+def test_the_sweep_checks_handlers_and_ignores_hooks_after_a_failure(project, runner):
+    assert_verdicts(project, *runner, "handlers.spec.js")

@@ -91,3 +91,13 @@ def test_a_command_for_which_nothing_can_be_tried_fails(cli):
     script = """curl -fsS -o /dev/null -X PUT $W/__admin/clock -d '{"mode":"frozen","now":"2026-05-05T00:00:00Z"}'"""
     result = cli("sweep", "--", "sh", "-c", f"{SHELL}{script}\ncreate -H X-Mock-Caller:test")
     assert (result.returncode, "it makes every API call itself" in result.stdout) == (2, True), result.stdout
+
+
+@pytest.mark.parametrize("words", ["want 1 job, have 0", "0 jobs instead of 1"])
+@pytest.mark.parametrize("is_named", [False, True])
+def test_a_name_and_not_the_wording_makes_a_hidden_error_a_finding(cli, words, is_named):
+    name = """curl -fsS -o /dev/null -X PUT $W/__admin/test -d '{"name":"t"}'\n""" if is_named else ""
+    script = f"{SHELL}{name}create 2>/dev/null || true\none_job || {{ echo '--- FAIL: {words}'; exit 1; }}"
+    result = cli("sweep", "--budget=1", "--skip=response-lost", "--", "sh", "-c", script)
+    assert causes(result) == ["transient-503:createJobs"] * is_named, result.stdout
+    assert ("name the test with PUT /__admin/test" in result.stdout) != is_named

@@ -1,34 +1,21 @@
-"""Applications on real frameworks, model-written without knowledge of the planner. Each bug is a patch.
+"""Applications on real frameworks, model-written without knowledge of the planner.
 
 asyncio with httpx: auctions, podpoller. A subprocess: backups, irrigate. FastAPI with SQLAlchemy: clinic, trials.
-Django: gym, rentroll. Flask: standup, markdowns. docs/sweep.md has the score of the second of each pair.
+Django: gym, rentroll. Flask: standup, markdowns, publisher. Worker threads: digest. score.py runs every bug.
 """
 
-import re
-import shutil
-import subprocess
-from pathlib import Path
+from functools import partial
 
 import pytest
+from projects import CORRECT, SWEEP, sweep_application
 
-SWEEP = "--scheduler0-mock-sweep"
-PLUGINS = {
-    "auctions": ["pytest_asyncio.plugin"],
-    "podpoller": ["pytest_asyncio.plugin"],
-    "gym": ["pytest_django.plugin"],
-    "rentroll": ["pytest_django.plugin"],
-}
+#: The correct versions of publisher and digest would really fail there.
+DOCUMENTED_ONLY = f"{SWEEP}-skip=real-server"
 
 
 @pytest.fixture
-def sweep(tmp_path, run_pytest):
-    def run(application, bug, *arguments):
-        shutil.copytree(Path(__file__).parent / "applications" / application, tmp_path, dirs_exist_ok=True)
-        if bug:
-            subprocess.run(["patch", "-p1", "-i", f"bugs/{bug}.patch"], cwd=tmp_path, check=True)
-        return run_pytest(SWEEP, *arguments, plugins=PLUGINS.get(application, []))
-
-    return run
+def sweep(tmp_path):
+    return partial(sweep_application, tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -45,12 +32,16 @@ def sweep(tmp_path, run_pytest):
         ("rentroll", []),
         ("standup", []),
         ("trials", []),
+        ("publisher", [DOCUMENTED_ONLY, "-k", "rescheduling or deleting"]),
+        ("digest", [DOCUMENTED_ONLY, "-k", "nightly"]),
+        *((name, []) for name in CORRECT),
     ],
 )
 def test_a_correct_application_passes(sweep, application, arguments):
     result = sweep(application, None, *arguments)
-    assert (result.returncode, "Not swept" in result.stdout) == (0, False), result.stdout
-    assert re.search(r"Sweep: no findings in [1-9]\d* variants", result.stdout)
+    assert (result.exit_code, result.findings) == (0, set()), result.output
+    assert "Not swept" not in result.output or application in CORRECT
+    assert any(row["outcome"] == "passed" for row in result.rows)
 
 
 @pytest.mark.parametrize(
@@ -74,8 +65,7 @@ def test_a_correct_application_passes(sweep, application, arguments):
 def test_a_bug_is_a_finding(sweep, application, bug, test, budget, cause):
     """The budget ends the default plan after the variant that matters."""
     result = sweep(application, bug, "-k", test, f"{SWEEP}-budget={budget}")
-    assert cause in re.findall(r"^\d+\. .*\[(\S+)\]$", result.stdout, re.MULTILINE), result.stdout
-    assert result.returncode == 1
+    assert (result.exit_code, cause in result.findings) == (1, True), result.output
 
 
 @pytest.mark.parametrize(
@@ -88,4 +78,26 @@ def test_a_bug_is_a_finding(sweep, application, bug, test, budget, cause):
 )
 def test_a_bug_that_may_be_deliberate_is_a_risk(sweep, application, bug, test, words):
     result = sweep(application, bug, "-k", test)
-    assert (result.returncode, words in result.stdout) == (0, True), result.stdout
+    assert (result.exit_code, words in result.output) == (0, True), result.output
+
+
+@pytest.mark.parametrize(
+    ("application", "bug", "test", "outcome", "rule"),
+    [
+        ("publisher", "unknown_record", "deleting", "finding", "handler-accident"),
+        ("publisher", "false_ack", "at_its_time", "finding", "failure-acknowledged"),
+        ("publisher", "update_missing", "rescheduling", "risk", "gone-job-not-handled"),
+        ("digest", "overlap", "nightly", "finding", "not-idempotent"),
+        ("digest", "late_midnight", "nightly", "risk", "wrong-after-midnight"),
+    ],
+)
+def test_a_publicly_reported_bug_is_listed(sweep, application, bug, test, outcome, rule):
+    result = sweep(application, bug, DOCUMENTED_ONLY, "-k", test)
+    assert (outcome, rule) in {(row["outcome"], row["rule"]) for row in result.rows}, result.output
+    assert result.exit_code == (outcome == "finding")
+
+
+def test_a_route_that_no_test_reaches_is_listed(sweep):
+    result = sweep("digest", "wrong_method", f"{SWEEP}-budget=1", "-k", "nightly or repeated")
+    assert "got no webhook):\n  GET /prune\nNo dependency of the handler was declared" in result.output
+    assert result.exit_code == 0

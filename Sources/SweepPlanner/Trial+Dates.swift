@@ -9,6 +9,7 @@ extension Trial {
             for date in dates where try run(on: date).failure?.kind == .application { return .fails }
             return .passes
         }
+        if isKnownToFail(on: start) { return .fails }
         let before = try run(on: dates[0])
         if before.hasFailed { return .fails }
         if failed.trace.differsOnlyInPeriod(from: before.trace, at: event) { return .differsOnlyInPeriod }
@@ -29,28 +30,43 @@ extension Trial {
 
     /// The start from which this trial has shown that the test names its dates.
     func firstFailingDate(of variant: Variant, _ verdict: Verdict, among runs: [TestRun]) -> Int64? {
-        guard case .start(let event, let start) = variant, verdict.outcome == .tiedToDates else { return nil }
+        guard case .start(_, let start) = variant, verdict.outcome == .tiedToDates else { return nil }
         if runs.contains(where: { $0.trace.rejectedClockMoves > passing.rejectedClockMoves }) {
             return start.milliseconds
         }
-        // After the end of January a test may fail only because February is short.
-        let neutral = runs.filter(\.isOnNeutralDate).prefix(event == .monthEnd ? 1 : 2)
-        return neutral.first(where: \.hasFailed)?.trace.start
+        guard let neutral = runs.first(where: \.isOnNeutralDate), neutral.hasFailed else { return nil }
+        // In another season, a fixed UTC offset in the application fails the test too.
+        let date = Instant(milliseconds: neutral.trace.start)
+        let isSameSeason = CalendarEvent.allCases.compactMap(\.zone).allSatisfy { zone in
+            [.zero, length].allSatisfy { zone.offsetSeconds(at: date + $0) == zone.offsetSeconds(at: began + $0) }
+        }
+        return isSameSeason ? date.milliseconds : nil
     }
 
-    /// Whether an earlier trial has shown that the test fails on this date whatever the application does.
-    func isKnownToFail(on start: Instant, _ event: CalendarEvent) -> Bool {
-        guard earlier.compactMap(\.failsFrom).contains(where: { $0 <= start.milliseconds }) else { return false }
-        // A run in summer still shows whether the hour of a UTC spec depends on the season.
-        let hasUTCSpec = passing.jobs.contains { $0.timezone == "UTC" && !$0.spec.isEmpty }
-        return !(event == .europeAutumn && hasUTCSpec && !passing.applicationCalls.isEmpty)
+    /// Whether a run on this date can show anything about the application.
+    func isWorthRunning(on start: Instant, _ event: CalendarEvent) -> Bool {
+        guard isKnownToFail(on: start) else { return true }
+        switch event {
+        // The application may raise before the test gets to its assertion.
+        case .leapDay: return !passing.applicationCalls.isEmpty || passing.webhooks > 0
+        // A run in summer shows whether the hour of a UTC spec depends on the season.
+        case .europeAutumn:
+            return !passing.applicationCalls.isEmpty
+                && passing.jobs.contains { $0.timezone == "UTC" && !$0.spec.isEmpty }
+        default: return false
+        }
     }
+
+    private func isKnownToFail(on start: Instant) -> Bool {
+        earlier.compactMap(\.failsFrom).contains { $0 <= start.milliseconds }
+    }
+
+    private var began: Instant { Instant(milliseconds: passing.start) }
+    private var length: Span { Instant(milliseconds: passing.stops.max() ?? passing.start) - began }
 
     private func run(on date: Instant) throws(MissingRun) -> TestRun { try run(.start(.neutral, date)) }
 
     private func neutralDates(of event: CalendarEvent, around start: Instant) -> [Instant] {
-        let began = Instant(milliseconds: passing.start)
-        let length = Instant(milliseconds: passing.stops.max() ?? passing.start) - began
         let zones = Set(passing.jobs.map(\.timezone)).compactMap { Zone(identifier: $0) }
         // On its own start a test passes, whether or not it names its dates.
         return event.neutralDates(around: start, length: length, zones: zones).map {

@@ -75,7 +75,7 @@ package struct Trial {
     /// What the test's earlier variants have settled already.
     private var verdictWithoutRun: Verdict? {
         switch planned {
-        case .start(let event, let start): return isKnownToFail(on: start, event) ? .namesItsDates : nil
+        case .start(let event, let start): return isWorthRunning(on: start, event) ? nil : .namesItsDates
         case .request(Variant.retryAfter, let operation, let number):
             let plain = Variant.request(event: Variant.transient503, operation: operation, number: number)
             return earlier.contains { $0.variant == plain.id && $0.wasRetried == false } ? .neverRetries : nil

@@ -11,6 +11,7 @@ from urllib.parse import quote
 
 from . import control
 from .control import Duration, Instant, iso8601, members, query, rfc3339
+from .dependencies import declare
 from .errors import MockError, ServerError
 from .files import read_bytes, real_files
 from .forwarding import RECEIVERS, forward
@@ -255,6 +256,13 @@ class World:
         event loop. `host` is the `Host` that the handler sees, and `root_path` the prefix that it is mounted under.
         """
         forward(self, target, path, secret, interface=interface, lifespan=lifespan, host=host, root_path=root_path)
+
+    def must_succeed(self, owner: Any, name: str, error: Any = None) -> None:
+        """Tells a sweep that the handler must not acknowledge a webhook when `owner.name()` has raised `error`.
+
+        `owner` is an object, a class or a module. A plain run is unaffected.
+        """
+        declare(self.url, owner, name, error)
 
     def fault(self, name: str, **parameters: Any) -> Fault:
         """Switches a fault of the catalogue on: `fault("status", status=503, times=1, where={"path": "/jobs"})`."""

@@ -135,11 +135,15 @@ struct RequestEvidence {
     /// A runner need not report when a test fails, so only the very next call counts, and only if the world differs.
     private var commandWentOn: Bool {
         let rest = later.drop { $0.digest == faulted.digest || $0.operation == OperationID.readTask }
-        guard !trace.hasSameWorld(as: passing), let next = rest.first(where: { $0.isCheck || !$0.isControl }) else {
+        let lacksWrite = faulted.isWrite && !faulted.succeeded && retry?.succeeded != true
+        guard lacksWrite || !trace.hasSameWorld(as: passing),
+            let next = rest.first(where: { $0.isCheck || !$0.isControl })
+        else {
             return false
         }
         // The application may look for the jobs of a failed task before it reports the failure.
         if isTaskFailure, next.isFromApplication { return false }
+        if next.isFromTest { return testWentOn }
         let expected = usuallyLater.first { $0.isCheck || !next.isControl && $0.operation == OperationID.listJobs }
         return next.operation == expected?.operation
     }

@@ -46,7 +46,7 @@ _KINDS: Dict[str, Dict[str, Any]] = {
 
 _PREFIX = "SCHEDULER0_MOCK_"
 #: The server would warn of these, since no other test package reads them.
-_OWN_VARIABLES = [_PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE"]]
+_OWN_VARIABLES = [_PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "SOURCE"]]
 
 ENVIRONMENT = "scheduler0_mock_environment"
 

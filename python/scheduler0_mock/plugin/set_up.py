@@ -42,6 +42,7 @@ def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str,
         "profileFile": config.stash[RUN_SETTINGS].get("profileFile"),
         "options": {**options, **strict_options(config, keywords)},
         "seedFollows": "seed" in keywords,
+        "sweep": keywords.get("sweep"),
         "counted": keywords.get("audit", True),
     }
     if "now" in keywords and keywords["now"] is None:  # The test wants the server's time.

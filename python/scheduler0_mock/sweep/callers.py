@@ -2,147 +2,138 @@
 
 import dis
 import inspect
-import os
+import linecache
 import re
 import sys
-import sysconfig
-from collections.abc import Callable
+from collections.abc import Iterable, Iterator
 from functools import lru_cache
+from itertools import dropwhile, islice, takewhile
 from pathlib import Path
-from types import CodeType, FrameType, ModuleType
+from types import CodeType, FrameType, FunctionType, ModuleType
 from typing import Any, Optional
 from urllib.parse import quote
 
 import pytest
 
+from .. import receivers
 from ..plugin.pytest_internals import fixture_definitions
 from ..world import World
+from .sources import Role, is_transport, sources_of
 
-#: Packages that only carry a request; whoever calls them makes it.
-TRANSPORTS = {"scheduler0", "scheduler0_mock", "requests", "urllib3", "urllib", "http", "aiohttp"}
-TRANSPORTS |= {"httpx", "httpx2", "httpcore", "httpcore2"}
 MOST_LINES = 6
-HELPER_FILE = re.compile(r"conftest|test_.*|.*_test|_?(helper|factorie|fixture|util)s?|support")
-LIBRARIES = tuple(sysconfig.get_path(name) + os.sep for name in ("stdlib", "purelib", "platlib"))
-
-
-def is_library(file: str) -> bool:
-    return file.startswith((*LIBRARIES, "<")) or "site-packages" in file
-
-
-def is_transport(module: object) -> bool:
-    return str(module).partition(".")[0] in TRANSPORTS
-
-
-def is_project_code(frame: FrameType) -> bool:
-    """The application's or the tests'."""
-    return not is_library(frame.f_code.co_filename) and not is_transport(frame.f_globals.get("__name__"))
-
-
-@lru_cache(maxsize=None)
-def _is_helper_file(file: str) -> bool:
-    path = Path(file)
-    is_among_tests = path.parent.name in ("test", "tests") or "test" in path.stem
-    return is_among_tests and HELPER_FILE.fullmatch(path.stem) is not None
+_HELPER_FILE = re.compile(r"_?(helper|factorie|fixture|util)s?|support")
 
 
 @lru_cache(maxsize=None)
 def _handles_errors(code: CodeType) -> bool:
-    """Whether it has an `except` clause with a type. The instruction was renamed in Python 3.11."""
-    return any(each.opname in ("CHECK_EXC_MATCH", "JUMP_IF_NOT_EXC_MATCH") for each in dis.get_instructions(code))
+    """Whether it has `suppress`, or an `except` clause with a type. The instruction was renamed in Python 3.11."""
+    instructions = {each.opname for each in dis.get_instructions(code)}
+    return "suppress" in code.co_names or bool(instructions & {"CHECK_EXC_MATCH", "JUMP_IF_NOT_EXC_MATCH"})
 
 
 class Callers:
     """Tells the code of one test, its fixtures and its helpers from the code of the application."""
 
     def __init__(self, item: pytest.Item) -> None:
+        self.sources = sources_of(item.config)
+        #: The files that have the test or one of its fixtures in them.
+        self.own_files = {str(item.path)}
         self._item = item
         self._own: set[CodeType] = set()
-        #: Whether a file has test code in it.
-        self.test_files = _TestFiles(self._is_test_file)
+        self._application_is_elsewhere = False
+        #: The modules whose imports have been searched for the application.
+        self._searched: set[str] = set()
         definitions = fixture_definitions(item)
         functions = [getattr(item, "function", None), *(each.func for many in definitions.values() for each in many)]
-        self._application_is_elsewhere = False
-        for function in filter(None, functions):
-            function = inspect.unwrap(function)
+        for function in map(inspect.unwrap, filter(None, functions)):
             code = getattr(function, "__code__", None)
-            if code and not is_library(code.co_filename) and not is_transport(function.__module__):
+            if code and self.sources[code.co_filename] is not Role.LIBRARY:
                 self._add(code)
-                self._application_is_elsewhere |= any(map(self._is_application, list(function.__globals__.values())))
+                self._search_imports(function.__globals__)
 
     def _add(self, code: CodeType) -> None:
         """With its lambdas, comprehensions and inner functions, but not the classes that it defines."""
         self._own.add(code)
-        self.test_files[code.co_filename] = True
+        self.own_files.add(code.co_filename)
         for inner in code.co_consts:
             if isinstance(inner, CodeType) and inner.co_flags & inspect.CO_NEWLOCALS:
                 self._add(inner)
 
-    def _is_test_file(self, file: str) -> bool:
-        return file == str(self._item.path) or _is_helper_file(file)
-
-    def _is_application(self, value: Any) -> bool:
-        # By type() only: any attribute of a lazy proxy may raise.
-        if not issubclass(type(value), (ModuleType, type, type(is_library))):
-            return False
-        module = inspect.getmodule(value)
-        file = getattr(module, "__file__", None)
-        return bool(
-            module and file and not (is_library(file) or is_transport(module.__name__) or self._is_test_file(file))
-        )
+    def _search_imports(self, names: dict[str, Any]) -> None:
+        """Looks for the application among what a module of the tests imports, also through its helpers."""
+        name = str(names.get("__name__"))
+        if self._application_is_elsewhere or name in self._searched:
+            return
+        self._searched.add(name)
+        imported = [*map(_module_of, list(names.values())), *map(sys.modules.get, _imports(names.get("__file__")))]
+        for module in imported:
+            role = self.sources.role_of_module(module)
+            if role is Role.APPLICATION and vars(module)["__file__"] not in self.own_files:
+                self._application_is_elsewhere = True
+            elif role is Role.TEST:
+                self._search_imports(vars(module))
 
     def is_test_code(self, frame: FrameType) -> bool:
         code = frame.f_code
         if code in self._own:
             return True
-        if not self._is_test_file(code.co_filename):
+        if self.sources[code.co_filename] is not Role.TEST and code.co_filename != str(self._item.path):
             return False
+        if self.sources.stated:
+            return self.sources[code.co_filename] is Role.TEST
         if code.co_name.startswith("<") and code.co_name != "<lambda>" and frame.f_back:
             return self.is_test_code(frame.f_back)
-        if "self" in frame.f_locals:
-            return type(frame.f_locals["self"]) is getattr(self._item, "cls", None)
+        if "self" in frame.f_locals and type(frame.f_locals["self"]) is getattr(self._item, "cls", None):
+            return True
         # A function among the tests is a helper, unless it handles errors or the application is written there.
         if _handles_errors(code):
             return False
+        if self._application_is_elsewhere or _HELPER_FILE.fullmatch(Path(code.co_filename).stem):
+            return True
         arguments = [frame.f_locals.get(name) for name in code.co_varnames[: code.co_argcount]]
-        return self._application_is_elsewhere or World in map(type, arguments)
+        return "self" not in frame.f_locals and World in map(type, arguments)
 
     def is_callback(self, frame: FrameType) -> bool:
         """Whether the application has called this test code, such as a clock, in the middle of a call from the test."""
         is_in_application = False
-        outer = frame.f_back
-        while outer:
+        for outer in _outwards(frame.f_back):
             if self.is_test_code(outer):
                 if is_in_application:
                     return True
-            elif is_project_code(outer):
+            elif self.sources.has_frame(outer):
                 is_in_application = True
-            outer = outer.f_back
         return False
-
-    def place(self, frame: FrameType, line: int) -> str:
-        return f"{os.path.relpath(frame.f_code.co_filename, self._item.config.invocation_params.dir)}:{line}"
 
     def describe_stack(self) -> str:
         """`test`, or the application's lines from the outermost to the one that makes the request."""
-        frame: Optional[FrameType] = sys._getframe()
-        while frame and is_transport(frame.f_globals.get("__name__")):
-            frame = frame.f_back
-        if frame and self.is_test_code(frame):
+        frames = list(dropwhile(lambda each: is_transport(each.f_globals.get("__name__")), _outwards(sys._getframe())))
+        if frames and self.is_test_code(frames[0]):
             return "test"
-        places: list[str] = []
-        while frame and not self.is_test_code(frame) and len(places) < MOST_LINES:
-            if is_project_code(frame):
-                places.append(self.place(frame, frame.f_lineno))
-            frame = frame.f_back
-        return quote(" via ".join(dict.fromkeys(reversed(places))), safe="/:") or "application"
+        return quote(self._lines(takewhile(lambda frame: not self.is_test_code(frame), frames)), safe="/:")
+
+    def describe_handler_stack(self) -> str:
+        """The lines of a webhook handler. It may run on the test's thread, above the test's own frames."""
+        frames = _outwards(sys._getframe())
+        return self._lines(takewhile(lambda frame: frame.f_globals.get("__package__") != receivers.__name__, frames))
+
+    def _lines(self, frames: Iterable[FrameType]) -> str:
+        own = islice(filter(self.sources.has_frame, frames), MOST_LINES)
+        lines = [f"{self.sources.shown(frame.f_code.co_filename)}:{frame.f_lineno}" for frame in own]
+        return " via ".join(dict.fromkeys(reversed(lines))) or "application"
 
 
-class _TestFiles(dict[str, bool]):
-    """A cache that is fast enough to be asked at every return."""
+def _outwards(frame: Optional[FrameType]) -> Iterator[FrameType]:
+    while frame:
+        yield frame
+        frame = frame.f_back
 
-    def __init__(self, is_test_file: Callable[[str], bool]) -> None:
-        self._is_test_file = is_test_file
 
-    def __missing__(self, file: str) -> bool:
-        return self.setdefault(file, self._is_test_file(file))
+def _module_of(value: Any) -> Optional[ModuleType]:
+    # Only type() is safe here: any attribute of a lazy proxy may raise.
+    return inspect.getmodule(value) if issubclass(type(value), (ModuleType, type, FunctionType)) else None
+
+
+@lru_cache(maxsize=None)
+def _imports(file: Optional[str]) -> list[str]:
+    """The modules that a file imports. Its variables do not show where an object such as a Flask app came from."""
+    return re.findall(r"^\s*(?:from|import) ([\w.]+)", "".join(linecache.getlines(file or "")), re.MULTILINE)

@@ -12,10 +12,11 @@ HEADER = "X-Mock-Caller"
 
 
 class Labels:
-    """`caller` describes the current stack."""
+    """`caller` describes the current stack. `before_call` runs before each API call."""
 
-    def __init__(self, caller: Callable[[], str], patch: pytest.MonkeyPatch) -> None:
-        self._caller = caller
+    def __init__(self, caller: Callable[[], str], before_call: Callable[[], None], patch: pytest.MonkeyPatch) -> None:
+        self._describe_caller = caller
+        self._before_call = before_call
         self._patch = patch
         self._ports: set[Optional[int]] = set()
 
@@ -30,6 +31,10 @@ class Labels:
                 self._patch_aiohttp(aiohttp.ClientRequest)
         address = urlsplit(url)
         self._ports.add(address.port or (443 if address.scheme == "https" else 80))
+
+    def _caller(self) -> str:
+        self._before_call()
+        return self._describe_caller()
 
     def _is_api_call(self, port: Optional[int], path: str) -> bool:
         return port in self._ports and "/__" not in path

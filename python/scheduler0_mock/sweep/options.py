@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Any
 
 import pytest
 
-from ..plugin.options import marked
+from ..plugin.options import as_list, marked
 
 if TYPE_CHECKING:
     from .run import VariantRun
@@ -36,6 +36,10 @@ def add_options(parser: pytest.Parser) -> None:
         help="time limit of a variant (default: 10 plus five times the passing run)",
     )
     add(ACCEPT, action="append", default=[], metavar="CAUSE", help="accept a known finding, such as webhook-twice")
+    add("--scheduler0-mock-sweep-skip", action="append", default=[], metavar="CAUSE", help="do not try this cause")
+    source = "a package or folder of the application, which the sweep otherwise guesses; repeatable"
+    add("--scheduler0-mock-source", action="append", metavar="PACKAGE|FOLDER", help=source)
+    parser.addini("scheduler0_mock_source", source)
     add("--scheduler0-mock-variant", metavar="ID", help="run the tests under one variant that a sweep printed")
 
 
@@ -59,12 +63,12 @@ class SweepOptions:
         self.budget = given.scheduler0_mock_sweep_budget
         self.variant = given.scheduler0_mock_variant
         self._timeout = given.scheduler0_mock_sweep_timeout
-        self._accept = [name for names in given.scheduler0_mock_sweep_accept for name in names.split(",")]
+        self._accept = as_list(given.scheduler0_mock_sweep_accept)
+        self.skip = as_list(given.scheduler0_mock_sweep_skip)
 
     def time_limit(self, item: pytest.Item) -> float:
         """A test that has not run before gets a minute, so the reproduction of a timeout names its limit."""
         return float(self._timeout or 10 + 5 * round(item.stash.get(DURATION, 10)))
 
     def accepted(self, item: pytest.Item) -> list[str]:
-        names = marked(item).get("accept", [])
-        return [*self._accept, *map(str, names if isinstance(names, (list, tuple, set)) else [names])]
+        return [*self._accept, *as_list(marked(item).get("accept"))]

@@ -1,6 +1,8 @@
 """The pytest hooks of the sweep. Other modules are imported only when a sweep or a variant needs them."""
 
 import os
+import shutil
+import sys
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, Any, Optional
 
@@ -38,9 +40,15 @@ def pytest_configure(config: pytest.Config) -> None:
         config.pluginmanager.register(_Sweep(config, options))
     if options.is_on or options.variant:
         _register_variant_hooks(config)
+    if _IS_UNDER_COMMAND:
+        config.pluginmanager.import_plugin(f"{__package__}.command")
 
 
 def pytest_collection_finish(session: pytest.Session) -> None:
+    if session.items and SweepOptions(session.config).is_on:
+        from .sources import sources_of
+
+        sources_of(session.config)  # A misspelt source should not wait for the tests to end.
     items = (item for item in session.items if "scheduler0_mock" in item.keywords)
     if any("variant" in marker.kwargs for item in items for marker in item.iter_markers("scheduler0_mock")):
         _register_variant_hooks(session.config)
@@ -64,6 +72,8 @@ def pytest_scheduler0_mock_configure(item: pytest.Item, options: dict[str, Any])
     run = item.stash.get(RUN, None)
     if run and run.is_rerun:
         options["audit"] = False
+    if run:
+        options["sweep"] = run.setting
     if run and run.start:
         options["now"] = run.start
 
@@ -74,13 +84,6 @@ def pytest_scheduler0_mock_world_ready(item: pytest.Item, name: str, world: "Wor
             item.stash[RUN].watch(name, world)
         except MockError as error:
             fail(error)
-    elif _IS_UNDER_COMMAND:
-        from .callers import Callers
-        from .labels import Labels
-
-        patch = pytest.MonkeyPatch()
-        item.addfinalizer(patch.undo)
-        Labels(Callers(item).describe_stack, patch).add_server(world.url)
 
 
 class _Sweep:
@@ -92,7 +95,7 @@ class _Sweep:
         self._ran: dict[pytest.Item, None] = {}
         self._with_world: set[pytest.Item] = set()
         self._not_passed: set[pytest.Item] = set()
-        self._output: dict[str, list[Any]] = {"tests": [], "problems": []}
+        self._output: dict[str, list[Any]] = {"tests": [], "problems": [], "installed": []}
         self._lines: list[str] = []
 
     def pytest_scheduler0_mock_world_ready(self, item: pytest.Item) -> None:
@@ -137,6 +140,7 @@ class _Sweep:
 
     def _sweep(self, session: pytest.Session) -> None:
         from .reruns import not_swept, sweep
+        from .sources import sources_of
 
         obstacles = {item: self._obstacle(item) for item in self._ran}
         tests = self._output["tests"]
@@ -144,9 +148,23 @@ class _Sweep:
         with self._planner() as server:
             planner = server._world(None)
             tests += sweep(session, [item for item, reason in obstacles.items() if not reason], planner, self._options)
+            if obstacles:
+                self._output["installed"] += sources_of(self._config).installed_packages
             if not hasattr(self._config, "workerinput"):
-                body = {"tests": tests, "acceptOption": ACCEPT, "all": self._options.all}
+                body = {"tests": tests, "all": self._options.all, **self._style()}
                 self._report(session, planner.call("POST", "sweep/summary", body))
+
+    def _style(self) -> dict[str, Any]:
+        from .sources import describe_guess
+
+        notes = [describe_guess(self._config, self._output["installed"])]
+        if any(test.get("couldNotTakeTurns") for test in self._output["tests"]):
+            notes.append("Threads could not take turns under a profiler, so webhook-overlap may have missed a race.")
+        is_verbose = self._config.getoption("verbose", 0) > 0
+        style = {"acceptOption": ACCEPT, "verbose": is_verbose, "notes": list(filter(None, notes))}
+        if sys.stdout.isatty() or "COLUMNS" in os.environ:
+            style["width"] = shutil.get_terminal_size().columns
+        return style
 
     def _report(self, session: pytest.Session, summary: dict[str, Any]) -> None:
         from ..plugin import run_report

@@ -2,7 +2,6 @@
 
 import json
 import os
-import re
 import shlex
 import sys
 from datetime import datetime, timezone
@@ -19,12 +18,10 @@ from .isolation import isolated, steady_hypothesis
 from .options import RUN, SHARED, SweepOptions
 from .run import VariantRun
 
-#: The ID of a variant at one API call.
-AT_CALL = re.compile(r"(?!real-server)[\w-]+:[A-Za-z]\w*(:\d+)?")
 PROBE_DATE = datetime(2026, 1, 15, tzinfo=timezone.utc)
 #: Options with a value that a reproduction needs as well.
 REPEATED = {"-c", "-o", "-p", "--rootdir", "--import-mode", "--asyncio-mode"} | {
-    f"--scheduler0-mock-{name}" for name in ("binary", "url", "profile", "profile-file", "sweep-timeout")
+    f"--scheduler0-mock-{name}" for name in ("binary", "url", "profile", "profile-file", "source", "sweep-timeout")
 }
 
 
@@ -70,8 +67,8 @@ class _TestSweep:
         #: Fixtures of this node and its parents stay set up between reruns.
         self._kept: Any = item.parent
         self._restores_worlds = True
-        #: Once the planner has needed the steps of this test, it will again.
-        self._needs_steps = False
+        self._hosts: Optional[dict[str, Any]] = None
+        self._could_not_take_turns = False
         self._reruns = 0
 
     def result(self) -> dict[str, Any]:
@@ -82,18 +79,21 @@ class _TestSweep:
         passing = self._passing_run()
         if passing is None:
             return {**result, "isFlaky": True, "usesMock": True, "reruns": self._reruns}
+        traces = passing["worlds"]
+        self._hosts = {kind: [host for each in traces for host in each["hosts"][kind]] for kind in ("called", "known")}
         # The marker takes effect before the server begins to watch.
         seed_has_clock = "seed" in marker and self._seed_has_clock()
-        for trace in passing["worlds"]:
+        for trace in traces:
             trace["setsClock"] |= "now" in marker or marker.get("clock") == "real" or seed_has_clock
         passing["hasProfileFile"] = bool(option(item.config, "profile_file"))
         body = {"passing": passing, "all": self._options.all, "budget": self._options.budget, "accept": accept}
-        plan = self._planner.call("POST", "sweep/plan", body)
+        plan = self._planner.call("POST", "sweep/plan", {**body, "skip": self._options.skip})
         results: list[dict[str, Any]] = []
         for variant in plan.pop("variants"):
-            results += self._try(variant, passing)
+            results += self._try(variant, passing, results)
             if results[-1]["outcome"] == "flaky":
                 break
+        result["couldNotTakeTurns"] = self._could_not_take_turns
         return {**result, **plan, "results": results, "reruns": self._reruns}
 
     def _seed_has_clock(self) -> bool:
@@ -116,37 +116,32 @@ class _TestSweep:
                 return run.as_json()
         return None
 
-    def _try(self, variant: str, passing: dict[str, Any]) -> list[dict[str, Any]]:
+    def _try(self, variant: str, passing: dict[str, Any], earlier: list[dict[str, Any]]) -> list[dict[str, Any]]:
         runs: list[VariantRun] = []
-        step: dict[str, Any] = {"next": variant}
-        while "next" in step:
-            wanted = step["next"]
-            is_at_call = AT_CALL.fullmatch(wanted) is not None
-            self._needs_steps |= is_at_call and bool(runs)
-            runs.append(self._run(wanted, watches_steps=is_at_call and self._needs_steps))
-            body = {"variant": variant, "passing": passing, "runs": [run.as_json() for run in runs]}
-            step = self._planner.call("POST", "sweep/trial", json.dumps(body).encode())
+        body = {"variant": variant, "passing": passing, "earlier": earlier, "skip": self._options.skip}
+        while "next" in (step := self._planner.call("POST", "sweep/trial", json.dumps(body).encode())):
+            runs.append(self._run(step["next"], step["watchesSteps"]))
+            body["runs"] = [run.as_json() for run in runs]
         results: list[dict[str, Any]] = [step["result"], *step.get("others", [])]
         for result in results:
             if result["outcome"] in ("finding", "risk"):
-                self._add_reproduction(result, runs)
+                self._add_reproduction(result, runs[result["run"]])
         return results
 
-    def _add_reproduction(self, result: dict[str, Any], runs: list[VariantRun]) -> None:
+    def _add_reproduction(self, result: dict[str, Any], run: VariantRun) -> None:
         variant = result["variant"]
         timed_out = result.get("failure", {}).get("kind") == "timeout"
         result["command"] = self._command(variant, timed_out)
         if not timed_out:
             result["marker"] = f'@pytest.mark.scheduler0_mock(variant="{variant}")'
-        failed = [run for run in runs if run.variant == variant and (run.failure or run.violation)]
-        recordings = failed[-1].recordings or {} if failed else {}
+        recordings = run.recordings or {}
         result["recordings"] = [save(self._item, [name, variant], each) for name, each in recordings.items()]
 
     def _run(self, variant: str, watches_steps: bool = False, start: Optional[datetime] = None) -> VariantRun:
         item = self._item
         self._reruns += 1
         run = item.stash[RUN] = VariantRun(item, variant, self._seconds, is_rerun=True)
-        run.restores_worlds, run.start = self._restores_worlds, start or run.start
+        run.restores_worlds, run.start, run.hosts = self._restores_worlds, start, self._hosts
         if watches_steps:
             run.watch_steps()
         if variant and folder(item.config):
@@ -159,6 +154,7 @@ class _TestSweep:
             del item.stash[RUN], item.stash[IS_RERUN]
         if run.server_error:
             raise run.server_error
+        self._could_not_take_turns |= run.could_not_take_turns
         return run
 
     def _command(self, variant: str, timed_out: bool) -> str:

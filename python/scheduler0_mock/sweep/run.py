@@ -9,13 +9,10 @@ from typing import Any, Optional
 import pytest
 
 from ..errors import MockError
-from ..forwarding import RECEIVERS
 from ..world import World
-from .callers import Callers, is_library
-from .failures import VariantTimeout, describe_failure, describe_text, is_thread_conflict
-from .labels import Labels
+from .facts import FactReporter
+from .failures import VariantTimeout, describe_failure, describe_text
 from .steps import Steps
-from .turns import Turns
 
 
 class VariantRun:
@@ -26,8 +23,10 @@ class VariantRun:
         self.seconds = seconds
         self.is_rerun = is_rerun
         self.is_in_phase = False
-        #: The date on which the test's own worlds start, if it is not the usual one.
-        self.start: object = variant.partition("@")[2]
+        #: The date on which the test's own worlds start, if it is neither the usual one nor the variant's.
+        self.start: object = None
+        #: Where the passing run sent webhooks. The server withholds those to other hosts.
+        self.hosts: Optional[dict[str, Any]] = None
         #: Whether shared worlds are first put back as they were before the test.
         self.restores_worlds = False
         self.traces: list[dict[str, Any]] = []
@@ -36,59 +35,48 @@ class VariantRun:
         #: Set to a dictionary to have the recording of each world kept in it.
         self.recordings: Optional[dict[str, Any]] = None
         self._worlds: dict[str, tuple[World, bool]] = {}
-        self._has_thread_conflict = False
-        self._callers = Callers(item)
-        self._patch = pytest.MonkeyPatch()
-        self._labels = Labels(self._callers.describe_stack, self._patch)
+        self._facts = FactReporter(item)
         self._steps: Optional[Steps] = None
-        self._turns = Turns(self._patch) if variant == "webhook-overlap" else None
         self._is_finished = False
+
+    @property
+    def setting(self) -> dict[str, Any]:
+        """The run as the server takes it."""
+        return {"variant": self.variant, **({"hosts": self.hosts} if self.hosts else {})}
+
+    @property
+    def could_not_take_turns(self) -> bool:
+        return bool(self._facts.turns and self._facts.turns.met_profiler)
 
     def watch_steps(self) -> None:
         """This slows the test down, so it is done only where the planner needs it."""
-        self._steps = Steps(self._callers, self._count_calls if self.variant else None)
+        self._steps = Steps(self._facts.callers, self._count_calls if self.variant else None)
 
     def _count_calls(self) -> int:
         return sum(world.call("GET", "sweep")["applicationCalls"] for world, _ in self._worlds.values())
 
     def watch(self, name: str, world: World, is_shared: bool = False) -> None:
         if not any(world.url == each.url for each, _ in self._worlds.values()):
-            world.call("PUT", "sweep", {"variant": self.variant})
+            world.call("PUT", "sweep", self.setting)
             self._worlds[name] = (world, is_shared)
-            self._labels.add_server(world.url)
+            self._facts.watch(world)
 
     def finish(self) -> None:
         """Ends the variant before teardown, which cleans up and is not under test."""
         self._is_finished = True
-        self._patch.undo()
-        if self._turns:
-            self._turns.close()
+        self._facts.close()
         worlds, self._worlds = self._worlds, {}
         for name, (world, is_shared) in worlds.items():
             try:
                 trace = world.call("DELETE", "sweep")
                 if is_shared and not trace["calls"]:
                     continue
-                self.traces.append(self._with_receiver(trace, world))
+                self.traces.append(trace)
                 if self.recordings is not None:
                     self.recordings[name] = world.call("GET", "recording")
             except MockError as error:
                 # A test may well stop a server of its own.
                 self.server_error = self.server_error if is_shared else error
-
-    def _with_receiver(self, trace: dict[str, Any], world: World) -> dict[str, Any]:
-        """Adds what only this process knows of the target of `deliver_to`."""
-        receiver = RECEIVERS.get(world.url)
-        if not receiver:
-            return trace
-        self._has_thread_conflict |= receiver.met_blocked_loop or any(map(is_thread_conflict, receiver.errors))
-        code = getattr(receiver.target.application, "__code__", None)
-        is_builtin = type(receiver.target.application) is type(len)
-        # Something like `received.append` only collects webhooks, as a sink does.
-        if receiver.target.is_function and (is_builtin or (code and is_library(code.co_filename))):
-            trace["sinkWebhooks"] += trace["webhooks"]
-            trace["webhooks"] = 0
-        return trace if receiver.sees_headers else {**trace, "hasSecret": None}
 
     @property
     def violation(self) -> Optional[str]:
@@ -101,19 +89,20 @@ class VariantRun:
             "worlds": self.traces,
             "failure": self.failure,
             "steps": self._steps.steps if self._steps else None,
-            "hasThreadConflict": self._has_thread_conflict,
+            "hasThreadConflict": self._facts.has_thread_conflict,
         }
 
     def failed_with(self, error: Optional[BaseException], report: str) -> None:
-        self.failure = self.failure or (describe_failure(error, self._callers) if error else describe_text(report))
+        self._facts.failed(describe_failure(error, self._facts.callers) if error else describe_text(report))
+        self.failure = self._facts.failure
 
     @contextmanager
     def phase(self) -> Iterator[None]:
         """Around the setup, the call and the teardown of the test."""
         with ExitStack() as stack:
             stack.enter_context(self._time_limit())
-            if (watcher := self._turns or self._steps) and not self._is_finished:
-                stack.enter_context(watcher.watching())
+            if self._steps and not self._is_finished:
+                stack.enter_context(self._steps.watching())
             self.is_in_phase = True
             try:
                 yield

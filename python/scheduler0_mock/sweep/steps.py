@@ -13,8 +13,9 @@ from itertools import islice
 from types import FrameType
 from typing import Any, Optional
 
-from .callers import Callers, is_transport
+from .callers import Callers
 from .failures import PROGRAMMING_ERRORS
+from .sources import Role, is_transport
 
 MOST_STEPS = 500
 MOST_FIELDS = 40
@@ -38,10 +39,13 @@ class Steps:
 
     @contextmanager
     def watching(self) -> Iterator[None]:
-        files = self._callers.test_files
+        roles, own_files = self._callers.sources, self._callers.own_files
 
         def on_event(frame: FrameType, event: str, value: Any) -> None:
-            if event == "return" and frame.f_back and files[frame.f_back.f_code.co_filename]:
+            if event != "return" or not frame.f_back:
+                return
+            file = frame.f_back.f_code.co_filename
+            if roles[file] is Role.TEST or file in own_files:
                 with suppress(Exception):  # It would end up in the code under test.
                     self._returned(frame, frame.f_back, value)
 

@@ -4,28 +4,36 @@ A thread pauses at each call that the application's code makes, until the other 
 all threads one SQLite connection, which production does not. So transactions on it run one after the other.
 """
 
+import asyncio
+import inspect
 import operator
+import queue
 import sqlite3
 import sys
 import threading
-from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from concurrent.futures import thread
+from contextlib import suppress
 from types import FrameType
 from typing import Any, NamedTuple
 
 import pytest
 
+from ..receivers.handling import HANDLING
 from ..world import World
-from .callers import is_project_code
+from .sources import Sources
 
 PAUSE_SECONDS = 0.002
 #: How long a thread waits for the other to take its turn, and how often in a run it does so in vain.
 TURN_SECONDS = 0.25
 MOST_MISSED_TURNS = 6
+#: How long a coroutine waits for its copy.
+LOOP_SECONDS = 0.05
 #: For each call of the control API, and for the whole run.
 MOST_PAUSES = (200, 600)
 #: How long a thread waits for another's transaction.
 WAIT_SECONDS = 1
+#: Where a thread that is older than the run takes up new work. Only that thread can set its profile function.
+HAND_OVERS = [(queue.Queue, "_get"), (thread._WorkItem, "run"), (asyncio.Handle, "_run")]
 
 
 class _Use(NamedTuple):
@@ -38,7 +46,10 @@ class _Use(NamedTuple):
 
 
 class Turns:
-    def __init__(self, patch: pytest.MonkeyPatch) -> None:
+    def __init__(self, sources: Sources, patch: pytest.MonkeyPatch) -> None:
+        #: Whether a profiler has kept a thread from taking turns.
+        self.met_profiler = False
+        self._sources = sources
         self._never = threading.Event()
         self._lock = threading.Lock()
         self._is_closed = False
@@ -49,6 +60,7 @@ class Turns:
         #: The thread that paused last, and whether it has already waited in vain.
         self._last = (0, False)
         self._missed_turns = 0
+        self._held_loop_for: list[object] = []
         self._uses: dict[int, _Use] = {}
         self._atomic = threading.RLock()
         self._atomic_codes: tuple[Any, Any] = (None, None)
@@ -71,23 +83,29 @@ class Turns:
                     self._calls -= 1
 
         patch.setattr(World, "call", call)
+        for owner, name in HAND_OVERS:
+            patch.setattr(owner, name, self._joining(getattr(owner, name)))
         threading.setprofile(self._on_event)
+        self._join()
 
     def close(self) -> None:
+        """Each thread removes its profile function at its next event."""
         self._is_closed = True
         threading.setprofile(None)
 
-    @contextmanager
-    def watching(self) -> Iterator[None]:
-        """The test's own thread handles webhooks too."""
-        previous = sys.getprofile()
-        if previous is None:
+    def _joining(self, function: Any) -> Any:
+        def join_and_call(*arguments: Any) -> Any:
+            self._join()
+            return function(*arguments)
+
+        return join_and_call
+
+    def _join(self) -> None:
+        current = sys.getprofile()
+        if current is None:
             sys.setprofile(self._on_event)
-        try:
-            yield
-        finally:
-            if previous is None:
-                sys.setprofile(None)
+        elif current != self._on_event:  # A profiler could not be put back.
+            self.met_profiler = True
 
     def _on_event(self, frame: FrameType, event: str, value: Any) -> None:
         if self._is_closed:
@@ -95,8 +113,11 @@ class Turns:
         if self._is_closed or not self._calls:
             return
         caller = frame if event == "c_call" else frame.f_back if event == "call" else None
-        if caller and is_project_code(caller) and all(map(operator.lt, self._pauses, MOST_PAUSES)):
-            self._pause()
+        if caller and self._sources.has_frame(caller) and all(map(operator.lt, self._pauses, MOST_PAUSES)):
+            if caller.f_code.co_flags & inspect.CO_COROUTINE:
+                self._hold_loop()
+            else:
+                self._pause()
         if event.startswith("c_"):
             owner = getattr(value, "__self__", None)
             if issubclass(type(owner), (sqlite3.Connection, sqlite3.Cursor)):
@@ -107,6 +128,13 @@ class Turns:
         elif event == "return" and frame.f_code is self._atomic_codes[1]:
             with suppress(RuntimeError):  # The wait had timed out.
                 self._atomic.release()
+
+    def _hold_loop(self) -> None:
+        """Coroutines take turns wherever they wait. The other copy only has to reach their event loop in time."""
+        handling = HANDLING.get(None)
+        if handling and handling.is_urgent and handling not in self._held_loop_for:
+            self._held_loop_for.append(handling)
+            self._never.wait(LOOP_SECONDS)
 
     def _pause(self) -> None:
         """The other thread may be waiting for a lock, or have finished. Then this one goes on with short pauses."""

@@ -1,0 +1,108 @@
+"""The events of the sweep are ordinary faults: they work without a sweep, with a sink too, and they replay."""
+
+import json
+import uuid
+
+import pytest
+import requests
+from record_release import LOGIN
+
+JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "startDate": "2026-01-01T00:00:05Z"}
+
+
+@pytest.fixture
+def world(scheduler0_mock, cli, tmp_path):
+    yield scheduler0_mock
+    (tmp_path / "recording.json").write_text(json.dumps(scheduler0_mock.call("GET", "recording")))
+    assert "every response matches" in cli("replay", "recording.json").stdout
+
+
+def api(world, method, path, body=None):
+    return requests.request(method, f"{world.url}/api/v1/{path}", json=body, headers=LOGIN, timeout=60)
+
+
+def create(world, **fields):
+    return api(world, "POST", "jobs", [{**JOB, **fields}]).json()["data"]
+
+
+@pytest.mark.parametrize("to_handler", [False, True])
+@pytest.mark.parametrize(
+    ("fault", "before", "after"),
+    [("webhook-twice", 0, 2), ("webhook-overlap", 0, 2), ("wrong-secret", 0, 2), ("webhook-early", 1, 1)],
+)
+def test_a_webhook_is_copied_or_moved_and_its_run_counts_once(world, to_handler, fault, before, after):
+    handled = []
+    if to_handler:
+        world.deliver_to(handled.append)
+    world.fault(fault)
+    create(world)
+    assert len(handled + world.sink("quickstart").received()) == before
+    assert world.advance(hours=1).succeeded == 1
+    assert len(handled + world.sink("quickstart").received()) == after
+    assert [each.fault for each in world.deliveries()] == [fault] * after
+
+
+def test_a_job_that_is_due_at_once_is_sent_early_only_once(world):
+    handled = []
+    world.deliver_to(handled.append)
+    world.settings(quirks={"first-run-at-once": True})
+    world.fault("webhook-early")
+    create(world, spec="0 0 9 * * *", startDate=None)
+    assert len(handled) == 1
+    world.advance(hours=1)
+    assert len(handled) == 1
+
+
+def test_a_new_field_leaves_the_data_alone(world):
+    world.fault("webhook-new-field", after=1)
+    create(world, spec="5 0 * * * *", data='{"job": {}}')
+    world.advance(hours=2)
+    usual, changed = (each.json for each in world.sink("quickstart").received())
+    assert changed.keys() - {*usual, "lastExecutionDateTime"} == changed["job"].keys() - usual["job"].keys() != set()
+    assert changed["job"]["data"] == '{"job": {}}'
+
+
+@pytest.mark.parametrize(
+    ("spec", "zone", "arrivals"),
+    [
+        ("0 30 23 * * *", "UTC", ["00:01"]),
+        ("0 29 23 * * *", "UTC", ["23:29"]),
+        ("0 45 23 * * *", "Asia/Tokyo", ["15:01"]),
+        ("0 40,50 23 * * *", "UTC", ["23:40", "00:01"]),
+    ],
+)
+def test_only_the_last_run_of_the_half_hour_before_midnight_is_late(world, spec, zone, arrivals):
+    world.fault("webhook-late")
+    create(world, spec=spec, timezone=zone, startDate=None)
+    world.advance(hours=25)
+    assert [f"{each.at:%H:%M}" for each in world.deliveries()] == arrivals
+
+
+@pytest.mark.scheduler0_mock(seed={"extends": "quickstart", "faults": [{"name": "task-unfinished", "times": 2}]})
+def test_a_task_looks_unfinished_for_some_reads(world):
+    task = create(world)
+    assert [api(world, "GET", f"async-tasks/{task}").json()["data"]["state"] for _ in range(3)] == [1, 1, 2]
+
+
+def test_a_job_that_is_gone_stays_gone(world):
+    create(world), create(world)
+    world.fault("job-gone", times=1, where={"job": 2})
+    assert [api(world, "PUT", f"jobs/{job}", {"modifiedBy": "me"}).status_code for job in (1, 2, 2)] == [200, 404, 404]
+    assert [job.id for job in world.jobs()] == [1]
+
+
+def test_other_jobs_come_first_and_their_data_keeps_its_form(world):
+    world.fault("other-jobs", count=2)
+    assert api(world, "GET", "jobs").json()["data"]["total"] == 2
+    kept = {"day": "2026-01-02", "at": "09:30", "zone": "Europe/Berlin", "paid": True}
+    own = {"order": str(uuid.UUID(int=7)), "key": "user:17", "to": "ada@shop.invalid", "name": "ada", "seats": 2}
+    create(world, data=json.dumps({**own, **kept}))
+    jobs = api(world, "GET", "jobs?offset=1").json()["data"]["jobs"]
+    assert [job["id"] for job in jobs] == [9000002, 1]
+    assert json.loads(jobs[0]["data"]) == {
+        "order": "00000000-0000-0000-0000-000009000002", "key": "other:9000002", "to": "other-9000002@shop.invalid",
+        "name": "other-9000002", "seats": 9000002, **kept,
+    }
+    assert api(world, "DELETE", "jobs/9000001", {"deletedBy": "me"}).status_code == 204
+    assert [api(world, "GET", f"jobs/{job}").status_code for job in (9000001, 9000002)] == [404, 200]
+    assert world.advance(hours=1).fired == 1

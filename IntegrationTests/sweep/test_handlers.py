@@ -1,0 +1,243 @@
+"""The checks of a webhook handler, on correct and faulty code in several styles. Each project is swept once."""
+
+import re
+import shlex
+
+from projects import SWEEP, Sweep
+
+HEADER = """
+import asyncio, dataclasses, functools, queue, sys, time
+from unittest.mock import AsyncMock, Mock
+import pytest
+import app
+
+pytestmark = pytest.mark.scheduler0_mock(now="2026-01-05T08:00:00Z")
+
+def add_job(world):
+    world.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-05T09:00:00Z", "retryMax": 2})
+"""
+OTHER_EVENTS = f"{SWEEP}-skip=webhook-twice,webhook-overlap,delivery-fails,real-server"
+
+
+def sweep(folder, application, tests, *arguments):
+    (folder / "app.py").write_text(application)
+    (folder / "test_it.py").write_text(HEADER + tests)
+    return Sweep(folder, *arguments)
+
+
+def rules(result, cause):
+    """For each test that has variants of this cause, their rules."""
+    found = {}
+    for row in result.rows:
+        if row["variant"].startswith(cause):
+            found.setdefault(re.search(r"(\w+)\]?$", row["test"])[1], []).append(row["rule"])
+    return found
+
+
+def assert_first_finding_reproduces(result, run_pytest):
+    command = next(row["command"] for row in result.rows if row["outcome"] == "finding")
+    assert "1 failed" in run_pytest(*shlex.split(command)[3:]).stdout
+
+
+SENDERS = """
+import threading
+from contextlib import suppress
+
+def raises(mailer, state, webhook):
+    mailer.send("a")
+    mailer.send("b")
+
+def retries(mailer, state, webhook):
+    for to in "ab":
+        try:
+            mailer.send(to)
+        except OSError:
+            mailer.send(to)
+
+def skips_one(mailer, state, webhook):
+    for to in "ab":
+        with suppress(OSError):
+            mailer.send(to)
+
+def hides_second(mailer, state, webhook):
+    mailer.send("a")
+    with suppress(OSError):
+        mailer.send("b")
+
+def marks_first(mailer, state, webhook):
+    if not state:
+        state.append("done")
+        for to in "ab":
+            mailer.send(to)
+
+def worker(mailer, state, webhook):
+    thread = threading.Thread(target=skips_one, args=(mailer, state, webhook))
+    thread.start()
+    thread.join()
+"""
+
+
+def test_only_an_acknowledged_failure_is_a_finding(tmp_path, run_pytest):
+    tests = """
+@pytest.mark.parametrize("name", ["raises", "retries", "skips_one", "hides_second", "marks_first", "worker"])
+def test_it(scheduler0_mock, name):
+    mailer = Mock()
+    scheduler0_mock.must_succeed(mailer, "send")
+    scheduler0_mock.must_succeed(mailer, "close")
+    scheduler0_mock.deliver_to(functools.partial(getattr(app, name), mailer, []))
+    add_job(scheduler0_mock)
+    scheduler0_mock.advance(days=1)
+    assert [call.args for call in mailer.send.call_args_list] == [("a",), ("b",)]
+"""
+    result = sweep(tmp_path, SENDERS, tests, OTHER_EVENTS)
+    assert rules(result, "dependency-fails") == {
+        "raises": ["test-passed", "dependency-call-repeated"],
+        "retries": ["test-passed"],
+        "skips_one": ["failure-acknowledged"],
+        "hides_second": ["test-passed", "failure-acknowledged"],
+        "marks_first": ["failure-acknowledged"],
+    }, result.output
+    assert "no handler reached before its response:\n  Mock.close\n" in result.output
+    assert_first_finding_reproduces(result, run_pytest)
+
+
+def test_a_dependency_may_be_any_kind_of_callable_and_is_put_back(tmp_path):
+    (tmp_path / "mail.py").write_text("def send(): return 1")
+    application = """
+import inspect
+from mail import send
+
+async def handle(call, results, webhook):
+    try:
+        result = call()
+        results.append(await result if inspect.isawaitable(result) else result)
+    except TimeoutError:
+        pass
+"""
+    tests = """
+import mail
+
+class Base:
+    __slots__ = ()
+    def send(self): return 1
+    async def send_later(self): return 1
+    static = staticmethod(lambda: 1)
+    of_class = classmethod(lambda cls: 1)
+
+@dataclasses.dataclass(frozen=True)
+class Mailer(Base): pass
+
+frozen, slotted, mock, before = Mailer(), Base(), AsyncMock(**{"send.return_value": 1}), dict(vars(Base))
+KINDS = {
+    "frozen": (frozen, "send", lambda: frozen.send()),
+    "slotted": (slotted, "send", lambda: slotted.send()),
+    "inherited": (Mailer, "send", lambda: Mailer().send()),
+    "coroutine": (Base, "send_later", lambda: Base().send_later()),
+    "static": (Base, "static", lambda: Base().static()),
+    "of_class": (Base, "of_class", lambda: Base.of_class()),
+    "mock": (mock, "send", lambda: mock.send()),
+    "imported": (mail, "send", lambda: app.send()),
+}
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_it(scheduler0_mock, kind):
+    assert (dict(vars(Base)), vars(frozen), "send" in vars(Mailer), app.send) == (before, {}, False, mail.send)
+    (owner, name, call), results = KINDS[kind], []
+    scheduler0_mock.must_succeed(owner, name, error=TimeoutError)
+    scheduler0_mock.deliver_to(functools.partial(app.handle, call, results))
+    add_job(scheduler0_mock)
+    scheduler0_mock.advance(days=1)
+    assert results == [1]
+"""
+    result = sweep(tmp_path, application, tests, OTHER_EVENTS)
+    assert list(rules(result, "dependency-fails").values()) == [["failure-acknowledged"]] * 8, result.output
+
+
+def test_a_lost_run_is_a_finding_only_after_an_accident(tmp_path, run_pytest):
+    application = """
+from contextlib import suppress
+from scheduler0.types import JobDeleteRequestBody
+
+def cancel(client):
+    with suppress(OSError):
+        client.delete_job(1, JobDeleteRequestBody("app"))
+
+def missing_key(fake, webhook): return {}[webhook["job"]["id"]]
+def own_raise(fake, webhook): raise KeyError(webhook["job"]["id"])
+def status(fake, webhook): return 404
+def in_fake(fake, webhook): return fake(webhook["job"]["id"])
+def ignores(fake, webhook): return 204
+"""
+    tests = """
+@pytest.mark.parametrize("name", ["missing_key", "own_raise", "status", "in_fake", "ignores"])
+def test_it(scheduler0_mock, name):
+    scheduler0_mock.deliver_to(functools.partial(getattr(app, name), lambda key: {}[key]))
+    add_job(scheduler0_mock)
+    app.cancel(scheduler0_mock.client())
+    scheduler0_mock.advance(days=1)
+"""
+    result = sweep(tmp_path, application, tests)
+    assert rules(result, "handler-crashes:transient-503") == {
+        "missing_key": ["handler-accident"],
+        "own_raise": ["handler-raised"],
+        "status": ["handler-refused"],
+        "in_fake": ["handler-raised"],
+    }, result.output
+    assert "Failure:   app.py:9: KeyError: 1" in result.output
+    assert_first_finding_reproduces(result, run_pytest)
+
+
+def test_a_target_that_only_collects_is_a_sink(tmp_path):
+    application = "def strict(job, lastExecutionStatus, lastExecutionDateTime=None): pass"
+    tests = """
+TARGETS = {"append": [].append, "put": queue.Queue().put, "mock": Mock(), "async_mock": AsyncMock(),
+           "spy": Mock(wraps=lambda body: app.strict(**body))}
+
+@pytest.mark.parametrize("name", TARGETS)
+def test_it(scheduler0_mock, name):
+    scheduler0_mock.deliver_to(TARGETS[name])
+    add_job(scheduler0_mock)
+    scheduler0_mock.advance(days=1)
+"""
+    result = sweep(tmp_path, application, tests)
+    assert rules(result, "webhook-") == {"spy": ["test-passed", "test-passed", "new-field-refused"]}, result.output
+    assert (result.exit_code, result.risks) == (0, {"webhook-new-field"})
+
+
+def test_the_summary_explains_a_comparison_and_a_profiler(tmp_path):
+    tests = """
+import cProfile
+cProfile.Profile().enable()
+
+def test_it(scheduler0_mock):
+    sent, message = [], ("+4470001", "Reminder: your appointment is on 8 January")
+    scheduler0_mock.deliver_to(lambda body: sent.append(message))
+    add_job(scheduler0_mock)
+    scheduler0_mock.advance(days=1)
+    assert sent == [message]
+"""
+    result = sweep(tmp_path, "", tests, f"{SWEEP}-budget=2")
+    assert "Left contains one more item" in result.output
+    assert "Threads could not take turns" in result.output
+
+
+def test_a_timeout_in_a_fixture_leaves_the_other_results(tmp_path):
+    application = """
+import time
+
+def start(client):
+    try:
+        return client.list_executors()
+    except OSError:
+        time.sleep(30)
+"""
+    tests = """
+@pytest.fixture
+def started(scheduler0_mock):
+    return app.start(scheduler0_mock.client())
+
+def test_it(started):
+    assert started["success"]
+"""
+    result = sweep(tmp_path, application, tests, f"{SWEEP}-timeout=2")
+    assert (result.exit_code, rules(result, "")) == (0, {"test_it": ["time-limit", "never-retries", "test-passed"]})

@@ -1,0 +1,36 @@
+"""`World.must_succeed`: passes a declared call on to the sweep, if one is watching the world."""
+
+import inspect
+from collections.abc import Callable
+from typing import Any, NamedTuple, Union
+
+__tracebackhide__ = True
+
+
+class Dependency(NamedTuple):
+    owner: Any
+    attribute: str
+    error: Union[BaseException, type[BaseException]]
+
+    @property
+    def name(self) -> str:
+        """The same in each run, such as `Mailer.send`."""
+        named = self.owner if inspect.ismodule(self.owner) or inspect.isclass(self.owner) else self.owner.__class__
+        return f"{named.__name__}.{self.attribute}"
+
+
+#: By the URL of their world.
+WATCHERS: dict[str, Callable[[Dependency], None]] = {}
+
+
+def declare(url: str, owner: Any, attribute: Any, error: Any) -> None:
+    """A mistake in the arguments shows in a plain run too."""
+    if isinstance(owner, str) or not isinstance(attribute, str):
+        raise TypeError('must_succeed() takes an object, a class or a module and a name, as in (mailer, "send")')
+    dependency = Dependency(owner, attribute, ConnectionError("injected by the sweep") if error is None else error)
+    if not callable(getattr(owner, attribute)):
+        raise TypeError(f"must_succeed(): {dependency.name} is not a function or a method")
+    if not issubclass(error if inspect.isclass(error) else type(dependency.error), BaseException):
+        raise TypeError(f"must_succeed(): error= takes an exception, not {error!r}")
+    if watcher := WATCHERS.get(url):
+        watcher(dependency)

@@ -1,0 +1,84 @@
+"""Stands between a handler and a call that the test has declared with `must_succeed`."""
+
+import inspect
+import sys
+from collections.abc import Callable
+from contextlib import ExitStack
+from typing import Any, NoReturn
+
+from ..dependencies import Dependency
+from .sources import Sources
+
+
+class _Intercepted:
+    """Acts as the original in every other way, so that a test can still configure a mock and assert on it."""
+
+    def __init__(self, original: Any, call: Callable[..., Any]) -> None:
+        vars(self).update(__wrapped__=original, _intercepted_call=call)
+
+    def __call__(self, /, *arguments: Any, **named: Any) -> Any:
+        return self._intercepted_call(self.__wrapped__, arguments, named)
+
+    def __get__(self, instance: Any, owner: Any = None) -> Any:
+        bind = getattr(type(self.__wrapped__), "__get__", None)
+        return _Intercepted(bind(self.__wrapped__, instance, owner), self._intercepted_call) if bind else self
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self.__wrapped__, name)
+
+    def __setattr__(self, name: str, value: Any) -> None:
+        setattr(self.__wrapped__, name, value)
+
+    @property  # type: ignore[misc]
+    def __class__(self) -> Any:
+        return self.__wrapped__.__class__
+
+
+def intercept(dependency: Dependency, should_fail: Callable[[], bool], sources: Sources, undo: ExitStack) -> None:
+    owner, attribute, error = dependency
+
+    async def fail_when_awaited() -> NoReturn:
+        raise error
+
+    def call(original: Any, arguments: Any, named: Any) -> Any:
+        if not should_fail():
+            return original(*arguments, **named)
+        if inspect.iscoroutinefunction(original) or hasattr(type(original), "assert_awaited"):
+            return fail_when_awaited()
+        raise error
+
+    if not hasattr(owner, "__dict__") and not hasattr(inspect.getattr_static(owner, attribute, None), "__set__"):
+        owner = type(owner)  # An object with __slots__ has no room for a method of its own.
+    original = getattr(owner, attribute)
+    if type(original) is _Intercepted:
+        return
+    if inspect.isclass(owner):
+        original = inspect.getattr_static(owner, attribute)
+    places = [(owner, attribute)]
+    if inspect.ismodule(owner):
+        # `from mail import send` has copied the function into the application's modules.
+        importers = [each for each in list(sys.modules.values()) if each is not owner and sources.has_module(each)]
+        places += [(each, name) for each in importers for name, value in vars(each).items() if value is original]
+    for place, name in places:
+        _replace(place, name, _Intercepted(original, call), undo)
+
+
+def _replace(owner: Any, name: str, replacement: _Intercepted, undo: ExitStack) -> None:
+    """It bypasses the owner's `__setattr__`, which a frozen dataclass refuses and a mock takes as a new child."""
+    base: Any = type if inspect.isclass(owner) else object
+    was_inherited = name not in getattr(owner, "__dict__", [name])
+
+    def restore() -> None:
+        # A patch of the test's own may have ended meanwhile.
+        if getattr(owner, "__dict__", {name: replacement}).get(name) is not replacement:
+            return
+        if was_inherited:
+            base.__delattr__(owner, name)
+        else:
+            base.__setattr__(owner, name, replacement.__wrapped__)
+
+    try:
+        base.__setattr__(owner, name, replacement)
+    except (AttributeError, TypeError):
+        return  # Built-in types cannot be changed. The summary lists the declaration as not reached.
+    undo.callback(restore)
