@@ -1,12 +1,15 @@
 """A handler that pauses: the webhook timeout, and what is shown meanwhile."""
 
+import json
 import os
+import subprocess
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import requests
 from receivers import receiver
+from test_terminal import on_terminal, tail
 
 from scheduler0_mock import Server
 
@@ -68,3 +71,23 @@ def test_an_invalid_timeout_is_refused_with_an_example(scheduler0_mock, cli, val
     variables = {**os.environ, "SCHEDULER0_MOCK_WEBHOOK_TIMEOUT": str(value)}
     for result in (cli("exec", "--webhook-timeout", value, "--", "true"), cli("exec", "--", "true", env=variables)):
         assert result.returncode == 2 and "90s or 10m, or none" in result.stderr
+
+
+def test_the_commands_show_what_they_wait_for_and_ctrl_c_replays(scheduler0_mock, paused, program, cli):
+    url = ["--url", scheduler0_mock.url]
+    scheduler0_mock.call("PUT", "settings", {"webhookTimeout": "2m"})
+    with tail(program, scheduler0_mock.url) as early:
+        with subprocess.Popen([program, "advance", "3d", *url], stderr=subprocess.PIPE, text=True) as advance:
+            waiting = next(line for line in advance.stderr if not line.startswith("Advancing"))
+            advance.kill()
+        assert waiting == f"Waiting for {paused.url}/due?token=*** to respond (job 1).\n"
+        with tail(program, scheduler0_mock.url) as late:
+            assert [json.loads(each.stdout.readline())["type"] for each in (early, late)] == ["pending"] * 2
+        for command in (["jobs", "--status", "running"], ["jobs", 1], ["status"]):
+            assert "being handled" in cli(*command, *url).stdout
+        assert "running" in on_terminal([program, "jobs", *url], 80)[1]
+        assert cli("save", "paused.json", *url).stderr == ""
+        paused.resume.set()
+        assert json.loads(early.stdout.readline())["type"] == "webhook"
+    assert cli("advance", "1d", *url).stdout.endswith("2026-01-02T09:00:00Z: 1 run, 1 succeeded, 0 failed.\n")
+    assert cli("save", "resumed.json", *url).stderr == ""

@@ -12,6 +12,8 @@ from pathlib import Path
 
 import pytest
 import requests
+from scheduler0 import NewClient
+from scheduler0.types import PromptJobRequest
 
 from scheduler0_mock import Server
 
@@ -68,6 +70,9 @@ def test_the_guide(scheduler0_mock, app, tmp_path):
         try:
             shell["env"]["SCHEDULER0_BASE_URL"] = server.stdout.readline().split()[-1]
             result = subprocess.run(["sh", "-ec", commands], capture_output=True, **shell)
+            client = NewClient(shell["env"]["SCHEDULER0_BASE_URL"], "v1", api_key="api-key", api_secret="api-secret",
+                               account_id="123")
+            assert client.create_job_from_prompt(PromptJobRequest(prompt="Send the report every day at 9am"))
         finally:
             server.terminate()
         assert f"webhook POST {app.url}/hooks/remind" in server.stderr.read()
@@ -222,3 +227,31 @@ def test_sync_time_ends_with_its_test_under_exec_and_xdist(cli, tmp_path):
     (tmp_path / "test_it.py").write_text(sample + after)
     result = cli("exec", "--", "pytest", "-n1")
     assert "2 passed" in result.stdout, result.stdout
+
+
+def test_the_login_of_forward_to_is_sent_and_never_shown(app):
+    with Server(now="2026-01-01", forward_to=app.url.replace("//", "//Me:Hush%40It@")) as server:
+        world, app.status = server.world(), 500
+        add_jobs(world)
+        world.advance(days=1)
+        shown = json.dumps([world.call("GET", path) for path in ("deliveries/1", "recording", "test/summary")])
+    assert app.calls[0][1]["Authorization"] == "Basic TWU6SHVzaEBJdA=="
+    assert "Hush" not in shown + server.log
+
+
+def test_contract_passes_after_the_clock_was_set_back(cli):
+    with Server(deliveries="simulated") as server:
+        add_jobs(server.world())
+        for command in (["advance", "3d"], ["clock", "real"], ["contract", *LOGIN, "--only", "executions"]):
+            result = cli(*command, "--url", server.url)
+            assert result.returncode == 0, result.stdout
+
+
+def test_one_exec_restores_the_backup_of_an_earlier_one(cli, tmp_path):
+    def run(*calls):
+        curl = "curl -fsS -u username:password -H X-Peer:cmd $SCHEDULER0_BASE_URL"
+        return cli("exec", "--", "sh", "-ec", "\n".join(curl + call for call in calls), check=True).stdout
+
+    run("""/__admin/jobs -d '{"spec":"@daily","data":"kept"}'""", "/api/v1/cluster/backup -X POST")
+    [backup] = (tmp_path / "backups").iterdir()
+    assert '"kept"' in run(f"""/api/v1/cluster/restore -d '{{"filePath":"{backup.name}"}}'""", "/__admin/jobs")

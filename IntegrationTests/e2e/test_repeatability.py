@@ -2,12 +2,14 @@
 
 import json
 import random
+import re
 import threading
 import time
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 from test_replay import JOB, api, executor
+from test_save import fill
 
 from scheduler0_mock import Server
 
@@ -47,7 +49,7 @@ def receiver():
         server.shutdown()
 
 
-def play(world, seed, receiver):
+def play(world, seed, receiver, extra_steps=()):
     """Runs a random scenario, and returns the delivery log after each step."""
     choose = random.Random(seed)
     targets = [456] + [executor(world, f"{receiver.url}/{status}") for status in (200, 204, 500)]
@@ -83,6 +85,8 @@ def play(world, seed, receiver):
     ]
     logs = []
     steps = choose.choices([create, advance, resend, resend, fault, fault, reset, *others], k=14)
+    for step in extra_steps:
+        steps.insert(choose.randrange(len(steps)), step)
     for step in [create, *steps, resend]:
         step()
         logs.append([(row.id, row.job_ids, row.attempt, row.status) for row in world.deliveries()])
@@ -101,6 +105,40 @@ def test_a_random_scenario_repeats_and_replays(seed, profile, receiver, cli, tmp
     assert runs[0] == runs[1]
     result = cli("replay", "recording.json")
     assert result.returncode == 0, result.stdout + result.stderr
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_a_long_day_replays_whenever_it_is_saved(seed, receiver, cli, tmp_path):
+    def call(*arguments):
+        return lambda: world.call(*arguments, taken=(404,))
+
+    def pass_the_limit():
+        fill(world, 17)
+
+    def save():
+        saved = cli("save", "day.json", "--url", world.url)
+        replayed = cli("replay", "day.json")
+        assert saved.returncode == 0
+        # A checkpoint has no delivery log, so an older webhook cannot be sent again.
+        file = json.loads((tmp_path / "day.json").read_text())
+        resent = re.findall(r'"/deliveries/(\d+)/send"', json.dumps(file["steps"]))
+        is_too_old = any(int(number) <= file["start"].get("lastDeliveryId", 0) for number in resent)
+        assert replayed.returncode == is_too_old == ("does not replay" in saved.stderr), replayed.stdout
+
+    steps = [
+        call("POST", "seed/reload"),
+        call("PUT", "forwarding", {"to": receiver.url, "path": "/204", "webhookSecret": "hush-1234"}),
+        call("PUT", "snapshots/other"),
+        call("POST", "snapshots/other/restore"),
+        call("GET", "snapshots"),
+        save,
+    ]
+    for start in range(2):
+        with Server(now="2026-01-01", profile=["documented", "server"][seed % 2], database=tmp_path / "dev.db") as server:
+            world = server.world()
+            world.end_faults()
+            play(world, f"{seed} {start}", receiver, [*steps, pass_the_limit] if start == seed // 2 % 2 else steps)
+            save()
 
 
 def test_a_recording_that_begins_at_a_reset_replays(receiver, cli, tmp_path):

@@ -218,17 +218,6 @@ def test_a_damaged_recording_exits_2(recording, replay, damage, message):
     assert (code, message in output) == (2, True), output
 
 
-def test_a_recording_is_bounded_and_says_so(scheduler0_mock, replay, assert_replays):
-    for _ in range(9):
-        api(scheduler0_mock, "GET", "/api/v1/healthcheck", data=b"x" * 1_000_000)
-    code, output = replay(scheduler0_mock.call("GET", "recording"))
-    assert (code, "incomplete, because it reached the limit of 8 MiB" in output) == (2, True)
-    scheduler0_mock.reset()
-    api(scheduler0_mock, "POST", "/api/v1/jobs", [JOB])
-    scheduler0_mock.jobs()
-    assert_replays(scheduler0_mock)
-
-
 def test_serve_shows_the_logs_and_still_calls_nobody(scheduler0_mock, receiver, assert_replays, program, tmp_path):
     api(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "executorId": receiver.executor}])
     scheduler0_mock.advance(days=5)

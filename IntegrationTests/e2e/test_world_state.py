@@ -26,7 +26,8 @@ def test_headers_count_towards_the_bounds_of_the_log_and_the_recording():
             assert session.get(f"{server.url}/api/v1/healthcheck", headers={"Cookie": cookie}).ok
         kept = session.get(f"{server.url}/__admin/requests?limit=1").json()["total"]
         assert 2_000 < kept <= (32 << 20) // len(cookie) < count
-        assert "8 MiB" in session.get(f"{server.url}/__admin/recording").json()["incomplete"]
+        steps = session.get(f"{server.url}/__admin/recording").json()["stepCount"]
+        assert 500 < steps <= (16 << 20) // len(cookie)
 
 
 def test_the_flask_api_waits_for_a_locked_database(tmp_path):

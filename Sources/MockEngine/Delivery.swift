@@ -146,5 +146,5 @@ package struct ActiveDeliveries {
 
     package init() {}
 
-    private init(lastID: Delivery.ID) { self.lastID = lastID }
+    package init(lastID: Delivery.ID) { self.lastID = lastID }
 }

@@ -18,6 +18,8 @@ package struct Schedules {
         package let hasBegun: Bool
         package let lastRun: Instant?
         package let lastOutcome: Outcome?
+        /// Of the run that has begun.
+        package let failedAttempts: Int64
     }
 
     /// A run that has not begun.
@@ -26,13 +28,13 @@ package struct Schedules {
     package func find(job: Int64) throws -> Entry? {
         try db.first(
             """
-            SELECT due_at, run_at, version, attempt > 0 OR attempt_at IS NOT NULL, last_run, last_state FROM schedules
-            WHERE source = ? AND job_id = ?
+            SELECT due_at, run_at, version, attempt > 0 OR attempt_at IS NOT NULL, last_run, last_state, attempt
+            FROM schedules WHERE source = ? AND job_id = ?
             """, [source, job]
         ) { row in
             Entry(
                 dueAt: row[0], runAt: row[1], version: row[2], hasBegun: row[3], lastRun: row[4],
-                lastOutcome: (row[5] as Int64?).flatMap(Outcome.init(rawValue:)))
+                lastOutcome: (row[5] as Int64?).flatMap(Outcome.init(rawValue:)), failedAttempts: row[6])
         }
     }
 

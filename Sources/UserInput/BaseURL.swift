@@ -8,6 +8,8 @@ package struct BaseURL: Hashable, Sendable {
     package let origin: String
     /// The path as it was given, without trailing slashes.
     package let path: String
+    /// The origin and the path, with the user and password if there are any.
+    package let withLogin: String
 
     package init(_ text: String) throws(InputError) {
         // What precedes an @ may be a password, and a query may hold a token.
@@ -23,8 +25,10 @@ package struct BaseURL: Hashable, Sendable {
         var path = url.target
         while path.hasSuffix("/") { path.removeLast() }
         self.path = path
+        let login = url.userInfo.map { "\($0)@" } ?? ""
         url.authority = url.hostAndPort
         origin = url.origin.lowercased()
+        withLogin = origin.replacing("://", with: "://\(login)") + path
     }
 
     /// The URL without `/api/v1`: `http://127.0.0.1:7070/worlds/a`.

@@ -8,7 +8,7 @@ package struct InputKind: Sendable {
     package static let seed = InputKind(name: "a seed", limitMiB: 512, allowsYAML: true)
     package static let openAPI = InputKind(name: "an OpenAPI document", limitMiB: 64, allowsYAML: true)
     package static let har = InputKind(name: "a HAR file", limitMiB: 256)
-    package static let recording = InputKind(name: "a recording", limitMiB: 256)
+    package static let recording = InputKind(name: "a recording", limitMiB: 512)
     package static let report = InputKind(name: "a report", limitMiB: 256)
     package static let baseline = InputKind(name: "a baseline", limitMiB: 16)
     package static let profile = InputKind(name: "a profile", limitMiB: 16)

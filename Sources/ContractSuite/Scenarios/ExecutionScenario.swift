@@ -15,7 +15,7 @@ enum ExecutionScenario {
         try await filters(job, fixture, test)
         try await order(job, test)
         try await refusals(test)
-        try await analytics(test)
+        try await analytics(job, test)
         try await test.check("totals are the account's own", "getExecutionTotals") {
             let totals = try await client.getExecutionTotals()
             try test.expectEqual(totals.accountID, test.home.account, "the account")
@@ -132,10 +132,12 @@ enum ExecutionScenario {
         }
     }
 
-    private static func analytics(_ test: TestContext) async throws(Stop) {
+    private static func analytics(_ job: Int64, _ test: TestContext) async throws(Stop) {
         let client = test.client
         try await test.check("analytics count a point a minute around the instant", "getExecutionAnalytics") {
-            let row = try test.require(try await client.listExecutions(.init(limit: 1)).items.first, "a row")
+            // The newest row of the whole log may be days away from the rows that this scenario reported.
+            let row = try test.require(
+                try await client.listExecutions(.init(limit: 1, jobID: job)).items.first, "a row")
             let text = try test.require(row.dateCreated?.instant?.rfc3339(), "dateCreated")
             let result = try await client.getExecutionAnalytics(
                 startDate: String(text.prefix(10)), startTime: String(text.dropFirst(11).prefix(5)))

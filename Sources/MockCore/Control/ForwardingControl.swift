@@ -1,5 +1,3 @@
-import UserInput
-
 /// Sends a world's webhooks to the application under test: `/forwarding`.
 enum ForwardingControl {
     static let handlers: [String: ControlHandler] = [
@@ -11,13 +9,8 @@ enum ForwardingControl {
     ]
 
     private static func forward(_ request: ControlRequest) throws -> HTTPResponse {
-        let body = request.body, path = body.text("path"), secret = body.text("webhookSecret")
-        let base: BaseURL
-        do { base = try BaseURL(body.text("to") ?? "") } catch { throw ControlError.body("to: \(error)") }
-        if let path, !path.hasPrefix("/") {
-            throw ControlError.body("path \"\(path)\" does not start with a slash", hint: "as in /hooks/due")
-        }
-        if path != nil || secret != nil {
+        let forwarding = try Forwarding(request.body)
+        if forwarding.path != nil || forwarding.secret != nil {
             let query = "SELECT COUNT(*) FROM executors WHERE id = ?"
             guard try request.access({ db in try db.count(query, [Forwarding.executorID]) }) > 0 else {
                 throw ControlError(
@@ -25,8 +18,7 @@ enum ForwardingControl {
                     hint: "leave them out: other executors keep their own path and secret")
             }
         }
-        request.world.shared.forwarding = Forwarding(
-            base: base.origin + base.path, path: path, secret: secret, isInProcess: body.flag("inProcess"))
+        request.world.shared.forwarding = forwarding
         return ControlResponse.done
     }
 }

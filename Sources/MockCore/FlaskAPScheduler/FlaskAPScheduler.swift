@@ -12,7 +12,7 @@ final class FlaskAPScheduler {
     }
 
     let engine: Engine
-    private let shared: SharedState
+    let shared: SharedState
     var quirks: Set<Quirk> { shared.quirks }
     var differences: Differences { shared.differences }
     var identifiers: Identifiers { shared.identifiers }

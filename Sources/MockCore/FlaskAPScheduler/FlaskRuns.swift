@@ -147,7 +147,10 @@ final class FlaskRuns: JobSource {
         let call = FunctionCall(
             function: run.job.function, jobID: run.job.id, args: run.job.args, kwargs: run.job.kwargs,
             at: api.engine.clock.latest)
-        return .ends(try call.make(api, db) == .success ? .success : .failure, after: .zero)
+        if try call.make(api, db) == .success { return .ends(.success, after: .zero) }
+        let job = try name(of: run.jobID)
+        api.shared.failedRuns.add(job: job, because: "its function failed", at: run.attemptAt)
+        return .ends(.failure, after: .zero)
     }
 
     func delivery(_ id: Delivery.ID, of runs: [Run<Job>]) throws -> Delivery {

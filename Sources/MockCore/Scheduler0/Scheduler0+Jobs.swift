@@ -32,7 +32,8 @@ extension Scheduler0 {
             timezone: job.timezone, isActive: job.status == .active, next: schedule?.dueAt,
             reason: isPlanned ? nil : try JobOutlook(job: job, api: self, db: db).reason(),
             last: pastRuns.jobs[job.id]?.last ?? schedule?.last, startDate: job.startDate, endDate: job.endDate,
-            retryMax: job.retryMax, projectID: job.projectID, executorID: job.executorID, executor: executor?.name)
+            retryMax: job.retryMax, projectID: job.projectID, executorID: job.executorID, executor: executor?.name,
+            schedule: schedule)
     }
 
     /// Creates a job, by default in the world's first project and with its first executor.

@@ -1,3 +1,6 @@
+import UserInput
+import WireJSON
+
 /// Where a test has sent the webhooks of its world: `PUT /__admin/forwarding`. It is no part of the world's state.
 struct Forwarding {
     /// The executor of the quickstart seed, which `path` and `secret` apply to.
@@ -9,4 +12,22 @@ struct Forwarding {
     let secret: String?
     /// Whether the receiver runs on the test's own thread, and so takes one webhook at a time.
     let isInProcess: Bool
+
+    /// Reads the body of that request.
+    init(_ body: ControlValues) throws(ControlError) {
+        do { base = try BaseURL(body.text("to") ?? "").withLogin } catch { throw .body("to: \(error)") }
+        path = body.text("path")
+        secret = body.text("webhookSecret")
+        isInProcess = body.flag("inProcess")
+        if let path, !path.hasPrefix("/") {
+            throw .body("path \"\(path)\" does not start with a slash", hint: "as in /hooks/due")
+        }
+    }
+
+    var json: JSON {
+        var body: JSONObject = ["to": .string(base), "inProcess": .bool(isInProcess)]
+        if let path { body["path"] = .string(path) }
+        if let secret { body["webhookSecret"] = .string(secret) }
+        return .object(body)
+    }
 }

@@ -20,18 +20,23 @@ struct JobSummary {
     var projectID: Int64?
     var executorID: Int64?
     var executor: String?
+    var schedule: Schedules.Entry?
 
     var json: JSON {
         func date(_ instant: Instant?) -> JSON { instant.map { .string($0.rfc3339()) } ?? .null }
         func text(_ text: String?) -> JSON { text.map(JSON.string) ?? .null }
         func number(_ number: Int64?) -> JSON { number.map(JSON.int) ?? .null }
-        return [
+        var row: JSONObject = [
             "id": id, "data": text(data), "spec": text(spec), "words": text(words), "timezone": text(timezone),
             "startDate": date(startDate), "endDate": date(endDate), "retryMax": number(retryMax),
             "status": text(isActive ? "active" : "inactive"), "projectId": number(projectID),
             "executorId": number(executorID), "executor": text(executor), "next": date(reason == nil ? next : nil),
             "reason": text(reason), "last": last?.json ?? .null,
         ]
+        if let schedule, schedule.hasBegun {
+            row["unfinished"] = ["at": date(schedule.runAt), "failedAttempts": .int(schedule.failedAttempts)]
+        }
+        return .object(row)
     }
 }
 

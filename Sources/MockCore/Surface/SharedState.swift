@@ -8,6 +8,7 @@ final class SharedState {
     let identifiers: Identifiers
     /// Advice for the server's log, which prints each once.
     var hints: [String] = []
+    var failedRuns = FailedRuns()
     var forwarding: Forwarding?
     var muted = MutedJobs()
 

@@ -9,12 +9,4 @@ extension WorldOptions {
         self = try WorldOptions().changed(by: ControlDocument.builtIn.read(json, as: "Settings"))
         try choose(chosen)
     }
-
-    /// The options of a world that begins with a saved state, whose settings are final.
-    package func resuming(_ state: JSON, name: String) -> WorldOptions {
-        var options = self
-        options.seed = .document(state, name: name)
-        options.layers = SettingsLayers()
-        return options
-    }
 }

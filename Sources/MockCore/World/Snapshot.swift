@@ -1,17 +1,32 @@
+import WireJSON
+
 /// A copy of all the state of a world that affects responses. Logs and findings are not part of it.
-struct Snapshot {
-    private let store: Store
-    private let quirkState: QuirkState
+struct Snapshot: Sendable {
+    /// Stands in a replay for a snapshot that no recorded step restores. The file has only its name.
+    static let omitted = Snapshot()
+
+    private var contents: Store.Contents?
+    private var quirkState = QuirkState()
+
+    private init() {}
 
     init(of world: World) throws {
         let engine = world.engine
-        if case .ticking = engine.clock.mode { try engine.store.access { db in try engine.saveClock(db) } }
-        store = try engine.store.copied()
+        contents = try engine.store.copiedContents { db in
+            try engine.saveClock(db)
+            if engine.faults.hasNews { try engine.keep("faults", engine.faults.json(at: engine.clock.latest).text, db) }
+        }
         quirkState = world.scheduler0.quirkState
     }
 
+    var byteCount: Int { contents?.byteCount ?? 0 }
+
     func restore(into world: World) throws {
-        try world.replaceContents(with: store)
+        guard let contents else {
+            throw ControlError(
+                status: 409, error: "the recording has only the name of this snapshot", hint: "save a new one")
+        }
+        try world.replaceContents(with: world.engine.store.sibling(holding: contents))
         world.scheduler0.quirkState = quirkState
     }
 }

@@ -59,17 +59,6 @@ extension World {
     package func route(of call: HTTPRequest) -> (operation: String, route: String)? {
         document.contract(serving: call.path).operation(of: call).map { ($0.id, "\($0.method) \($0.pathTemplate)") }
     }
-
-    /// Whether the world holds anything but its seed.
-    package var differsFromSeed: Bool { !isUntouched }
-
-    /// The state document; nil when it is longer than `limit` bytes.
-    package func stateDocument(limit: Int) throws -> JSON? {
-        let stream = try StateStream(self)
-        var bytes: [UInt8] = []
-        while bytes.count <= limit, let piece = try stream.next() { bytes += piece }
-        return bytes.count <= limit ? try JSON.parse(bytes) : nil
-    }
 }
 
 extension Delivery {

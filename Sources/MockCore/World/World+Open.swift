@@ -42,6 +42,7 @@ extension World {
             }
             return isNew
         }
+        if !isNew { resumedCheckpoint = Result { try Checkpoint(of: self) } }
         engine.catchUp()
         if isNew { noteSeeded() }
     }

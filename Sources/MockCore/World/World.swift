@@ -14,6 +14,7 @@ public final class World {
     let flask: FlaskAPScheduler
     let apis: [any MockedAPI]
     var snapshots: [String: Snapshot] = [:]
+    var resumedCheckpoint: Result<Checkpoint, any Error>?
     var sinkExtent: Sinks.Extent?
     /// How much the store had been written to when the seed was loaded.
     private var changesWhenSeeded: Int64?
@@ -107,6 +108,9 @@ public final class World {
     public func note(request id: Int64, of differences: [Difference]) {
         shared.differences.note(request: id, of: differences)
     }
+
+    /// The runs that have failed without a webhook since the last call.
+    package func takeFailedRuns() -> [FailedRun] { exchange(&shared.failedRuns, with: FailedRuns()).all }
 
     /// Advice for whoever reads the log, since the last call.
     public func takeHints() -> [String] {

@@ -111,6 +111,8 @@ package final class Store {
     package struct Contents: Sendable {
         fileprivate let pages: Pages
         fileprivate let changes: Int64
+
+        package var byteCount: Int { pages.byteCount }
     }
 
     /// Nil for a file, and during an access.
@@ -118,6 +120,27 @@ package final class Store {
 
     /// For a store in memory, outside an access.
     package func take(_ contents: Contents) { (pages, otherChanges) = (contents.pages, contents.changes) }
+
+    /// A copy of the contents, after `change` was applied to that copy.
+    package func copiedContents(change: (Database) throws -> Void) throws -> Contents {
+        let copy = try copied()
+        try copy.access(change)
+        return Contents(pages: copy.pages, changes: copy.otherChanges)
+    }
+
+    /// A store in memory with these contents.
+    package func sibling(holding contents: Contents) throws -> Store {
+        let store = try Store(path: nil, blank)
+        store.take(contents)
+        return store
+    }
+
+    /// The room that its rows take. A file does not shrink when rows are deleted.
+    package func byteCount() throws -> Int {
+        try access { db in
+            try Int((db.count("PRAGMA page_count") - db.count("PRAGMA freelist_count")) * db.count("PRAGMA page_size"))
+        }
+    }
 
     /// The contents as they are now, for who reads them slowly: no later write changes them.
     package func view() throws -> Database {

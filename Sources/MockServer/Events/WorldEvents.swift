@@ -74,6 +74,14 @@ final class WorldEvents: WorldObserver {
         if wantsRows { publish(differences: differences.withLock { $0.add(entries) }) }
     }
 
+    func didFail(_ run: FailedRun) {
+        guard wantsRows else { return }
+        let row: JSON = [
+            "at": .string(run.at.rfc3339()), "jobId": run.job, "reason": .string(run.reason), "count": .int(run.count),
+        ]
+        feed.publish("failure", ["row": row])
+    }
+
     func didReset(in turn: WorldTurn) { differences.withLock { $0.forgetCounts() } }
 
     func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {

@@ -6,15 +6,14 @@ final class Repeats: Sendable {
     private let counts = Mutex<[String: Int]>([:])
 
     /// The line as it is to be logged; nil when it is not its turn.
-    func line(_ text: String) -> String? {
+    func line(_ text: String, times: Int = 1) -> String? {
         let count = counts.withLock { counts in
             if counts.count >= Self.mostLines, counts[text] == nil { counts = [:] }
-            counts[text, default: 0] += 1
+            counts[text, default: 0] += times
             return counts[text] ?? 1
         }
         if count == 1 { return text }
-        let digits = String(count)
-        return digits.first == "1" && digits.dropFirst().allSatisfy { $0 == "0" }
-            ? "\(text) (\(count) times so far)" : nil
+        let isFirst = count == times, hasGainedDigit = String(count).count > String(count - times).count
+        return isFirst || hasGainedDigit ? "\(text) (\(count) times so far)" : nil
     }
 }

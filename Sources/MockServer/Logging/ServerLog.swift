@@ -2,6 +2,7 @@ import ContractReport
 import Logging
 import MockCore
 import Synchronization
+import WireJSON
 
 /// Writes one world's webhooks, differences, hints and failures to the server's log.
 struct ServerLog: WorldObserver {
@@ -18,10 +19,22 @@ struct ServerLog: WorldObserver {
 
     private var metadata: Logger.Metadata { ["world": "\(name)"] }
 
+    private func metadata(jobs: [JSON]) -> Logger.Metadata {
+        var metadata = self.metadata
+        if !jobs.isEmpty { metadata["job"] = .string(jobs.map(\.shown).joined(separator: ",")) }
+        return metadata
+    }
+
+    func didFail(_ run: FailedRun) {
+        guard let line = repeats.line("run failed: \(run.reason)", times: Int(run.count)) else { return }
+        logger.warning("\(line)", metadata: metadata(jobs: [run.job]))
+    }
+
     func didComplete(_ completed: CompletedDelivery, in turn: WorldTurn) {
         let delivery = completed.delivery, outcome = completed.delivered.outcome
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
         let line = "webhook \(delivery.method) \(SecretMask.shown(url: delivery.url)): \(outcome)\(fault)"
+        let metadata = metadata(jobs: delivery.cause.jobs)
         if outcome.succeeded {
             logger.log(level: turn.world.isClockFrozen ? .debug : .info, "\(line)", metadata: metadata)
         } else if let line = repeats.line(line) {

@@ -1,70 +1,83 @@
 import CivilTime
 import MockCore
+import OpenAPIContract
 import Synchronization
 import WireJSON
 
-/// The recording of a live world. It keeps the beginning, since no later step can be replayed without it.
+/// Records a live world, and takes a checkpoint whenever the recording has to drop its oldest steps.
 final class Recorder: Clearable, WorldObserver {
-    static let mostBytes = 8 << 20
-
     private struct Contents {
-        var recording: Recording
-        var events = 0
-        var bytes = 0
+        var window: RecordingWindow
         /// The steps that have no response yet, by the ID of their input.
-        var open: [Int: Int] = [:]
-        /// Webhooks are recorded with the IDs that a new world gives them, so this is subtracted.
-        var earlierWebhooks: Delivery.ID = 0
+        var open: [Int: (step: Int, kind: WorldInput.Kind)] = [:]
+        /// What a sweep's variant has done so far is not part of a checkpoint.
+        var isInVariant = false
+        /// Why the last checkpoint failed. No other is tried until the world's data is replaced.
+        var failure: (reason: String, generation: Int)?
         /// The world's counters when its last reset began.
         var beforeReset: (webhooks: Delivery.ID, deliveries: Int64) = (0, 0)
     }
 
+    private let name: String
     private let contents: Mutex<Contents>
     private let budget: LogBudget
     private let archive: RecordingArchive?
 
-    /// - Parameter isStored: Whether the world has a database, and so may have begun with other data than its seed.
-    init(_ world: World, name: String, isStored: Bool, wall: Instant, budget: LogBudget, archive: RecordingArchive?) {
+    /// - Parameter checkpoint: What the world was made from, in a replay.
+    init(
+        _ world: World, name: String, from checkpoint: Checkpoint?, wall: Instant, budget: LogBudget,
+        archive: RecordingArchive?
+    ) {
+        self.name = name
         self.archive = archive
         self.budget = budget
-        var recording = Recording(world: name, options: world.options, began: wall, awaitsSeed: world.awaitsSeed)
-        if budget.mostRows == 0 {
-            recording.incomplete = "the server keeps no logs"
-        } else if isStored, world.differsFromSeed {
-            if let state = try? world.stateDocument(limit: 1 << 20) {
-                recording.options = world.options.resuming(state, name: "database")
-            } else {
-                recording.incomplete = "the world began with more than 1 MiB of stored data"
-            }
-        }
-        contents = Mutex(Contents(recording: recording))
+        var start = Recording(world: name, options: world.options, began: wall, awaitsSeed: world.awaitsSeed)
+        var resumed: Checkpoint?
+        do { resumed = try world.takeResumedCheckpoint() } catch { start.incomplete = "\(error)" }
+        start.checkpoint = resumed ?? checkpoint
+        var window = RecordingWindow(start)
+        // A world that opens its database runs what is overdue.
+        if resumed != nil { _ = window.append(.tick, at: world.now(wall: wall), wall: wall) }
+        if budget.mostRows == 0 { window.dropAll(because: "the server keeps no logs") }
+        contents = Mutex(Contents(window: window))
     }
 
     deinit { budget.left(ObjectIdentifier(self)) }
 
-    var recording: Recording { contents.withLock(\.recording) }
-    var bytes: Int { contents.withLock(\.bytes) }
-    private var isRecording: Bool { contents.withLock { $0.recording.incomplete == nil } }
+    var recording: Recording {
+        contents.withLock { contents in
+            var recording = contents.window.recording
+            if recording.incomplete != nil, let failure = contents.failure { recording.incomplete = failure.reason }
+            return recording
+        }
+    }
 
-    /// `GET /__admin/recording`.
-    static func export(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
-        .response(ControlResponse.json(context.world.recorder.recording.json))
+    var bytes: Int { contents.withLock(\.window.bytes) }
+    private var isEnabled: Bool { budget.mostRows > 0 }
+
+    /// `GET /__admin/recording`. The file is made beside the world, which is served meanwhile.
+    static func export(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+        let recording = context.world.recorder.recording
+        return await LongWork.run { ControlResponse.json(recording.json) }
     }
 
     // MARK: Observing
 
     func willHandle(_ input: WorldInput, in turn: WorldTurn) {
-        if case .control(_, let properties) = input.kind, properties.effect == .resets {
+        guard isEnabled else { return }
+        if input.kind.effect == .resets {
             let counters = (turn.world.lastWebhookID, turn.deliveryNumbers.last)
             contents.withLock { $0.beforeReset = counters }
         }
-        guard isRecording, var action = Recording.Action(input.kind) else { return }
-        if case .webhook(let id, let url, let body) = action {
-            action = .webhook(id: id - contents.withLock(\.earlierWebhooks), url: url, body: body)
+        guard let action = Recording.Action(input.kind) else {
+            // A read that is left out still runs what has fallen due.
+            if let due = turn.world.nextWakeUp, due <= turn.wall { append(.tick, in: turn) }
+            return
         }
-        guard let step = append(action, in: turn) else { return }
+        takeCheckpointIfNeeded(in: turn)
+        let step = append(action, in: turn)
         if case .tick = action { return }
-        contents.withLock { $0.open[input.id] = step }
+        contents.withLock { $0.open[input.id] = (step, input.kind) }
     }
 
     func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {
@@ -72,93 +85,110 @@ final class Recorder: Clearable, WorldObserver {
         // The recording, the request log and the socket then share the bytes.
         if case .api = input.kind { response.encode() }
         complete(step, with: response, in: turn)
+        // A document that is too long for a step is recorded as the state that it led to.
+        if input.kind.effect == .replacesState { takeCheckpointIfNeeded(in: turn) }
     }
 
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
-        complete(takeStep(of: input), with: delivered, in: turn)
+        if let step = takeStep(of: input) { complete(step, with: delivered, in: turn) }
     }
+
+    func didChange(in turn: WorldTurn) { if isEnabled, turn.world.isAdvancing { takeCheckpointIfNeeded(in: turn) } }
+
+    func didReset(in turn: WorldTurn) { if contents.withLock(\.window.isIncomplete) { startOver(in: turn) } }
 
     func willStop(isDeleted: Bool, in turn: WorldTurn) { archive?.add(self, isDeleted: isDeleted) }
 
-    private func takeStep(of input: WorldInput) -> Int? { contents.withLock { $0.open.removeValue(forKey: input.id) } }
+    private func takeStep(of input: WorldInput) -> Int? {
+        contents.withLock { $0.open.removeValue(forKey: input.id)?.step }
+    }
 
     // MARK: Steps
 
-    /// Returns the index of the new step; nil when nothing is recorded any more.
+    /// Returns the number that identifies the step.
     @discardableResult
-    func append(_ action: Recording.Action, in turn: WorldTurn) -> Int? {
-        let wall = turn.wall, at = turn.now
-        let size =
-            switch action {
-            case .request(_, let call): call.file == nil ? call.memoryBytes : Self.mostBytes
-            case .webhook(_, _, let body): body.count
-            case .tick, .variant: 0
-            }
-        return add(bytes: 300 + size) { steps, order in
-            steps.append(Recording.Step(action: action, order: order, at: at, wall: wall))
+    func append(_ action: Recording.Action, in turn: WorldTurn) -> Int {
+        let now = turn.now, wall = turn.wall
+        defer { budget.note(self, bytes: bytes) }
+        return contents.withLock { contents in
+            if case .variant(let id) = action { contents.isInVariant = !id.isEmpty }
+            return contents.window.append(action, at: now, wall: wall)
         }
     }
 
-    func complete(_ step: Int?, with response: HTTPResponse, in turn: WorldTurn) {
+    func complete(_ step: Int, with response: HTTPResponse, in turn: WorldTurn) {
         let delivered = Delivered(outcome: .answered(status: response.status), body: response.recordedBody)
         complete(step, with: delivered, in: turn)
     }
 
-    private func complete(_ step: Int?, with delivered: Delivered, in turn: WorldTurn) {
-        guard let step,
-            contents.withLock({ step < $0.recording.steps.count && $0.recording.steps[step].response == nil })
-        else { return }
+    private func complete(_ step: Int, with delivered: Delivered, in turn: WorldTurn) {
         let wall = turn.wall
-        _ = add(bytes: delivered.body.capacity) { steps, order in
-            steps[step].response = .init(order: order, wall: wall, outcome: delivered.outcome, body: delivered.body)
-        }
+        contents.withLock { $0.window.complete(step, with: delivered, wall: wall) }
+        budget.note(self, bytes: bytes)
     }
 
-    private func add(bytes: Int, _ change: (inout [Recording.Step], Int) -> Void) -> Int? {
-        let added = contents.withLock { contents -> (last: Int, bytes: Int)? in
-            guard contents.recording.incomplete == nil else { return nil }
-            guard contents.bytes + bytes <= Self.mostBytes else {
-                contents.recording.incomplete = "it reached the limit of \(Self.mostBytes >> 20) MiB"
-                return nil
+    // MARK: Starting again
+
+    /// A checkpoint has to wait until nothing is half done, apart from an advance that stands between two instants.
+    private func takeCheckpointIfNeeded(in turn: WorldTurn) {
+        let world = turn.world, generation = world.generation
+        let isNeeded = contents.withLock {
+            $0.window.needsCheckpoint && !$0.isInVariant && $0.failure?.generation != generation
+        }
+        guard isNeeded, world.isReadyForCheckpoint else { return }
+        let unfinished = contents.withLock { $0.open.values.filter { !$0.kind.isRead }.map(\.step) }
+        guard unfinished.count == (world.isAdvancing ? 1 : 0) else { return }
+
+        // Reading the time also brings a running clock up to date for the checkpoint.
+        let now = turn.now
+        var start = Recording(world: name, options: world.options, began: turn.wall)
+        start.lastDeliveryID = turn.deliveryNumbers.last
+        if let target = world.advanceTarget {
+            let body: JSON = ["to": .string(target.rfc3339())]
+            let rest = HTTPRequest(method: "POST", path: "/clock/advance", body: body.serialized())
+            start.steps = [
+                .init(
+                    action: .request(.control, rest), order: unfinished[0], at: now, wall: turn.wall, isContinued: true)
+            ]
+        }
+        do {
+            start.checkpoint = try Checkpoint(of: world)
+            contents.withLock { contents in
+                contents.window.addCheckpoint(start)
+                contents.failure = nil
             }
-            change(&contents.recording.steps, contents.events)
-            contents.events += 1
-            contents.bytes += bytes
-            return (contents.recording.steps.count - 1, contents.bytes)
+        } catch {
+            contents.withLock { $0.failure = ("\(error)", generation) }
         }
-        if let added { budget.note(self, bytes: added.bytes) }
-        return added?.last
-    }
-
-    /// After a reset the world is its seed again, so an incomplete recording can start over. So must one that began
-    /// with stored data: its replay would reset to that data.
-    func didReset(in turn: WorldTurn) {
-        let mustStartOver = contents.withLock { contents in
-            if case .document(_, "database") = contents.recording.options.seed { return true }
-            return contents.recording.incomplete != nil
-        }
-        if mustStartOver { startOver(in: turn) }
     }
 
     /// Begins a new recording of a world that has just been reset.
     func startOver(in turn: WorldTurn) {
-        guard budget.mostRows > 0 else { return }
-        let options = turn.world.options, wall = turn.wall
-        contents.withLock { contents in
-            var recording = Recording(world: contents.recording.world, options: options, began: wall)
-            let before = contents.beforeReset
-            recording.lastDeliveryID = before.deliveries
-            contents = Contents(recording: recording, earlierWebhooks: before.webhooks, beforeReset: before)
-        }
+        guard isEnabled else { return }
+        let before = contents.withLock(\.beforeReset)
+        var start = Recording(world: name, options: turn.world.options, began: turn.wall)
+        start.lastDeliveryID = before.deliveries
+        start.checkpoint = Checkpoint(afterResetOf: turn.world, lastWebhookID: before.webhooks)
+        contents.withLock { $0 = Contents(window: RecordingWindow(start)) }
     }
 
     func clear() {
-        contents.withLock { contents in
-            contents.recording.steps = []
-            contents.recording.incomplete = "it was evicted to free memory for other worlds"
-            contents.bytes = 0
-        }
+        contents.withLock { $0.window.dropAll(because: "it was evicted to free memory for other worlds") }
         budget.left(ObjectIdentifier(self))
+    }
+}
+
+extension WorldInput.Kind {
+    fileprivate var effect: ControlProperties.Effect {
+        if case .control(_, let properties) = self { properties.effect } else { .other }
+    }
+
+    fileprivate var isRead: Bool {
+        switch self {
+        case .api(let request): request.method == "GET"
+        case .control(let call, _): call.operation.method == "GET"
+        case .sink, .webhook, .tick: false
+        }
     }
 }
 

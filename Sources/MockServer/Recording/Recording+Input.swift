@@ -15,6 +15,14 @@ extension Recording.Action {
         case .tick: self = .tick
         }
     }
+
+    /// The name of the snapshot that this step restores.
+    var restoredSnapshot: String? {
+        guard case .request(.control, let request) = self else { return nil }
+        let segments = request.path.split(separator: "/")
+        guard segments.count == 3, segments[0] == "snapshots", segments[2] == "restore" else { return nil }
+        return PercentEncoding.decoded(segments[1])
+    }
 }
 
 extension HTTPRequest {

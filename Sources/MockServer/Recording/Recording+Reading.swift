@@ -23,6 +23,12 @@ extension Recording {
         if start.json["lastDeliveryId"] != .none {
             lastDeliveryID = Int64(min(try start.number("lastDeliveryId"), 1 << 53))
         }
+        do {
+            checkpoint = try start.json["checkpoint"].map(CheckpointCoder(options: options, wall: began).checkpoint)
+        } catch {
+            let reason = (error as? ControlError)?.error ?? "\(error)"
+            throw RecordingError(description: "it is damaged: in /start/checkpoint, \(reason)")
+        }
         incomplete = json["incomplete"]?.stringValue
         for (index, step) in try file.read("steps", { $0.arrayValue }).enumerated() {
             steps.append(try Self.step(Fields(json: step, place: "/steps/\(index)")))
@@ -59,6 +65,7 @@ extension Recording {
         var step = Step(
             action: try action(fields), order: try fields.number("order"), at: try fields.instant("at"),
             wall: try fields.instant("wall"))
+        step.isContinued = fields.json["continued"] == true
         let response = fields["response"]
         guard !response.json.isNull else { return step }
         let outcome: DeliveryOutcome

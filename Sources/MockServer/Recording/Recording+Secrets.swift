@@ -6,6 +6,7 @@ extension Recording {
     /// Fields of `start` that the mock has set. A secret that happens to occur in one is no secret there.
     private static let ownFields = [
         "wall", "frozenAt", "address", "baseUrl", "randomSeed", "leaseTtl", "maxEvents", "lastDeliveryId",
+        "omittedSteps",
     ]
 
     /// The start and the steps with stand-ins for the user's secrets.

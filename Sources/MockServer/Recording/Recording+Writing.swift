@@ -8,7 +8,19 @@ extension Recording {
 
     /// The contents of the file, with the user's secrets replaced.
     package var json: JSON {
-        let (start, steps) = withoutSecrets(start: self.start)
+        var start = self.start
+        if let checkpoint {
+            let coder = CheckpointCoder(options: options, wall: began)
+            let restored = Set(steps.compactMap(\.action.restoredSnapshot))
+            do { start["checkpoint"] = try coder.json(checkpoint, restored: restored) } catch {
+                return Recording(world: world, options: options, began: began, incomplete: "\(error)").json
+            }
+        }
+        return file(start: start)
+    }
+
+    private func file(start unmasked: JSONObject) -> JSON {
+        let (start, steps) = withoutSecrets(start: unmasked)
         return [
             "format": .string(Self.format), "version": .int(Self.version), "server": .string(mockServerVersion),
             "revision": .int(Int64(revision)), "world": .string(world),
@@ -22,6 +34,7 @@ extension Recording {
         var object = JSONObject()
         object["wall"] = .string(began.rfc3339())
         if case .frozen(let instant) = options.clock { object["frozenAt"] = .string(instant.rfc3339()) }
+        if omittedSteps > 0 { object["omittedSteps"] = .int(Int64(omittedSteps)) }
         if awaitsSeed { object["awaitsSeed"] = true }
         if lastDeliveryID > 0 { object["lastDeliveryId"] = .int(lastDeliveryID) }
         object["settings"] = options.recordedSettings
@@ -59,6 +72,7 @@ extension Recording {
             object["variant"] = .string(id)
         case .tick: break
         }
+        if step.isContinued { object["continued"] = true }
         guard let response = step.response else { return .object(object) }
         var fields: JSONObject = ["order": .int(Int64(response.order)), "wall": .string(response.wall.rfc3339())]
         if case .answered(let status) = response.outcome {

@@ -19,15 +19,17 @@ package struct Recording: Sendable {
     struct Step: Sendable {
         var action: Action
         /// Steps and responses are numbered together, from 0.
-        let order: Int
+        var order: Int
         let at: Instant
         let wall: Instant
         /// Nil when there is none, or none yet.
         var response: Response?
+        /// Marks the rest of an advance that began before the recording. Its response counts the earlier runs too.
+        var isContinued = false
     }
 
     struct Response: Sendable {
-        let order: Int
+        var order: Int
         let wall: Instant
         let outcome: DeliveryOutcome
         var body: [UInt8]
@@ -40,12 +42,16 @@ package struct Recording: Sendable {
     package internal(set) var revision = Recording.revision
     package let world: String
     var options: WorldOptions
-    /// The wall clock when the world was made.
+    /// The wall clock when the recording began.
     var began: Instant
     /// Whether it was made for a test, and loaded its seed after the first settings.
     var awaitsSeed = false
-    /// The delivery log's last ID before the start. IDs go on after a reset, at which a recording may begin.
+    /// The delivery log's last ID before the start.
     var lastDeliveryID: Int64 = 0
+    /// Nil when the recording began with the world.
+    var checkpoint: Checkpoint?
+    /// The number of steps before the first, which were dropped to make room.
+    var omittedSteps = 0
     var steps: [Step] = []
     /// Why steps are missing at the end.
     package internal(set) var incomplete: String?

@@ -13,7 +13,8 @@ package final class RecordingArchive: Sendable {
     package var omitted: Int { contents.withLock { $0.omitted } }
 
     func add(_ recorder: Recorder, isDeleted: Bool) {
-        let recording = recorder.recording, bytes = isDeleted ? recorder.bytes : 0
+        let recording = recorder.recording
+        let bytes = isDeleted ? recorder.bytes + (recording.checkpoint?.byteCount ?? 0) : 0
         guard !recording.steps.isEmpty || recording.incomplete != nil else { return }
         contents.withLock { contents in
             if contents.bytes + bytes > Self.mostBytes {

@@ -14,6 +14,7 @@ struct Correction {
     }
 
     private static let quotaReason = "the reason stays quota after the renewal"
+    private static let idleReason = "a job that stays idle after a pause is no longer called ended"
     private static let prompts = "some prompts that were refused get a schedule"
     private static let renumbered = "deliveries are numbered in the order in which they start"
     private static let otherData = "the values in other people's jobs keep their form"
@@ -36,6 +37,9 @@ struct Correction {
         Correction(revision: 2, "GET /api/v1/jobs", .text("other-9000"), otherData),
         Correction(revision: 2, "GET /api/v1/jobs/*", .text("other-9000"), otherData),
         Correction(revision: 2, "PUT /api/v1/jobs/*", .text("other-9000"), otherData),
+        Correction(revision: 2, "GET /__admin/jobs", .body("/jobs/*/reason"), idleReason),
+        Correction(revision: 2, "PUT /__admin/jobs/*", .body("/reason"), idleReason),
+        Correction(revision: 2, "GET /__admin/jobs/*/schedule", .body("/reason"), idleReason),
     ]
 
     /// The first `Recording.revision` with the corrected result.

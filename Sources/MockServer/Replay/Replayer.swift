@@ -20,6 +20,8 @@ struct Replayer {
     private let client: ReplayClient
     /// By the index of their step.
     private var requests: [Int: (pending: PendingRequest, task: Task<Void, Never>)] = [:]
+    /// The webhooks whose step has begun, and whose response is yet to come.
+    private var openWebhooks: Set<Delivery.ID> = []
 
     /// Nil unless the server was started with a recording.
     init?(_ recording: Recording, _ router: Router) {
@@ -73,6 +75,7 @@ struct Replayer {
             if !actor.turn.world.isClockFrozen { tick(actor) }
             await wait(actor) { client.body(ofWaiting: id) != nil }
             guard let sent = client.body(ofWaiting: id) else { return "the webhook was not sent" }
+            openWebhooks.insert(id)
             return verdict.compare(index, recorded: body, replayed: sent)
         case .request(let target, let call):
             // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
@@ -94,16 +97,21 @@ struct Replayer {
         switch step.action {
         case .tick, .variant: return nil
         case .webhook(let id, _, _):
+            openWebhooks.remove(id)
             actor.setWall(recorded.wall)
             guard client.complete(id, with: Delivered(outcome: recorded.outcome, body: recorded.body)) else {
                 return "the webhook was not sent"
             }
             await wait(actor) { !client.isReturning }
             return nil
-        case .request(_, let call):
+        case .request(let target, let call):
             // A long poll had ended by now.
             if call.method == "GET" {
                 actor.setWall(recorded.wall)
+                requests[index]?.task.cancel()
+            }
+            // A move of the clock that ended before its webhooks was interrupted, as by Ctrl-C at a breakpoint.
+            if target == .control, openWebhooks.contains(where: actor.turn.world.awaits) {
                 requests[index]?.task.cancel()
             }
             let pending = requests[index]?.pending
@@ -112,6 +120,7 @@ struct Replayer {
                 return "no response; the call waits for a webhook that was not recorded"
             }
             requests[index] = nil
+            if step.isContinued { return nil }
             return verdict.compare(index, recorded: recorded, status: response.status, body: response.recordedBody)
         }
     }

@@ -19,7 +19,7 @@ struct ControlOperation: Sendable {
     }
 
     let handler: Handler
-    let properties: ControlProperties
+    var properties: ControlProperties
 
     init(
         _ handler: Handler, _ effect: ControlProperties.Effect = .other, isRecorded: Bool = true,

@@ -86,7 +86,7 @@ enum ControlTable {
         "getDelivery": .init(.turn(DeliveryLog.find), isRecorded: false),
         "sendDelivery": .init(.world(DeliveryLog.sendAgain)),
         "listDifferences": .init(.core, isRecorded: false),
-        "getRecording": .init(.turn(Recorder.export), isObserved: false),
+        "getRecording": .init(.world(Recorder.export), isObserved: false),
 
         // The whole world
         "resetWorld": .init(.world(WorldControl.reset), .resets, loadsSeed: false, event: "clock"),
@@ -142,7 +142,12 @@ enum ControlTable {
         _ call: ControlCall, headers: Headers = [], world name: WorldName, of worlds: Worlds
     ) async -> HTTPResponse {
         do {
-            let operation = try operation(of: call), effect = operation.properties.effect
+            var operation = try operation(of: call)
+            let effect = operation.properties.effect
+            // The commands and the web UI send this header. Their reads would be most of a recording.
+            if headers["X-Mock-Viewer"] != nil, call.operation.method == "GET" || call.body.flag("dryRun") {
+                operation.properties.isRecorded = false
+            }
             if case .server(let run) = operation.handler {
                 return try await run(ServerCall(call: call, headers: headers, name: name, worlds: worlds))
             }
@@ -150,7 +155,7 @@ enum ControlTable {
             // A thread that serves other connections may run only what cannot take long.
             let isQuick = effect == .resets && worlds.loadsSeedQuickly && world.actor.lane == nil
             if isQuick { return await operation.run(call, in: world) }
-            return await LongWork.run { await operation.run(call, in: world) }
+            return await LongWork.run { [operation] in await operation.run(call, in: world) }
         } catch {
             return .control(error: error)
         }

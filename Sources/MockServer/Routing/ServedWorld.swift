@@ -22,10 +22,14 @@ final class ServedWorld: Sendable {
         let path = name == .default ? recipe.databasePath : nil, began = replayed?.began ?? recipe.clock.now
         var chosen = replayed?.options ?? options
         chosen.backupDirectory = options.backupDirectory
-        let world =
-            try replayed?.awaitsSeed ?? awaitsSeed
-            ? World(awaitingSeed: chosen, sharing: recipe.seededStore, document: recipe.document, wall: began)
-            : World(options: chosen, databasePath: path, document: recipe.document, wall: began)
+        let world: World
+        if let checkpoint = replayed?.checkpoint {
+            world = try World(at: checkpoint, options: chosen, document: recipe.document, wall: began)
+        } else if replayed?.awaitsSeed ?? awaitsSeed {
+            world = try World(awaitingSeed: chosen, sharing: recipe.seededStore, document: recipe.document, wall: began)
+        } else {
+            world = try World(options: chosen, databasePath: path, document: recipe.document, wall: began)
+        }
 
         requests = RequestLog(in: recipe.logBudget)
         deliveries = DeliveryLog(in: recipe.logBudget)
@@ -33,7 +37,7 @@ final class ServedWorld: Sendable {
         events = WorldEvents(clock: recipe.clock)
         pending = PendingDeliveries(clock: recipe.clock, events: events)
         recorder = Recorder(
-            world, name: name.text, isStored: path != nil, wall: began, budget: recipe.logBudget,
+            world, name: name.text, from: replayed?.checkpoint, wall: began, budget: recipe.logBudget,
             archive: instruments.archive)
         sweep = WorldSweep(of: name, session: instruments.sweep, recorder: recorder)
         replay = replayed.map { _ in ReplayClient(isReplaying: true) }

@@ -278,6 +278,7 @@ actor WorldActor {
         }
         let differences = world.takeDifferences()
         if !differences.isEmpty { for each in hooks.observers { each.didMeet(differences) } }
+        for run in world.takeFailedRuns() { for each in hooks.observers { each.didFail(run) } }
         for each in hooks.observers { each.didChange(in: turn) }
         if world.isLarge != (lane != nil) { chosenLane.withLock { $0 = world.isLarge ? .nextLane() : nil } }
     }

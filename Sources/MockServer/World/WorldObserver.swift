@@ -11,6 +11,7 @@ protocol WorldObserver: Sendable {
     /// A delivery has ended, and its outcome still matters to the world.
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn)
     func didMeet(_ differences: [Differences.Entry])
+    func didFail(_ run: FailedRun)
     /// Called after everything that may have changed the world or moved its clock.
     func didChange(in turn: WorldTurn)
     func didReset(in turn: WorldTurn)
@@ -23,6 +24,7 @@ extension WorldObserver {
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {}
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {}
     func didMeet(_ differences: [Differences.Entry]) {}
+    func didFail(_ run: FailedRun) {}
     func didChange(in turn: WorldTurn) {}
     func didReset(in turn: WorldTurn) {}
     func willStop(isDeleted: Bool, in turn: WorldTurn) {}

@@ -31,23 +31,24 @@ struct AdvanceCommand: ParsableCommand {
         let client = try remote.connect()
         // Also when the advance is rejected because no job has a next run.
         defer { client.warnOfQuota() }
-        if try client.call("GET", "clock")["mode"] != "frozen" {
-            // The dry run rejects a wrong target while the clock is still untouched.
-            try client.call("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
-            let now = try client.call("PUT", "clock", ["mode": "frozen"]).date("now")
+        let isFrozen = try client.call("GET", "clock")["mode"] == "frozen"
+        if !isFrozen || !client.pendingWebhooks.isEmpty {
+            // The dry run rejects a wrong target while the clock is still untouched. It also waits for the webhooks of an
+            // interrupted advance, which this one must not count.
+            try client.callAndWait("POST", "clock/advance", .object(JSONObject(target.members + [("dryRun", true)])))
+        }
+        if !isFrozen {
+            let now = try client.callAndWait("PUT", "clock", ["mode": "frozen"]).date("now")
             client.note("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.")
         }
-        let table = try RunTable(client)
-        let result = try waitFor {
-            let progress = Task { try await Self.showProgress(client) }
-            defer { progress.cancel() }
-            return try await client.send("POST", "clock/advance", .object(target), timeout: .seconds(1_000_000))
+        let result = try AdvanceResult(client) {
+            try client.callAndWait("POST", "clock/advance", .object(target), showsClock: true)
         }
-        let summary =
-            "Advanced to \(result.date("to")): \(PlainText.count(Int(result.number("fired")), "run", "runs")), "
-            + "\(result.number("succeeded")) succeeded, \(result.number("failed")) failed."
-        let stopped = Self.lines(stopped: result.rows("stopped"))
-        try client.print(result, or: table.lines(after: result) + stopped + [summary])
+        var json = result.json.objectValue ?? [:]
+        json["continued"] = .int(result.continued)
+        json["retrying"] = .int(result.retrying)
+        let table = RunTable(result: result), stopped = Self.lines(stopped: result.json.rows("stopped"))
+        client.print(.object(json), or: table.lines + stopped + table.totals)
     }
 
     /// On a terminal, many jobs with the same reason share a line.
@@ -57,13 +58,6 @@ struct AdvanceCommand: ParsableCommand {
         }
         return Dictionary(grouping: stopped) { $0.shown("reason") }.sorted { $0.key < $1.key }.map { reason, jobs in
             "\(PlainText.count(jobs.count, "job has", "jobs have")) no next run: \(reason)."
-        }
-    }
-
-    private static func showProgress(_ client: ControlClient) async throws {
-        while true {
-            try await Task.sleep(for: .seconds(2))
-            Standard.error.write("Advancing: reached \(try await client.send("GET", "clock").date("now"))\n")
         }
     }
 }

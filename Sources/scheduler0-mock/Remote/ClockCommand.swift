@@ -25,7 +25,7 @@ struct ClockCommand: ParsableCommand {
         }
         let client = try remote.connect()
         let setting: JSON = ["mode": action == .real ? "real" : "frozen", "now": date.map(JSON.string) ?? .null]
-        let clock = try action == nil ? client.call("GET", "clock") : client.call("PUT", "clock", setting)
+        let clock = try action == nil ? client.call("GET", "clock") : client.callAndWait("PUT", "clock", setting)
         let next = clock.date("nextDue")
         try client.print(
             clock,

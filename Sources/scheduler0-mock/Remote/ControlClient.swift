@@ -32,6 +32,9 @@ struct ControlClient: Sendable {
     ) async throws -> JSON {
         var request = HTTPClient.Request(method, "\(url)/__admin/\(path)", body: body?.serialized() ?? [])
         if let token { request.headers.append(("Authorization", "Bearer \(token)")) }
+        request.headers.append(("X-Mock-Viewer", "command"))
+        // A recording or a list of jobs can be longer than the default limit.
+        request.reading = .whole(limitBytes: 512 << 20)
         request.receiver = receiver
         let response: HTTPClient.Answer
         do { response = try await http.send(request, within: timeout) } catch {
@@ -52,13 +55,15 @@ struct ControlClient: Sendable {
     private static func hint(of error: JSON) -> String {
         error.shown("hint").replacing(/GET \S*\/__admin\/(jobs|faults)(?:\/catalog)? lists/) {
             "'scheduler0-mock \($0.1)' lists"
-        }
+        }.replacing(/GET \S*\/__admin\/deliveries lists/, with: "'scheduler0-mock jobs ID' lists the newest of")
     }
 
     /// The ID of the newest row of `requests` or `deliveries`; 0 when there is none.
     func newestID(in log: String) throws -> Int64 {
         try call("GET", "\(log)?limit=1").rows(log).last?.number("id") ?? 0
     }
+
+    func jobList() throws -> JSON { try call("GET", "jobs?limit=\(Self.mostRows)") }
 
     /// Prints the result as JSON with `--json`, and otherwise as lines for people.
     func print(_ json: JSON, or lines: @autoclosure () throws -> [String]) rethrows {
@@ -67,9 +72,7 @@ struct ControlClient: Sendable {
 
     /// Prints a remark on standard error, where it does not disturb a script.
     func note(_ text: String) {
-        let line = PlainText.oneLine(text)
-        let lines = Terminal.current.map { Terminal.wrapped(line, to: $0.width) } ?? [line]
-        Standard.error.write(lines.map { $0 + "\n" }.joined())
+        Standard.error.write(Terminal.fitted(PlainText.oneLine(text)).map { $0 + "\n" }.joined())
     }
 }
 

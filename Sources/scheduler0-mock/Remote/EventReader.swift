@@ -5,10 +5,12 @@ import WireJSON
 ///
 /// It reads the event stream, because a reset clears the logs. The logs only fill a gap in the stream.
 struct EventReader {
-    enum Kind: String { case request, webhook, difference }
+    enum Kind: String { case request, webhook, difference, pending, failure }
 
     private static let logs: [(name: String, kind: Kind)] = [("requests", .request), ("deliveries", .webhook)]
-    private static let kinds: [String: Kind] = ["request": .request, "delivery": .webhook, "difference": .difference]
+    private static let kinds: [String: Kind] = [
+        "request": .request, "delivery": .webhook, "difference": .difference, "pending": .pending, "failure": .failure,
+    ]
 
     /// Whether to leave out what happened before the first connection.
     var skipsPast = true
@@ -48,7 +50,9 @@ struct EventReader {
                 for (kind, row) in try entries(ofEvent: fields, client) { try each(kind, row) }
                 fields = [:]
             }
-            if !isConnected { whenConnected() }
+            guard !isConnected else { continue }
+            whenConnected()
+            for row in client.pendingWebhooks { try each(.pending, row) }
             isConnected = true
         }
     }

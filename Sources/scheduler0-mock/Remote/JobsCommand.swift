@@ -6,61 +6,64 @@ import WireJSON
 /// `jobs`: the jobs of a running server.
 struct JobsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "jobs", abstract: "List the jobs with their schedules, next runs and last outcomes.")
+        commandName: "jobs",
+        abstract: "List the jobs with their schedules, next runs and last outcomes, or describe one.")
+
+    @Argument(help: "A job to describe: its data, executor, next runs, last runs and their responses.")
+    var id: String?
+
+    @OptionGroup var filter: JobFilter
 
     @OptionGroup var remote: RemoteFlags
 
-    /// Why a job has no next run: in full, and for a terminal.
-    private static let reasons = [
-        "inactive": ("inactive", "inactive"), "ended": ("past its end date", "ended"),
-        "completed": ("completed", "completed"), "quota": ("execution quota used up", "no quota"),
-        "impossible": ("the date never occurs", "impossible"), "no_lease": ("no local executor is pulling", "no lease"),
-    ]
+    func validate() throws {
+        guard id == nil || filter.isEmpty else { throw ValidationError("give either a job's ID or filters, not both") }
+    }
 
     func run() throws {
         let client = try remote.connect()
-        let list = try client.call("GET", "jobs?limit=\(ControlClient.mostRows)")
-        try client.print(list, or: Self.lines(list, clock: client.call("GET", "clock")))
+        let list = try client.jobList(), pending = client.pendingWebhooks
+        let jobs = list.rows("jobs").map { ListedJob($0, pending: pending) }.filter(filter.matches)
+        if let id {
+            guard let job = jobs.first(where: { ($0.id.stringValue ?? $0.id.text) == id }) else {
+                throw CommandFailure.cannotStart(
+                    "there is no job \(id); 'scheduler0-mock jobs' lists them, and --search finds text")
+            }
+            let description = try JobDescription(job, client)
+            client.print(description.json, or: description.lines)
+        } else {
+            let total = list.number("total")
+            var json: JSONObject = ["total": .int(total), "jobs": .array(jobs.map(\.json))]
+            if !pending.isEmpty { json["pending"] = .array(pending) }
+            try client.print(.object(json), or: lines(jobs, of: total, clock: client.call("GET", "clock")))
+        }
         client.warnOfQuota()
     }
 
-    private static func lines(_ list: JSON, clock: JSON) -> [String] {
-        let jobs = list.rows("jobs"), isTerminal = Terminal.current != nil
-        guard !jobs.isEmpty else { return ["No jobs."] }
+    private func lines(_ jobs: [ListedJob], of total: Int64, clock: JSON) -> [String] {
+        guard !jobs.isEmpty else { return [total == 0 ? "No jobs." : "No job matches."] }
+        let isTerminal = Terminal.current != nil, isLong = jobs.count > Terminal.mostRows
+        let now = clock.instant("now") ?? .epoch
         var table = Table(header: ["ID", "DATA", "SCHEDULE", "NEXT RUN", "LAST RUN"])
-        table.rows += jobs.map { isTerminal ? shortRow($0, now: clock.instant("now") ?? .epoch) : row($0) }
-        var lines = table.lines()
-        if list.number("total") > jobs.count { lines.append("Showing \(jobs.count) of \(list.number("total")) jobs.") }
-        if isTerminal { lines.append(ClockCommand.line(clock)) }
-        return lines + ClockCommand.note(onJobs: jobs, aheadOf: clock)
-    }
-
-    private static func row(_ job: JSON) -> [Table.Cell] {
-        let reason = job.shown("reason"), last = job["last"] ?? .null
-        let outcome = last["state"] == "retried" ? "success after a retry" : last.shown("state")
-        return [
-            job.shown("id"), PlainText.short(job.shown("label"), 40),
-            "\(job.shown("words")) (\(job.shown("timezone")))",
-            reason.isEmpty ? job.shown("next") : "none: \(reasons[reason]?.0 ?? reason)",
-            last.isNull ? "never" : "\(last.shown("at")) \(outcome)",
-        ].map { Table.Cell($0) }
-    }
-
-    /// Times are distances from the world's clock, which hold in every time zone.
-    private static func shortRow(_ job: JSON, now: Instant) -> [Table.Cell] {
-        let reason = job.shown("reason"), last = job["last"] ?? .null, zone = job.shown("timezone")
-        let city = zone == "UTC" ? "" : " (\(zone.split(separator: "/").last ?? ""))"
-        let next = job.instant("next").map { Terminal.distance(to: $0, from: now) }
-        let outcome = last["state"] == "success" ? "ok" : last.shown("state")
-        let lastRun = last.instant("at").map {
-            Table.Cell(
-                "\(outcome) \(Terminal.distance(to: $0, from: now))", colour: Colour(failed: outcome == "failed"))
+        table.rows += jobs.map { isTerminal ? $0.terminalCells(now: now, isOneLine: isLong) : $0.pipedCells }
+        var notes: [String] = []
+        if total > (isTerminal ? jobs.count : ControlClient.mostRows) {
+            notes.append("Showing \(jobs.count) of \(total) jobs.")
         }
-        return [
-            Table.Cell(job.shown("id")), Table.Cell(PlainText.short(job.shown("label"), 40), isCut: true),
-            Table.Cell(job.shown("words") + city),
-            Table.Cell(next ?? reasons[reason]?.1 ?? reason, colour: reason == "quota" ? .red : nil),
-            lastRun ?? Table.Cell("never"),
+        if isTerminal, isLong, filter.isEmpty {
+            notes += [Self.totals(jobs), "Filter with --outcome, --status or --search; 'jobs ID' describes one."]
+        }
+        if isTerminal { notes.append(ClockCommand.line(clock)) }
+        notes += ClockCommand.note(onJobs: jobs.map(\.json), aheadOf: clock)
+        return table.lines() + notes.flatMap(Terminal.fitted)
+    }
+
+    private static func totals(_ jobs: [ListedJob]) -> String {
+        let counts: KeyValuePairs<String, Int> = [
+            "jobs": jobs.count, "failed": jobs.count(where: { $0.last["state"] == "failed" }),
+            "running": jobs.count(where: \.isRunning), "retrying": jobs.count(where: \.isRetrying),
+            "inactive": jobs.count(where: { $0.json["status"] == "inactive" }),
         ]
+        return counts.filter { $0.value > 0 }.map { "\($0.value) \($0.key)" }.joined(separator: ", ") + "."
     }
 }

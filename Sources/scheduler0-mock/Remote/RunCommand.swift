@@ -17,7 +17,7 @@ struct RunCommand: ParsableCommand {
     func run() throws {
         let client = try remote.connect()
         defer { client.warnOfQuota() }
-        let result = try client.call("POST", "jobs/\(PercentEncoding.segment(job))/run")
+        let result = try client.callAndWait("POST", "jobs/\(PercentEncoding.segment(job))/run")
         let webhooks = try result.rows("deliveries").map { try client.call("GET", "deliveries/\($0.text)") }
         let failed = result["state"] != "success"
         let outcome = Colour(failed: failed)(failed ? "failed: \(result.shown("reason"))" : "succeeded")
@@ -30,7 +30,7 @@ struct RunCommand: ParsableCommand {
         if failed { throw CommandFailure.exit(1) }
     }
 
-    private static func lines(_ webhook: JSON) -> [String] {
+    static func lines(_ webhook: JSON) -> [String] {
         guard let body = webhook["answer"]?["body"] else { return ["No response from \(webhook.shown("url"))"] }
         return ["\(webhook.shown("status")) from \(webhook.shown("url")) in \(webhook.shown("milliseconds")) ms"]
             + (body.isNull ? [] : [PlainText.block(body.stringValue ?? body.prettyPrinted())])

@@ -1,76 +1,80 @@
-import CivilTime
 import ContractReport
 import WireJSON
 
-/// What an advance ran, with a row for each job. Create it before the advance.
+/// The table and the totals that `advance` prints. On a terminal, a long table is reduced to its failures.
 struct RunTable {
-    private typealias Count = (job: JSON, runs: Int64, failed: Int64)
+    /// A failure takes up to three lines.
+    private static let mostFailures = Terminal.mostRows / 3
 
-    private let client: ControlClient
-    private let start: Instant
-    private let lastDelivery: Int64
-    private var jobs: [JSON: JSON] = [:]
-    /// Runs after `start` that happened before the clock was set back.
-    private var earlier: [JSON: Count] = [:]
+    let result: AdvanceResult
 
-    init(_ client: ControlClient) throws {
-        self.client = client
-        start = try client.call("GET", "clock").instant("now") ?? .epoch
-        lastDelivery = try client.newestID(in: "deliveries")
-        let jobs = try client.call("GET", "jobs?limit=\(ControlClient.mostRows)").rows("jobs")
-        for job in jobs { self.jobs[job["id"] ?? .null] = job }
-        let latest = jobs.compactMap { $0["last"]?.instant("at") }.max()
-        for count in try counts(until: latest) { earlier[count.job] = count }
+    var lines: [String] {
+        let rows = result.rows, counted = rows.reduce(0) { $0 + $1.runs }
+        guard counted > 0 else { return [] }
+        let lines = Terminal.current != nil && rows.count > Terminal.mostRows ? failures : Self.table(rows)
+        guard counted < result.json.number("fired") else { return lines }
+        return lines
+            + Terminal.fitted("The table counts only the \(counted) finished runs that are still in the history.")
     }
 
-    func lines(after advance: JSON) throws -> [String] {
-        let reasons = try failureReasons()
-        var table = Table(header: ["ID", "DATA", "RUNS", "OUTCOME"]), total: Int64 = 0
-        for count in try counts(until: advance.instant("to")) {
-            let job = count.job, before = earlier[job] ?? (job, 0, 0)
-            let runs = count.runs - before.runs, failed = count.failed - before.failed
-            guard runs > 0 else { continue }
-            total += runs
-            let outcome = failed > 0 ? "\(failed) failed" + (reasons[job].map { " (\($0))" } ?? "") : "success"
-            table.rows.append([
-                Table.Cell(PlainText.oneLine(job.stringValue ?? job.text)),
-                Table.Cell(PlainText.short(jobs[job]?.shown("label") ?? "", 40), isCut: true), Table.Cell(String(runs)),
-                Table.Cell(outcome, colour: Colour(failed: failed > 0)),
-            ])
-        }
-        guard total > 0 else { return [] }
-        var lines = table.lines()
-        if total < advance.number("fired") {
-            lines.append("The table counts only the \(total) finished runs that are still in the history.")
-        }
+    var totals: [String] {
+        let json = result.json, succeeded = json.number("succeeded"), failed = json.number("failed")
+        let runs = json.number("fired") + result.continued, rest = runs - succeeded - failed - result.retrying
+        var parts = [PlainText.count(Int(runs), "run", "runs"), "\(succeeded) succeeded", "\(failed) failed"]
+        if result.retrying > 0 { parts.append("\(result.retrying) retrying") }
+        // A local executor reports its runs later, for example. Scripts may compare the piped line.
+        if rest > 0, Terminal.current != nil { parts.append("\(rest) without an outcome") }
+        let halves = ["Advanced to \(json.date("to")):", parts.joined(separator: ", ") + "."]
+        let line = halves.joined(separator: " ")
+        return line.count <= Terminal.current?.width ?? .max ? [line] : halves.flatMap(Terminal.fitted)
+    }
+
+    private var failures: [String] {
+        let failing = result.rows.filter(\.hasTrouble), others = result.rows.count - failing.count
+        guard !failing.isEmpty else { return ["\(others) jobs ran without a failure."] }
+        var lines = failing.count > Self.mostFailures ? Self.tableByReason(failing) : Self.table(failing)
+        if others > 0 { lines.append("\(PlainText.count(others, "other job", "other jobs")) ran without a failure.") }
         return lines
     }
 
-    /// By job. During an advance, a local executor's run can fail only for want of a lease.
-    private func failureReasons() throws -> [JSON: String] {
-        var leases: [JSON?: String] = [:]
-        for executor in try client.call("GET", "local-executors").arrayValue ?? [] {
-            let name = "local executor \(executor.shown("id"))", expiry = executor.date("leaseExpiresAt")
-            leases[executor["id"]] =
-                expiry.isEmpty ? "\(name) has no lease: it never pulled" : "\(name): its lease expired at \(expiry)"
+    private static func table(_ rows: [AdvanceResult.Row]) -> [String] {
+        var table = Table(header: ["ID", "DATA", "RUNS", "OUTCOME"])
+        for row in rows {
+            table.rows.append([
+                Table.Cell(row.job.json.shown("id")), Table.Cell(row.job.label, isCut: true),
+                Table.Cell(String(row.runs)),
+                outcome(of: [row]),
+            ])
         }
-        var reasons = jobs.compactMapValues { leases[$0["executorId"]] }
-        let failures = "deliveries?outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)"
-        for row in try client.call("GET", failures).rows("deliveries") {
-            for job in row.rows("jobIds") { reasons[job] = "\(row.shown("url")): \(row.shown("reason"))" }
-        }
-        return reasons
+        return table.lines()
     }
 
-    /// Runs at the starting instant happened before the advance, so they are left out.
-    private func counts(until end: Instant?) throws -> [Count] {
-        let from = start + Span(milliseconds: 1)
-        guard let end, end > from else { return [] }
-        let timeline = try client.call("GET", "timeline?from=\(from)&to=\(end)&step=\(Span.days(365).milliseconds)")
-        func sum(_ marks: [JSON]) -> Int64 { marks.reduce(0) { $0 + $1.number("runs") } }
-        return timeline.rows("lanes").map { lane in
-            let marks = lane.rows("marks").filter { $0.shown("state") != "planned" }
-            return (lane["jobId"] ?? .null, sum(marks), sum(marks.filter { $0.shown("state") == "failed" }))
+    private static func tableByReason(_ rows: [AdvanceResult.Row]) -> [String] {
+        let groups = Dictionary(grouping: rows) { $0.reason ?? "" }.sorted {
+            ($1.value.count, $0.key) < ($0.value.count, $1.key)
         }
+        var table = Table(header: ["JOBS", "OUTCOME"])
+        for (_, group) in groups.prefix(mostFailures) {
+            let ids = group.prefix(3).map { $0.job.json.shown("id") }
+            let more = group.count > ids.count ? " and \(group.count - ids.count) more" : ""
+            table.rows.append([Table.Cell(ids.joined(separator: ", ") + more), outcome(of: group)])
+        }
+        let rest = groups.dropFirst(mostFailures).reduce(0) { $0 + $1.value.count }
+        if rest > 0 { table.rows.append([Table.Cell("\(rest) more"), Table.Cell("other reasons", colour: .red)]) }
+        return table.lines()
+            + Terminal.fitted("'scheduler0-mock jobs --outcome failed' lists the jobs whose last run failed.")
+    }
+
+    /// The rows share their reason.
+    private static func outcome(of rows: [AdvanceResult.Row]) -> Table.Cell {
+        let failed = rows.reduce(0) { $0 + $1.failed }, retrying = rows.count(where: \.job.isRetrying)
+        var parts: [String] = []
+        if failed > 0 { parts.append("\(failed) failed") }
+        if retrying > 0 { parts.append("\(retrying) retrying") }
+        guard !parts.isEmpty else {
+            return rows[0].finished > 0 ? Table.Cell("success", colour: .green) : Table.Cell("running")
+        }
+        let reason = rows[0].reason.map { " (\($0))" } ?? ""
+        return Table.Cell(parts.joined(separator: ", ") + reason, colour: failed > 0 ? .red : .yellow)
     }
 }

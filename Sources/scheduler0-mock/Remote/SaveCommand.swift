@@ -1,12 +1,9 @@
 import ArgumentParser
 import ContractReport
+import Logging
+import MockCore
+import MockServer
 import WireJSON
-
-#if canImport(FoundationEssentials)
-    import FoundationEssentials
-#else
-    import Foundation
-#endif
 
 /// `save`: writes the recording of a world of a running server.
 struct SaveCommand: ParsableCommand {
@@ -21,27 +18,54 @@ struct SaveCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let recording = try client.call("GET", "recording"), text = recording.prettyPrinted() + "\n"
-        if !recording.shown("incomplete").isEmpty {
+        let recording = try client.call("GET", "recording"), steps = recording.number("stepCount")
+        try write(recording.prettyPrinted() + "\n")
+        if file != "-" {
+            client.print(
+                ["file": .string(file), "steps": .int(steps), "incomplete": recording["incomplete"] ?? .null],
+                or: ["Saved \(PlainText.count(Int(steps), "step", "steps")) to \(PlainText.oneLine(file))."])
+        }
+        if let omitted = recording["start"]?["omittedSteps"]?.intValue {
+            client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
+        }
+        if let problem = Self.problem(of: recording) {
             client.note(
-                "The recording is incomplete, because \(recording.shown("incomplete")). "
-                    + "'scheduler0-mock reset' starts a new one.")
+                "\(problem). 'scheduler0-mock reset' starts a new one from the seed; repeat the steps and save again.")
         }
-        guard file != "-" else {
-            Standard.output.write(text)
-            return
+    }
+
+    private func write(_ text: String) throws(CommandFailure) {
+        if file == "-" {
+            // Escaping is for a terminal. In a file it would change what is replayed.
+            let output = Standard.output
+            let isWritten = output.isTerminal ? output.write(text) : output.write(Array(text.utf8))
+            guard isWritten else { throw .cannotStart("save: standard output cannot be written") }
+        } else {
+            let output = OutputFile(path: file, option: "save")
+            try output.prepare()
+            try output.write(text)
         }
-        let url = URL(fileURLWithPath: file)
+    }
+
+    /// Why the file will not replay. Only a replay can tell, and the user can still repeat the steps now.
+    private static func problem(of json: JSON) -> String? {
+        if let reason = json["incomplete"]?.stringValue { return "The recording is incomplete, because \(reason)" }
+        var options = ServerOptions(
+            world: WorldOptions(), logger: Logger(label: "save") { _ in SwiftLogNoOpLogHandler() })
+        options.port = 0
+        let notice = Task {
+            try await Task.sleep(for: .seconds(2))
+            if Standard.error.isTerminal { Standard.error.write("Checking that it replays; Ctrl-C skips this.\n") }
+        }
+        defer { notice.cancel() }
         do {
-            try? FileManager.default.createDirectory(
-                at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
-            try Data(text.utf8).write(to: url)
+            let recording = try Recording(json)
+            let verdict = try Replay.replay(recording, steps: recording.stepCount, options) { server, _ in
+                try await server.stop()
+            }
+            return verdict.failure.map { "The recording does not replay past \($0)" }
         } catch {
-            throw CommandFailure.cannotStart("cannot write \(file)")
+            return "The recording does not replay: \((error as? CommandFailure)?.message ?? "\(error)")"
         }
-        let steps = recording.number("stepCount")
-        client.print(
-            ["file": .string(file), "steps": .int(steps), "incomplete": recording["incomplete"] ?? .null],
-            or: ["Saved \(PlainText.count(Int(steps), "step", "steps")) to \(PlainText.oneLine(file))."])
     }
 }

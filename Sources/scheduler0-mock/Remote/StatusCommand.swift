@@ -14,19 +14,25 @@ struct StatusCommand: ParsableCommand {
         var status: JSONObject = ["url": .string(url)]
         for part in ["login", "settings", "clock", "quota"] { status[part] = try client.call("GET", part) }
         status["faults"] = try client.call("GET", "faults")["faults"]
+        status["pending"] = .array(client.pendingWebhooks)
         client.print(.object(status), or: Table(rows: Self.rows(.object(status), url: url)).lines())
         client.warnOfQuota()
     }
 
     private static func rows(_ status: JSON, url: String) -> [[String]] {
-        func rows(_ title: String, _ lines: [String]) -> [[String]] {
-            lines.enumerated().map { [$0.offset == 0 ? title : "", $0.element] }
-        }
         let settings = status["settings"] ?? .null, faults = FaultsOff.descriptions(status)
         return [["Web UI", url]] + connection(url: url, login: status["login"] ?? .null, settings: settings)
             + [["Clock", ClockCommand.description(status["clock"] ?? .null)], ["Profile", settings.shown("profile")]]
-            + rows("Faults", faults.isEmpty ? ["none"] : faults)
-            + rows("Quota", QuotaCommand.lines(status["quota"] ?? .null))
+            + Table.rows("Faults", faults.isEmpty ? ["none"] : faults)
+            + Table.rows("Quota", QuotaCommand.lines(status["quota"] ?? .null))
+            + Table.rows("Webhooks", lines(pending: status.rows("pending")))
+    }
+
+    private static func lines(pending: [JSON]) -> [String] {
+        let lines = pending.prefix(5).map {
+            "\($0.webhookSubject): being handled by \($0.shown("url")) for \($0.waitingTime)"
+        }
+        return pending.count > lines.count ? lines + ["and \(pending.count - lines.count) more"] : lines
     }
 
     /// What an application needs, from the responses of `GET login` and `GET settings`.

@@ -23,6 +23,11 @@ struct Table {
 
     init(rows: [[String]]) { self.rows = rows.map { $0.map { Cell($0) } } }
 
+    /// Rows of two columns, of which only the first has the title.
+    static func rows(_ title: String, _ lines: [String]) -> [[String]] {
+        lines.enumerated().map { [$0.offset == 0 ? title : "", $0.element] }
+    }
+
     func lines(on terminal: Terminal? = .current) -> [String] {
         let widths = widths(within: terminal?.width ?? .max)
         return rows.flatMap { Self.lines(of: $0, widths) }

@@ -6,7 +6,8 @@ import WireJSON
 /// `tail`: follows the request log, the delivery log and the differences of a running server.
 struct TailCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "tail", abstract: "Print a line for each request, webhook and difference as it happens.",
+        commandName: "tail",
+        abstract: "Print a line for each request, webhook, failed run and difference as it happens.",
         discussion: """
             Runs until Ctrl-C or until the server stops. With --json, each line is a JSON object.
             With --method, --path or --status, it prints only the requests that match.
@@ -59,12 +60,18 @@ extension EventReader.Kind {
             ]
             cells += (row.rows("violations") + row.rows("ignored")).map { Colour.yellow($0.shown("sentence")) }
         case .webhook:
-            let failed = row["outcome"] != "success", jobs = row.rows("jobIds").map(\.text).joined(separator: ",")
+            let failed = row["outcome"] != "success"
+            // The ID is for `resend`. Scripts may rely on the piped columns.
+            if Terminal.current != nil { cells[1] += " \(row.shown("id"))" }
             cells += [
-                jobs.isEmpty ? "test" : "job \(jobs)", row.shown("url"),
+                row.webhookSubject, row.shown("url"),
                 Colour(failed: failed)(row.shown(failed ? "reason" : "status")),
                 row.number("attempt") > 1 ? "attempt \(row.number("attempt"))" : "", fault,
             ]
+        case .pending: cells += [row.webhookSubject, row.shown("url"), Colour.yellow("being handled")]
+        case .failure:
+            let times = row.number("count") > 1 ? "(\(row.number("count")) times)" : ""
+            cells += ["job \(row.shown("jobId"))", Colour.red(row.shown("reason")), times]
         case .difference:
             let again = row.number("count") > 1 ? "(\(row.number("count")) times now)" : row.shown("sentence") + "."
             cells += [Colour.yellow(row.shown("name")), again, row.shown("instead")]

@@ -4,6 +4,9 @@ import ContractReport
 
 /// The terminal behind standard output.
 struct Terminal {
+    /// A table with more rows is shortened, because it would scroll off a small screen.
+    static let mostRows = 15
+
     let width: Int
 
     /// Nil when the output goes to a pipe or a file.
@@ -30,6 +33,9 @@ struct Terminal {
         return lines + [line]
     }
 
+    /// Wraps a line to the terminal's width. Piped output stays as it is.
+    static func fitted(_ line: String) -> [String] { current.map { wrapped(line, to: $0.width) } ?? [line] }
+
     /// Wraps lines of the form `  label  text` under the start of their text. Piped output stays as it is.
     static func hanging(_ list: String) -> String {
         guard let width = current?.width else { return list }
@@ -51,15 +57,20 @@ struct Terminal {
         return start + "…"
     }
 
-    /// `in 2h 30m`, `just now` or `3d 4h ago`: the two largest units of the distance, rounded down.
+    /// `in 2h 30m`, `just now` or `3d 4h ago`.
     static func distance(to instant: Instant, from now: Instant) -> String {
         let seconds = abs((instant - now).milliseconds) / 1000
+        guard seconds > 0 else { return instant > now ? "now" : "just now" }
+        return instant > now ? "in \(duration(seconds: seconds))" : "\(duration(seconds: seconds)) ago"
+    }
+
+    /// `2h 30m`: the two largest units, rounded down.
+    static func duration(seconds: Int64) -> String {
         let units = [
             (seconds / 86_400, "d"), (seconds / 3600 % 24, "h"), (seconds / 60 % 60, "m"), (seconds % 60, "s"),
         ]
         let parts = units.drop { $0.0 == 0 }.prefix(2).filter { $0.0 > 0 }.map { "\($0.0)\($0.1)" }
-        guard !parts.isEmpty else { return instant > now ? "now" : "just now" }
-        return instant > now ? "in \(parts.joined(separator: " "))" : "\(parts.joined(separator: " ")) ago"
+        return parts.isEmpty ? "0s" : parts.joined(separator: " ")
     }
 
     /// `Thu 1 Jan 2026 09:00:00 UTC`.

@@ -27,7 +27,7 @@ struct NetworkFlags: ParsableArguments {
             do { base = try BaseURL(url.contains(":/") ? url : "http://\(url)") } catch {
                 throw .cannotStart("--forward-to: \(error)")
             }
-            options.world.forwardTo = base.origin + base.path
+            options.world.forwardTo = base.withLogin
         }
         if let prefix: String = try environment.value(flaskPrefix, "flask-prefix") {
             guard prefix.hasPrefix("/"), prefix.count > 1, !prefix.hasSuffix("/") else {

@@ -33,12 +33,12 @@ struct OutputFile {
         }
     }
 
-    /// Replaces a regular file in one step. A symbolic link, a pipe or a device is written through.
+    /// Replaces a regular file in one step. A symbolic link stays, and a pipe or a device is written through.
     func write(_ text: String) throws(CommandFailure) {
-        let type = (try? FileManager.default.attributesOfItem(atPath: path))?[.type] as? FileAttributeType
-        let isReplaced = (type ?? .typeRegular) == .typeRegular
+        let type = (try? FileManager.default.attributesOfItem(atPath: target))?[.type] as? FileAttributeType
+        let isReplaced = (type ?? .typeRegular) == .typeRegular && !Self.isDescriptor(target)
         do {
-            try Data(text.utf8).write(to: URL(fileURLWithPath: path), options: isReplaced ? [.atomic] : [])
+            try Data(text.utf8).write(to: URL(fileURLWithPath: target), options: isReplaced ? [.atomic] : [])
         } catch {
             let folder = Self.folder(of: target)
             throw failure(
@@ -49,12 +49,15 @@ struct OutputFile {
     /// Where symbolic links lead, whether or not a file is there.
     private var target: String {
         var target = path
-        for _ in 0..<32 {
+        for _ in 0..<32 where !Self.isDescriptor(target) {
             guard let next = try? FileManager.default.destinationOfSymbolicLink(atPath: target) else { break }
             target = next.hasPrefix("/") ? next : "\(Self.folder(of: target))/\(next)"
         }
         return target
     }
+
+    /// `/dev/stdout` leads to such a path. The file behind it is open already, and must not be replaced.
+    private static func isDescriptor(_ path: String) -> Bool { path.hasPrefix("/proc/") || path.hasPrefix("/dev/fd/") }
 
     private func failure(_ reason: String) -> CommandFailure {
         .cannotStart("\(option): \(path) cannot be written: \(reason)")

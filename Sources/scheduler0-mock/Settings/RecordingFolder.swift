@@ -32,11 +32,7 @@ final class RecordingFolder {
             unique = "\(stem)-\(number)"
         }
         let file = "\(path)\(path.hasSuffix("/") ? "" : "/")\(unique).json"
-        do {
-            try Data("\(recording.json.prettyPrinted())\n".utf8).write(to: URL(fileURLWithPath: file), options: .atomic)
-        } catch {
-            throw .cannotStart("--save: cannot write \(file)")
-        }
+        try OutputFile(path: file, option: "--save").write(recording.json.prettyPrinted() + "\n")
         return file
     }
 

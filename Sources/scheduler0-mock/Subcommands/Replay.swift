@@ -48,12 +48,11 @@ struct Replay: ParsableCommand {
         let serves = try environment.isSet(serve, "serve")
         var options = ServerOptions(world: WorldOptions(), logger: try log.logger(environment, default: .error))
         options.port = try serves ? environment.value(port, "port")?.number ?? 0 : 0
-        options.instruments.replay = recording
-        let matches = try withTemporaryFolder { folder in
-            options.world.backupDirectory = folder
-            return try waitFor { [options] in try await Self.replay(recording, count, options, serves: serves) }
+        let verdict = try Self.replay(recording, steps: count, options) { server, verdict in
+            for line in Self.lines(verdict, recording, count) { Standard.output.write(PlainText.oneLine(line) + "\n") }
+            if serves { try await Self.serve(server) } else { try await server.stop() }
         }
-        if !matches { throw CommandFailure.exit(1) }
+        if verdict.failure != nil { throw CommandFailure.exit(1) }
     }
 
     private func read() throws(CommandFailure) -> (Recording, JSON) {
@@ -76,21 +75,29 @@ struct Replay: ParsableCommand {
         return until - 1
     }
 
-    private static func replay(
-        _ recording: Recording, _ count: Int, _ options: ServerOptions, serves: Bool
-    ) async throws -> Bool {
-        let server = try await MockServer.startForCommand(options)
-        let verdict = try await server.replay(recording, steps: count)
-        for line in lines(verdict, recording, count) { Standard.output.write(PlainText.oneLine(line) + "\n") }
-        if serves {
-            let signals = StopSignals { Task { try await server.stop() } }
-            defer { signals.cancel() }
-            Standard.output.write("scheduler0-mock listening on \(server.baseURL)\n")
-            try await server.waitUntilStopped()
-        } else {
-            try await server.stop()
+    /// Replays in a server of its own, which `finish` has to stop.
+    static func replay(
+        _ recording: Recording, steps: Int, _ options: ServerOptions,
+        finish: @escaping @Sendable (RunningServer, ReplayVerdict) async throws -> Void
+    ) throws -> ReplayVerdict {
+        try withTemporaryFolder { folder in
+            var options = options
+            options.instruments.replay = recording
+            options.world.backupDirectory = folder
+            return try waitFor { [options] in
+                let server = try await MockServer.startForCommand(options)
+                let verdict = try await server.replay(recording, steps: steps)
+                try await finish(server, verdict)
+                return verdict
+            }
         }
-        return verdict.failure == nil
+    }
+
+    private static func serve(_ server: RunningServer) async throws {
+        let signals = StopSignals { Task { try await server.stop() } }
+        defer { signals.cancel() }
+        Standard.output.write("scheduler0-mock listening on \(server.baseURL)\n")
+        try await server.waitUntilStopped()
     }
 
     private static func lines(_ verdict: ReplayVerdict, _ recording: Recording, _ count: Int) -> [String] {

@@ -20,7 +20,11 @@ struct JobOutlook {
         if try QuotaStops(api: api, db: db).contains(job: job.id) { return "quota" }
         if job.status == .inactive { return "inactive" }
         if let executor = job.executorID, try isWithoutLease(executor) { return "no_lease" }
-        return schedule?.dueAt == nil ? "ended" : nil
+        guard schedule?.dueAt == nil else { return nil }
+        // A recurring job that is active and has dates left is unplanned only if it left the queue while it was paused.
+        // A local executor's one-time job is also unplanned between its time and its report.
+        let awaitsReport = try job.spec.isEmpty && planner.isLocal(executor: job.executorID)
+        return awaitsReport ? "ended" : Quirk.idleJobsStayIdle.name
     }
 
     private func isWithoutLease(_ executor: Int64) throws -> Bool {

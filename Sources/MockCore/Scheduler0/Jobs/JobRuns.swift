@@ -1,5 +1,6 @@
 import CivilTime
 import Scheduler0API
+import WireJSON
 
 /// Scheduler0's jobs as the engine fires them: what a run costs, how an executor carries it out, what the log says.
 final class JobRuns: JobSource {
@@ -128,20 +129,27 @@ final class JobRuns: JobSource {
         guard let type = run.job.executorType else {
             _ = api.follows(
                 .deletedExecutorsWork, "the real server still runs the jobs of deleted executor \(executor)")
-            return .ends(.failure, after: .zero)
+            return fail(run, because: "executor \(executor) was deleted")
         }
         if type == .local {
             // With a lease somebody else runs it; without one nobody can.
             let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
             let words = "the real server logs no failure for a run that no local executor pulled"
-            return isHeld || api.follows(.noLeases, words) ? .handedOver : .ends(.failure, after: .zero)
+            if isHeld || api.follows(.noLeases, words) { return .handedOver }
+            return fail(run, because: "local executor \(executor) has no lease, or its lease expired")
         }
         if api.hasScripts, case .outcome(let outcome, let delay)? = try OutcomeScript.take(executor, db) {
+            if outcome == .failure { return fail(run, because: "it is scripted to fail", after: delay) }
             return .ends(outcome, after: delay)
         }
         guard type == .webhookURL, api.options.deliveries == .live else { return .ends(.success, after: .zero) }
         if Muting(api: api, db: db).mutes(run) { return .ends(.success, after: .zero) }
         return .calls(shared: run.job.aggregates ? executor : nil)
+    }
+
+    private func fail(_ run: Run<Job>, because reason: String, after delay: Span = .zero) -> Attempt {
+        api.shared.failedRuns.add(job: .int(run.jobID), because: reason, at: run.attemptAt)
+        return .ends(.failure, after: delay)
     }
 
     func delivery(_ id: Delivery.ID, of runs: [Run<Job>]) throws -> Delivery {

@@ -1,0 +1,159 @@
+"""`save`, and recordings that begin in the middle of a world's life."""
+
+import json
+import resource
+import signal
+import sqlite3
+
+import pytest
+from raw_world import NOW, RawWorld
+from receivers import receiver
+from test_replay import JOB, api
+
+from scheduler0_mock import Server
+
+
+def fill(world, mebibytes):
+    """Uses up room in the recording. The file stays small, because it has no body of a seed that is invalid."""
+    for _ in range(mebibytes * 2):
+        world.call("PUT", "state", b"{]" + b" " * (1 << 19), taken=(400, 409))
+
+
+@pytest.fixture
+def save(cli, tmp_path):
+    """Saves a world, and returns the file once `save` has replayed it."""
+
+    def run(world):
+        result = cli("save", "bug.json", "--url", world.url)
+        assert result.returncode == 0 and "save again" not in result.stderr, result.stderr
+        return json.loads((tmp_path / "bug.json").read_text())
+
+    return run
+
+
+def test_a_resumed_database_of_3000_jobs_replays(tmp_path, save):
+    options = {"database": tmp_path / "dev.db", "now": NOW, "deliveries": "simulated", "execution_quota": "unlimited"}
+    with Server(**options) as server:
+        server.world().load({"jobs": [JOB] * 3000})
+    with Server(**options) as server:
+        assert server.world().advance(days=1).fired == 3000
+        server.world().reset()
+        assert server.world().advance(days=1).fired == 0
+        assert len(save(server)["start"]["checkpoint"]["world"]["state"]["jobs"]) == 3000
+
+
+def test_the_ids_of_deleted_rows_are_not_used_again_in_a_replay(tmp_path, save):
+    for number in (1, 2):
+        with Server(database=tmp_path / "dev.db", now=NOW) as server:
+            api(server, "POST", "/__sink/a")
+            assert server.world().call("GET", "sinks/a")["received"][0]["id"] == number
+            server.world().call("DELETE", "sinks/a")
+            save(server)
+
+
+@pytest.mark.parametrize("clock", [{"mode": "real"}, {"mode": "frozen"}, {"mode": "ticking", "rate": 60}])
+@pytest.mark.scheduler0_mock(profile="server", deliveries="simulated")
+def test_at_its_limit_a_recording_keeps_the_latest_steps(scheduler0_mock, save, clock):
+    world = scheduler0_mock
+    world.call("PUT", "clock", clock)
+    task = api(world, "POST", "/api/v1/jobs", [{**JOB, "spec": "0 * * * * *"}]).json()["data"]
+    fill(world, 17)
+    assert api(world, "GET", f"/api/v1/async-tasks/{task}").ok
+    assert api(world, "GET", "/api/v1/executions?limit=100").ok
+    file = save(world)
+    assert file["start"]["omittedSteps"] > 0 and file["stepCount"] >= 10
+    assert [step for step in file["steps"] if step["kind"] == "api"][-1]["request"]["path"] == "/api/v1/executions"
+
+
+def test_a_recording_can_begin_inside_an_advance(scheduler0_mock, save):
+    world = scheduler0_mock
+    with receiver(lambda handler: (fill(world, 4), handler.reply(500))) as app:
+        world.call("PUT", "forwarding", {"to": app.url, "path": "/due"})
+        api(world, "POST", "/api/v1/jobs", [{**JOB, "retryMax": 1}])
+        assert world.advance(days=3).failed == 3
+    world.jobs()
+    assert save(world)["steps"][0]["continued"]
+
+
+def test_a_state_document_that_is_too_long_for_a_step_replays(scheduler0_mock, save):
+    scheduler0_mock.call("PUT", "state", json.dumps({"jobs": [JOB]}).encode() + b" " * (9 << 20))
+    assert scheduler0_mock.advance(days=1).fired == 1
+    assert save(scheduler0_mock)["stepCount"] == 1
+
+
+def test_forwarding_and_snapshots_outlast_the_reset_command(scheduler0_mock, cli, save):
+    world = scheduler0_mock
+    with receiver() as app:
+        world.call("PUT", "forwarding", {"to": app.url, "path": "/due", "webhookSecret": "hush-1234"})
+        api(world, "POST", "/api/v1/jobs", [{**JOB, "data": '{"password": "hush-5678"}'}])
+        snapshot = world.snapshot("restored")
+        world.snapshot("unused")
+        cli("reset", "--url", world.url, check=True)
+        snapshot.restore()
+        assert world.advance(days=1).succeeded == len(app.seen) == 1
+    file = save(world)
+    assert ["world" in row for row in file["start"]["checkpoint"]["snapshots"]] == [True, False]
+    assert "hush" not in json.dumps(file)
+
+
+def test_the_commands_own_reads_are_left_out(cli, save):
+    with Server(now=NOW) as server:
+        for command in (["status"], ["jobs"], ["clock"], ["advance", "1h"]):
+            cli(*command, "--url", server.url, check=True)
+        server.world().call("GET", "jobs")
+        assert [step["request"]["path"] for step in save(server)["steps"]] == ["/clock/advance", "/jobs"]
+
+
+def test_a_database_over_the_limit_is_named_with_the_remedy(cli, tmp_path, save):
+    with Server(database=tmp_path / "dev.db"):
+        pass
+    database = sqlite3.connect(tmp_path / "dev.db", isolation_level=None)
+    database.execute("INSERT INTO world VALUES ('ballast', ZEROBLOB(65 << 20))")
+    database.close()
+    with Server(database=tmp_path / "dev.db") as server:
+        said = cli("save", "bug.json", "--url", server.url).stderr
+        assert "larger than 64 MiB. 'scheduler0-mock reset'" in said
+        assert "incomplete" in cli("replay", "bug.json").stderr
+        cli("reset", "--url", server.url, check=True)
+        fill(server.world(), 17)
+        assert save(server)["start"]["omittedSteps"] > 0
+
+
+def test_save_says_when_the_file_does_not_replay(cli, tmp_path):
+    with Server(backup_dir=tmp_path) as server:
+        world = RawWorld(server.url)
+        world.api("POST", "cluster/backup-to-file", {"destPath": "a.db"})
+        world.admin("POST", "seed/reload")
+        world.api("POST", "cluster/restore", {"filePath": "a.db"})
+        world.api("GET", "cluster/backup-restore-progress")
+        assert "does not replay past step" in cli("save", "bug.json", "--url", server.url).stderr
+
+
+def test_a_damaged_checkpoint_is_named(scheduler0_mock, cli, save, tmp_path):
+    scheduler0_mock.call("POST", "seed/reload")
+    file = save(scheduler0_mock)
+    file["start"]["checkpoint"]["lastWebhookId"] = 2**63 - 1
+    (tmp_path / "bug.json").write_text(json.dumps(file))
+    result = cli("replay", "bug.json")
+    assert result.returncode == 2 and "in /start/checkpoint, lastWebhookId is missing or invalid" in result.stderr
+
+
+@pytest.mark.parametrize("name", ["bug.json", "link.json"])
+def test_a_write_that_fails_keeps_the_earlier_file(scheduler0_mock, cli, tmp_path, name):
+    def limit_file_size():
+        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+        resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
+
+    (tmp_path / "bug.json").write_text("earlier")
+    (tmp_path / "link.json").symlink_to("bug.json")
+    result = cli("save", name, "--url", scheduler0_mock.url, preexec_fn=limit_file_size)
+    assert (result.returncode, result.stdout) == (2, "")
+    assert [file.read_text() for file in tmp_path.iterdir()] == ["earlier"] * 2
+
+
+def test_a_full_device_and_a_directory_exit_2(scheduler0_mock, cli, tmp_path):
+    url = ["--url", scheduler0_mock.url]
+    with open("/dev/full", "w") as full:
+        assert cli("save", "-", *url, capture_output=False, stdout=full).returncode == 2
+    result = cli("save", "recordings/", *url)
+    assert result.returncode == 2 and "is a directory" in result.stderr and not list(tmp_path.iterdir())

@@ -1,0 +1,67 @@
+package import CivilTime
+
+/// What a replay needs, besides a world's options, to begin in the middle of that world's life.
+///
+/// Taking one changes nothing, and is cheap for a world in memory. It becomes JSON only when a recording is saved.
+package struct Checkpoint: Sendable {
+    /// The limit for the database, which is copied into memory.
+    private static let mostStoredMiB = 64
+
+    package struct Problem: Error, CustomStringConvertible {
+        package let description: String
+    }
+
+    /// Nil when the world has just loaded its seed.
+    var state: Snapshot?
+    var isUntouched = false
+    var snapshots: [String: Snapshot] = [:]
+    var forwarding: Forwarding?
+    var lastWebhookID: Delivery.ID = 0
+
+    package var byteCount: Int { snapshots.values.reduce(state?.byteCount ?? 0) { $0 + $1.byteCount } }
+}
+
+extension Checkpoint {
+    /// See ``World/isReadyForCheckpoint``.
+    package init(of world: World) throws {
+        guard try world.engine.store.byteCount() <= Self.mostStoredMiB << 20 else {
+            throw Problem(description: "the world's database is larger than \(Self.mostStoredMiB) MiB")
+        }
+        self.init(afterResetOf: world, lastWebhookID: world.lastWebhookID)
+        state = try Snapshot(of: world)
+        isUntouched = world.isUntouched
+    }
+
+    /// - Parameter lastWebhookID: From before the reset, since a seed may send webhooks at once.
+    package init(afterResetOf world: World, lastWebhookID: Delivery.ID) {
+        self.init(snapshots: world.snapshots, forwarding: world.shared.forwarding, lastWebhookID: lastWebhookID)
+    }
+}
+
+extension World {
+    /// The world in memory, as it was at the checkpoint. A reset still returns it to the seed of `options`.
+    package convenience init(at checkpoint: Checkpoint, options: WorldOptions, document: APIDocument, wall: Instant)
+        throws
+    {
+        try self.init(unopened: options, databasePath: nil, document: document, wall: wall)
+        snapshots = checkpoint.snapshots
+        shared.forwarding = checkpoint.forwarding
+        engine.deliveries = ActiveDeliveries(lastID: checkpoint.lastWebhookID)
+        if let state = checkpoint.state { try state.restore(into: self) } else { try open(wall: wall) }
+        if checkpoint.isUntouched { noteSeeded() }
+    }
+
+    /// A checkpoint holds neither active deliveries nor the stages of a test's set-up.
+    package var isReadyForCheckpoint: Bool {
+        engine.deliveries.isEmpty && !awaitsSeed && shared.muted.duringSetUp.isEmpty
+    }
+
+    /// Where the advance that is under way will end.
+    package var advanceTarget: Instant? { engine.advance?.target }
+
+    /// The world as its database had it, before anything ran. Nil for a new world, and at a second call.
+    package func takeResumedCheckpoint() throws -> Checkpoint? {
+        defer { resumedCheckpoint = nil }
+        return try resumedCheckpoint?.get()
+    }
+}

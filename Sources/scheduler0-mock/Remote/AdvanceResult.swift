@@ -1,0 +1,92 @@
+import CivilTime
+import WireJSON
+
+/// What an advance ran, job by job. A run that is retried counts in each advance that it lasts into.
+struct AdvanceResult {
+    struct Row {
+        let job: ListedJob
+        /// The runs that ended during the advance.
+        let finished: Int64
+        let failed: Int64
+        let reason: String?
+
+        var runs: Int64 { finished + (job.unfinishedRun == nil ? 0 : 1) }
+        var hasTrouble: Bool { failed > 0 || job.isRetrying }
+    }
+
+    private typealias Count = (finished: Int64, failed: Int64)
+
+    /// The server's response.
+    let json: JSON
+    let rows: [Row]
+    /// The number of runs that had begun before the advance.
+    let continued: Int64
+
+    var retrying: Int64 { Int64(rows.count(where: \.job.isRetrying)) }
+
+    /// Compares the history of the jobs before and after `advance`.
+    init(_ client: ControlClient, advance: () throws -> JSON) throws {
+        let start = try client.call("GET", "clock").instant("now") ?? .epoch
+        let lastDelivery = try client.newestID(in: "deliveries")
+        let before = try client.jobList().rows("jobs").map { ListedJob($0) }
+        let unfinished = before.compactMap(\.unfinishedRun)
+        let from = unfinished.reduce(start, min) - Span(milliseconds: 1)
+        // There are runs after the start already if the clock was set back.
+        let latest = before.compactMap { $0.last.instant("at") }.reduce(start, max)
+        let earlier = try Self.counts(of: before, from: from, to: latest, client)
+
+        let response = try advance()
+        let after = try client.jobList().rows("jobs").map { ListedJob($0) }
+        let counts = try Self.counts(of: after, from: from, to: max(latest, response.instant("to") ?? start), client)
+        let reasons = try Self.failureReasons(of: after, since: lastDelivery, client)
+        // Flask-APScheduler removes a job after its last run.
+        let remaining = Set(after.map(\.id))
+        let removed = before.filter { !remaining.contains($0.id) && counts[$0.id] != nil }
+        rows = (after + removed).map { job in
+            let old: Count = earlier[job.id] ?? (0, 0), new: Count = counts[job.id] ?? (0, 0)
+            return Row(
+                job: job, finished: new.finished - old.finished, failed: new.failed - old.failed,
+                reason: reasons[job.id])
+        }.filter { $0.runs > 0 }
+        json = response
+        continued = Int64(unfinished.count)
+    }
+
+    private static func counts(of jobs: [ListedJob], from: Instant, to: Instant, _ client: ControlClient) throws
+        -> [JSON: Count]
+    {
+        let timeline = try client.call("GET", "timeline?from=\(from)&to=\(to)&step=\(Span.days(365).milliseconds)")
+        func sum(_ marks: [JSON]) -> Int64 { marks.reduce(0) { $0 + $1.number("runs") } }
+        var counts: [JSON: Count] = [:]
+        for lane in timeline.rows("lanes") {
+            let marks = lane.rows("marks").filter { $0.shown("state") != "planned" }
+            counts[lane["jobId"] ?? .null] = (sum(marks), sum(marks.filter { $0.shown("state") == "failed" }))
+        }
+        // The history shows a run as failed from its first logged attempt on.
+        for job in jobs
+        where job.isRetrying && job.last["state"] == "failed" && job.last.instant("at") == job.unfinishedRun {
+            counts[job.id]?.finished -= 1
+            counts[job.id]?.failed -= 1
+        }
+        return counts
+    }
+
+    /// By job. During an advance, a local executor's run can fail only for want of a lease.
+    private static func failureReasons(of jobs: [ListedJob], since lastDelivery: Int64, _ client: ControlClient) throws
+        -> [JSON: String]
+    {
+        var leases: [JSON?: String] = [:]
+        for executor in try client.call("GET", "local-executors").arrayValue ?? [] {
+            let name = "local executor \(executor.shown("id"))", expiry = executor.date("leaseExpiresAt")
+            leases[executor["id"]] =
+                expiry.isEmpty ? "\(name) has no lease: it never pulled" : "\(name): its lease expired at \(expiry)"
+        }
+        var reasons: [JSON: String] = [:]
+        for job in jobs { reasons[job.id] = leases[job.json["executorId"]] }
+        let failures = "deliveries?outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)"
+        for row in try client.call("GET", failures).rows("deliveries") {
+            for job in row.rows("jobIds") { reasons[job] = "\(row.shown("url")): \(row.shown("reason"))" }
+        }
+        return reasons
+    }
+}

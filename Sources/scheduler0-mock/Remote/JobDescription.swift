@@ -1,0 +1,86 @@
+import CivilTime
+import ContractReport
+import OpenAPIContract
+import WireJSON
+
+/// What `jobs ID` prints.
+struct JobDescription {
+    private static let runCount = 3
+    private static let bodyCharacters = 200
+
+    private let job: ListedJob
+    private let executor: JSON
+    private let nextRuns: [JSON]
+    /// These and the webhooks have the newest first.
+    private var lastRuns: [JSON] = []
+    private let webhooks: [JSON]
+
+    init(_ job: ListedJob, _ client: ControlClient) throws {
+        self.job = job
+        let id = PercentEncoding.segment(job.id.stringValue ?? job.id.text)
+        let executors = try client.call("GET", "resources")["executors"]?.rows("rows") ?? []
+        executor = executors.first { $0["id"] == job.json["executorId"] } ?? .null
+        nextRuns = try client.call("GET", "jobs/\(id)/schedule?count=\(Self.runCount)").rows("next")
+        let logged = try client.call("GET", "deliveries?job=\(id)&limit=\(Self.runCount)").rows("deliveries")
+        webhooks = try logged.reversed().map { try client.call("GET", "deliveries/\($0.number("id"))") }
+        // The delivery log is empty after a restart, and not every run sends a webhook.
+        guard let last = job.last.instant("at") else { return }
+        let timeline = try client.call("GET", "timeline?jobs=\(id)&from=\(last - Span.days(90))&to=\(last)&step=1000")
+        let marks = timeline.rows("lanes").flatMap { $0.rows("marks") }.filter { $0["state"] != "planned" }
+        let runs = marks.map { mark -> JSON in ["at": mark["until"] ?? .null, "state": mark["state"] ?? .null] }
+        lastRuns = runs.isEmpty ? [job.last] : Array(runs.reversed().prefix(Self.runCount))
+    }
+
+    var json: JSON {
+        [
+            "job": job.json, "executor": executor, "pending": job.pending ?? .null, "nextRuns": .array(nextRuns),
+            "lastRuns": .array(lastRuns), "webhooks": .array(webhooks),
+        ]
+    }
+
+    var lines: [String] {
+        let row = job.json, retries = row.number("retryMax")
+        let next = nextRuns.map { JSON.object(["at": $0]).date("at") }
+        let last = lastRuns.map { "\($0.date("at"))  \(ListedJob.outcome(of: $0))" }
+        let sections: KeyValuePairs<String, [String]> = [
+            "Job": [row.shown("id")], "Status": [status], "Data": [row.shown("data")],
+            "Schedule": ["\(row.shown("words")) (\(row.shown("timezone")))", row.shown("spec")],
+            "From": [row.date("startDate")], "Until": [row.date("endDate")], "Project": [row.shown("projectId")],
+            "Executor": executorLines, "Retries": [retries > 0 ? "up to \(retries)" : "none"],
+            "Next runs": next.isEmpty ? [job.noNextRun ?? "none"] : next, "Last runs": last.isEmpty ? ["never"] : last,
+        ]
+        var rows = sections.flatMap { Table.rows($0.key, $0.value.filter { !$0.isEmpty }) }
+        rows += webhooks.flatMap { Table.rows("Webhook \($0.shown("id"))", Self.lines(ofWebhook: $0)) }
+        return Table(rows: rows).lines()
+    }
+
+    private var status: String {
+        let stored = job.json.shown("status")
+        if let pending = job.pending {
+            return "\(stored); being handled by \(pending.shown("url")) for \(pending.waitingTime)"
+        }
+        if job.isRunning { return "\(stored); running" }
+        return job.isRetrying ? "\(stored); waiting for a retry" : stored
+    }
+
+    private var executorLines: [String] {
+        guard let id = job.json["executorId"]?.intValue else { return ["none"] }
+        let target =
+            switch executor.shown("type") {
+            case "webhook_url": "\(executor.shown("webhookMethod")) \(executor.shown("webhookUrl"))"
+            case "local": "local: \(executor.shown("command"))"
+            default: executor.shown("cloudResourceUrl")
+            }
+        return ["\(id) (\(job.json.shown("executor")))", target]
+    }
+
+    private static func lines(ofWebhook row: JSON) -> [String] {
+        let result =
+            row.shown("status").isEmpty
+            ? row.shown("reason") : "\(row.shown("status")) in \(row.shown("milliseconds")) ms"
+        let attempt = row.number("attempt") > 1 ? ", attempt \(row.number("attempt"))" : ""
+        let fault = row.shown("fault").isEmpty ? "" : ", fault \(row.shown("fault"))"
+        let body = PlainText.short(row["answer"]?.shown("body") ?? "", bodyCharacters)
+        return ["\(row.date("at"))  \(result)\(attempt)\(fault)", body].filter { !$0.isEmpty }
+    }
+}

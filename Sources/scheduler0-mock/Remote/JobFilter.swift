@@ -1,0 +1,53 @@
+import ArgumentParser
+import WireJSON
+
+/// The options of `jobs` that select jobs. A job must match all that are given.
+struct JobFilter: ParsableArguments {
+    enum Outcome: String, CaseIterable, ExpressibleByArgument { case success, failed, never }
+    enum Status: String, CaseIterable, ExpressibleByArgument { case active, inactive, running, retrying }
+
+    @Option(help: "Only jobs whose last run had this outcome.")
+    var outcome: Outcome?
+
+    @Option(help: "Only jobs with this status.")
+    var status: Status?
+
+    @Option(
+        help: ArgumentHelp(
+            "Only jobs with all of these words in their data, schedule, time zone or executor's name.",
+            valueName: "text"))
+    var search: String?
+
+    var isEmpty: Bool { outcome == nil && status == nil && search == nil }
+
+    func matches(_ job: ListedJob) -> Bool { hasOutcome(job) && hasStatus(job) && hasWords(job) }
+
+    private func hasOutcome(_ job: ListedJob) -> Bool {
+        switch outcome {
+        case nil: true
+        case .success: ["success", "retried"].contains(job.last.shown("state"))
+        case .failed: job.last["state"] == "failed"
+        case .never: job.last.isNull
+        }
+    }
+
+    private func hasStatus(_ job: ListedJob) -> Bool {
+        switch status {
+        case nil: true
+        case .active, .inactive: job.json.shown("status") == status?.rawValue
+        case .running: job.isRunning
+        case .retrying: job.isRetrying
+        }
+    }
+
+    private func hasWords(_ job: ListedJob) -> Bool {
+        guard let search else { return true }
+        var texts = ["id", "data", "spec", "words", "timezone", "executor"].map(job.json.shown)
+        // Many encoders escape characters outside ASCII, which the user types as they are.
+        if let data = try? JSON.parse(job.json["data"]?.stringValue ?? "") {
+            texts.append(String(decoding: data.serialized(escapingHTML: false), as: UTF8.self))
+        }
+        let text = texts.joined(separator: " ").lowercased()
+        return search.lowercased().split(separator: " ").allSatisfy { text.firstRange(of: $0) != nil }
+    }
+}
