@@ -191,7 +191,7 @@ def furnish(server: World):
 @contextmanager
 def browser():
     with sync_playwright() as playwright:
-        chromium = playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu"])
+        chromium = playwright.chromium.launch(executable_path=CHROMIUM, args=["--no-sandbox", "--disable-gpu", "--no-proxy-server", "--host-resolver-rules=MAP devbox 127.0.0.1"])
         try:
             yield chromium
         finally:

@@ -47,6 +47,10 @@ static const unsigned char page_script[] = {
 ,
 #embed "../MockServer/Page/quota.js"
 ,
+#embed "../MockServer/Page/pending.js"
+,
+#embed "../MockServer/Page/undo.js"
+,
 #embed "../MockServer/Page/data.js"
 ,
 #embed "../MockServer/Page/connect.js"

@@ -118,6 +118,20 @@ extension JSON {
         var fields = JSONObject()
         for (name, value) in headers { fields.add(header: name, SecretMask.shown(value, of: name)) }
         let text = SecretMask.shown(text: String(decoding: body, as: UTF8.self))
-        return ["headers": .object(fields), "body": body.isEmpty ? .null : (try? JSON.parse(text)) ?? .string(text)]
+        let json: JSON = body.isEmpty ? .null : (try? JSON.parse(text)) ?? .string(text)
+        var message: JSONObject = ["headers": .object(fields), "body": json]
+        if json.hasInexactNumber { message["text"] = .string(text) }
+        return .object(message)
+    }
+
+    /// Whether a reader with 64-bit floats, such as a browser, may show other digits than were sent.
+    private var hasInexactNumber: Bool {
+        switch self {
+        case .int(let number): number.magnitude > 1 << 53
+        case .double, .bigNumber: true
+        case .array(let elements): elements.contains(where: \.hasInexactNumber)
+        case .object(let object): object.contains { $0.value.hasInexactNumber }
+        case .null, .bool, .string: false
+        }
     }
 }

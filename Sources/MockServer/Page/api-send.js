@@ -40,9 +40,9 @@ async function loggedExample(marker, method, since) {
   return null;
 }
 
-/** Numbers keep their digits where the browser can do that. Text that is not JSON stays text. */
+/** Numbers keep their digits. The text stays text if it is not JSON, or if the browser would have to round them. */
 function parsedBody(text) {
-  const exact = (_, value, context) => typeof value === "number" && context && JSON.rawJSON ? JSON.rawJSON(context.source) : value;
+  const exact = (_, value, context) => typeof value === "number" ? JSON.rawJSON(context.source) : value;
   try { return JSON.parse(text, exact); } catch { return text || null; }
 }
 

@@ -123,8 +123,10 @@ async function move(to = state.aim?.at) {
     state.undo = { after: await newestDelivery() };
     if (state.clock.mode !== "frozen") takeClock(await call("PUT", "clock", { mode: "frozen" }));
     const sum = await call("POST", "clock/advance", { to: iso(Math.max(to, now())) });
+    if (state.undo) state.undo.setUp = await setUpText();
+    const unfinished = sum.fired - sum.succeeded - sum.failed;
     const stopped = sum.stopped.filter(job => job.reason === "quota").length;
-    const trouble = [sum.failed && `${sum.failed.toLocaleString("en")} failed`, stopped && `the quota stopped ${many(stopped, "job")}`].filter(Boolean).join(", ");
+    const trouble = [sum.failed && `${sum.failed.toLocaleString("en")} failed`, unfinished > 0 && `${unfinished.toLocaleString("en")} not finished`, stopped && `the quota stopped ${many(stopped, "job")}`].filter(Boolean).join(", ");
     const result = (sum.fired ? `Ran ${many(sum.fired, "run")}` : "Nothing ran") + (trouble ? "," : sum.fired ? ", all succeeded" : "");
     const failed = trouble && h("span", { class: "bad" }, trouble);
     state.said = [(Date.parse(sum.to) < to ? "Stopped. " : "") + result, failed];
@@ -164,7 +166,7 @@ function drawSay() {
     h("span", { class: "sum" }, `${aim.total === undefined ? "…" : many(aim.total, "run")} until ${when(aim.at)}`),
     act("Move the clock", "↵", () => move(), "main"), act("Cancel", "Esc", letGo));
   else if (isUnread) say.replaceChildren("Not a future time. Try Monday 9am, 1 April 18:00, in 2 hours");
-  else if (said) say.replaceChildren(...said.filter(Boolean).map(part => h("span", {}, part)), state.undo ? act("Undo", "", undo) : "");
+  else if (said) say.replaceChildren(...said.filter(Boolean).map(part => h("span", {}, part)), state.undo ? act("Undo", "", askToUndo) : "");
   else say.replaceChildren(!online && state.loaded ? "The clock can be moved once the connection is back"
     : clock && clock.mode !== "frozen" ? "Moving a running clock freezes it" : "Or drag the line on the timetable");
 }

@@ -47,7 +47,7 @@ function json(value, notes = [], pointer = "", depth = 0, tail = "", label = "")
 }
 function message(title, part, notes = []) {
   if (!part) return [];
-  const { headers, body } = part, names = Object.keys(headers);
+  const { headers } = part, body = part.text ? parsedBody(part.text) : part.body, names = Object.keys(headers);
   const placed = notes.map(note => ({ ...note, place: present(body, note.pointer) }));
   const content = body === null ? placed.length ? h("p", { class: "odd" }, placed.map(note => note.sentence).join(". ")) : h("p", { class: "soft" }, "No body")
     : h("pre", { tabindex: 0, "aria-label": title }, typeof body === "string" && !placed.length ? body : json(body, placed));
@@ -57,15 +57,25 @@ function message(title, part, notes = []) {
 
 // ---- small parts ------------------------------------------------------------------------------------------------------------------
 const quote = text => `'${String(text).replaceAll("'", "'\\''")}'`;
-function curl(method, url, { headers = {}, body = null }) {
+function curl(method, url, { headers = {}, body = null, text }) {
   const own = /^(host|content-length|connection|transfer-encoding|accept-encoding)$/i;
   return [`curl -X ${method} ${quote(url)} -g`, ...Object.entries(headers).filter(([name]) => !own.test(name)).map(([name, value]) => `-H ${quote(`${name}: ${value}`)}`),
-    ...body === null ? [] : [`--data-raw ${quote(typeof body === "string" ? body : JSON.stringify(body))}`]].join(" \\\n  ");
+    ...body === null ? [] : [`--data-raw ${quote(typeof body === "string" ? body : text ?? JSON.stringify(body))}`]].join(" \\\n  ");
 }
 const copy = (text, words = "Copy as curl") => h("button", { class: "act", onclick: async event => {
-  const button = event.target;
-  try { await navigator.clipboard.writeText(typeof text === "function" ? text() : text); put(button, "Copied"); } catch { put(button, "Not allowed"); }
-  setTimeout(() => put(button, words), 1500);
+  const button = event.target, value = typeof text === "function" ? text() : text;
+  const isMasked = value.includes("***");
+  try {
+    await navigator.clipboard.writeText(value);
+    put(button, isMasked ? "Copied, with secrets masked" : "Copied");
+    setTimeout(() => put(button, words), isMasked ? 4000 : 1500);
+  } catch {
+    // Browsers offer the clipboard only over https and on localhost.
+    put($("copySays"), `The browser does not let this page copy it.${isMasked ? " Secrets are masked: replace each *** before you run it." : ""}`);
+    $("copyText").value = value;
+    $("copy").showModal();
+    $("copyText").select();
+  }
 } }, words);
 const facts = (...pairs) => h("dl", {}, ...pairs.filter(([, value]) => value != null && value !== "")
   .flatMap(([name, value]) => [h("dt", {}, name), h("dd", {}, value)]));
@@ -110,7 +120,7 @@ const DETAILS = {
         "aria-pressed": String(other.id === row.id), onclick: () => other.id !== row.id && open(`delivery-${other.id}`),
       }, i && other.attempt <= deliveries[i - 1].attempt ? `Sent again ${minuteText(Date.parse(other.at))}` : `Attempt ${other.attempt}`))) : "",
       facts(["Sent", `${fullText(Date.parse(row.at))} to ${row.url}`],
-        ["Result", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${row.milliseconds} ms`)],
+        ["Result", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${durationText(row.milliseconds)}`)],
         ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
       ...message("Request", row.request), ...message("Response", row.answer)];
   },

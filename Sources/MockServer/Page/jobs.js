@@ -3,7 +3,7 @@
 
 const REASONS = {
   inactive: "Inactive", ended: "Ended", completed: "Completed", quota: "Out of quota", impossible: "Never: no such date",
-  no_lease: "No executor is pulling",
+  no_lease: "No executor is pulling", "idle-jobs-stay-idle": "Quirk idle-jobs-stay-idle",
 };
 const MOST_ROWS = 2000;                                  // more than anybody reads; the filter finds the others' names
 const rows = new Map();
@@ -89,11 +89,12 @@ function drawComing() {
   for (const { job, next, li } of rows.values()) {
     if (!li.isConnected) continue;
     const count = chosen?.runs?.get(job.id) || 0, at = job.next && Date.parse(job.next);
-    const key = chosen ? `${count} runs` : `${job.next} ${job.reason} ${at && span(at - now())} ${state.zone}`;
+    const isHandled = state.pending.some(row => row.jobIds.some(id => String(id) === job.id));
+    const key = isHandled ? "handled" : chosen ? `${count} runs` : `${job.next} ${job.reason} ${at && span(at - now())} ${state.zone}`;
     if (next.dataset.key === key) continue;
     next.dataset.key = key;
-    next.classList.toggle("would", !!chosen);
-    next.replaceChildren(...chosen ? [h("span", { class: "count" }, count ? many(count, "run") : "")]
+    next.classList.toggle("would", !!chosen && !isHandled);
+    next.replaceChildren(...isHandled ? [h("span", { class: "reason odd" }, "Being handled")] : chosen ? [h("span", { class: "count" }, count ? many(count, "run") : "")]
       : at ? [h("span", {}, sameDay(at, now()) ? "" : dateText(at)), h("span", {}, minuteText(at)),
         h("span", { class: "soft" }, at > now() ? `in ${span(at - now())}` : "now"), runButton(job, -1)]
         : [h("span", { class: job.reason === "quota" ? "reason bad" : "reason" }, REASONS[job.reason] || job.reason), runButton(job, -1)]);

@@ -84,12 +84,13 @@ const change = (method, path, body) => call(method, path, body).then(() => load(
 function listDeliveries() {
   const { only, totals } = state, found = searchResult(), deliveries = found?.rows ?? state.deliveries;
   if (found && !found.total) return nothingFound();
+  if (!deliveries.length && !only && state.pending.length) return nothing("A webhook is listed here once its receiver has responded.");
   if (!deliveries.length) return nothing(only === "failed" ? "No delivery failed." : only ? "No delivery is logged for this job."
     : state.jobs.some(job => job.last) ? "No webhook is logged. The log is kept in memory, so it is empty after a restart, and it lists only runs that sent a webhook."
     : "Nothing was sent yet. Move the clock to the next run, and its webhook shows up here.");
   return deliveries.map((row, i) => line(`delivery-${row.id}`, ...stamp(row, deliveries[i - 1]), dot(row.outcome),
     cell(row.jobIds.map(jobWithID).join(", ") || "A test"), cell(narrow() && timeNote(row) ? timeNote(row) : row.reason ?? row.status, row.reason ? "bad" : ""),
-    cell(`${Math.round(row.milliseconds)} ms`, "soft right"), cell(timeNote(row) || (row.attempt > 1 ? `Attempt ${row.attempt}` : ""), "soft"),
+    cell(durationText(row.milliseconds), "soft right"), cell(timeNote(row) || (row.attempt > 1 ? `Attempt ${row.attempt}` : ""), "soft"),
     h("span", { class: "cut soft" }, row.fault ? h("span", { class: "odd" }, `Fault ${row.fault}  `) : "", row.url)))
     .concat(older(deliveries, found?.total ?? (only ? totals.matching : totals.deliveries)));
 }
@@ -107,7 +108,7 @@ function listRequests() {
   if (!all.length) return nothing(!requests.length ? `No client has called yet. Give yours the base URL ${home}`
     : `${more.length ? `Each of the last ${requests.length} requests` : "Every request"}${found ? " found" : ""} agrees with the contract and with the real server.`).concat(more);
   return all.map((row, i) => line(`request-${row.id}`, ...stamp(row, all[i - 1]), cell(row.method, "soft"), cell(row.query ? `${row.path}?${row.query}` : row.path),
-    cell(row.status, row.status >= 400 ? "bad" : ""), cell(`${Math.round(row.milliseconds)} ms`, "soft right"),
+    cell(row.status, row.status >= 400 ? "bad" : ""), cell(durationText(row.milliseconds), "soft right"),
     cell(row.operation ?? "unknown path", "soft"), cell(remark(row), "odd"))).concat(more);
 }
 function listTasks() {

@@ -33,6 +33,7 @@ const LOAD = {
     drawClock(); draw();
   },
   async journal() {
+    const searched = searchText();
     const only = state.only === "failed" ? "&outcome=failed" : state.only.startsWith("job-") ? `&job=${encodeURIComponent(state.only.slice(4))}` : "";
     const [sent, asked, faults, tasks, catalog, all] = await Promise.all([
       call("GET", `deliveries?limit=${state.limit}${state.tab === "deliveries" ? only : ""}`), call("GET", `requests?limit=${state.limit}`),
@@ -44,7 +45,7 @@ const LOAD = {
       totals: { requests: asked.total, deliveries: (all ?? sent).total, matching: sent.total },
     });
     await LOAD.search(only);
-    drawTabs(); drawList(); drawDetails();
+    drawTabs(); drawList(); drawDetails(); enterResults(searched);
   },
 };
 /** The zone of most jobs, unless somebody chose another. */
@@ -79,9 +80,10 @@ async function loadNow() {
   try {
     const isNeeded = {
       quota: () => parts.has("jobs") || parts.has("journal"), operations: () => state.tab === "api",
+      pending: () => parts.has("journal"),
       resources: () => isNeeded.quota() && (!state.jobs.length || ["new", "data"].includes(state.tab)),
     };
-    for (const part of ["clock", "jobs", "quota", "resources", "operations", "timeline", "journal"]) {
+    for (const part of ["clock", "jobs", "quota", "resources", "operations", "pending", "timeline", "journal"]) {
       if (parts.has(part) || isNeeded[part]?.()) await LOAD[part]();
     }
     drawClock(); drawComing();
@@ -267,7 +269,7 @@ function press(event) {
     if (!online || state.moving || !state.clock) return;
     aimedFrom = event.target;
     if (step === "next") aimNext(); else aim(onward($("buttons").querySelector(`[data-move=${step}]`)), true);
-  } else if (keys[event.key]) { event.preventDefault(); keys[event.key](); } else if (tab) show(tab);
+  } else if (keys[event.key]) { event.preventDefault(); keys[event.key](); } else if (tab) { show(tab); $("list").focus({ preventScroll: true }); }
   else if ("jk".includes(event.key) || event.key.startsWith("Arrow")) walk(event);
 }
 
@@ -286,7 +288,7 @@ addEventListener("focusin", event => { const row = event.target.closest("button.
 function walk(event) {
   const row = event.target.closest(".what, .line"), down = { j: 1, ArrowDown: 1, k: -1, ArrowUp: -1 }[event.key];
   if (down) {
-    const all = [...document.querySelectorAll(row?.matches(".line") ? "#list button.line" : "button.what")], next = all[row ? all.indexOf(row) + down : 0];
+    const all = [...document.querySelectorAll(event.target.closest("#journal") ? "#list button.line" : "button.what")], next = all[row ? all.indexOf(row) + down : 0];
     if (next) { event.preventDefault(); next.focus(); }
   } else if (row?.matches(".what")) {
     const { job: id } = row.parentNode.dataset, marks = state.lanes.get(id) || [], from = state.cursor?.id === id ? state.cursor.at : shown;

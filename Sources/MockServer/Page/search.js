@@ -23,7 +23,7 @@ LOAD.search = async filter => {
   $("search").setAttribute("aria-busy", true);
   try {
     const page = await call("GET", path);
-    state.found = { key, log, rows: page[log].toReversed(), total: page.total };
+    state.found = { key, log, text, rows: page[log].toReversed(), total: page.total };
   } catch (error) {
     if (error.status !== 400) throw error;
     state.found = { key, log, rows: [], total: 0, problem: `${capital(error.message)}. ${capital(error.hint)}.` };
@@ -74,6 +74,15 @@ function highlightMatches() {
 }
 
 let searchTimer = 0;
+/** The search whose first match gets the focus as soon as it is drawn. */
+let enteredSearch = null;
+
+function enterResults(text) {
+  if (text !== enteredSearch) return;
+  enteredSearch = null;
+  if (document.activeElement === $("search") && text === searchText()) $("list").querySelector("button.line")?.focus();
+}
+
 $("search").addEventListener("input", event => {
   state.searches[state.tab] = event.target.value;
   remember();
@@ -87,5 +96,12 @@ $("search").addEventListener("keydown", event => {
   if (event.key !== "ArrowDown" && event.key !== "Enter") return;
   event.preventDefault();
   event.stopPropagation();
-  $("list").querySelector("button.line")?.focus();
+  // The list may still show the matches of an earlier text.
+  clearTimeout(searchTimer);
+  enteredSearch = searchText();
+  const isFilteredHere = state.tab === "api" && state.operations || state.tab === "data" && state.resources;
+  const isSearched = ["requests", "deliveries"].includes(state.tab) && (searchResult()?.text ?? "") === enteredSearch;
+  if (!isFilteredHere && !isSearched) return load("journal");
+  drawList();
+  enterResults(enteredSearch);
 });

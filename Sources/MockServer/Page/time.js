@@ -11,11 +11,11 @@ const address = new URLSearchParams(location.hash.slice(1));
 const state = {
   clock: null, jobs: [], jobsTotal: 0, lanes: new Map(), idle: [], shifts: [],
   loaded: null,                                          // {from, to}: the stretch of time whose marks are here
-  deliveries: [], requests: [], faults: [], catalog: [], tasks: null, totals: {},
+  deliveries: [], pending: [], requests: [], faults: [], catalog: [], tasks: null, totals: {},
   zone: address.get("zone") || "", tab: address.get("tab") || "deliveries", open: address.get("open") || "",
   filter: address.get("jobs") || "", only: address.get("only") || "",
   searches: { [address.get("tab") || "deliveries"]: address.get("search") || "" },   // by tab
-  found: null,                                           // {log, rows, total, problem}: what the server found
+  found: null,                                           // {log, text, rows, total, problem}: what the server found
   resources: null, login: null, quota: null, operations: null,
   zoom: +address.get("zoom") || ZOOMS.Day, pan: 0, panTo: null,
   aim: null,                                             // {at, held, runs, total}: the time being chosen
@@ -55,6 +55,7 @@ const here = decodeURIComponent(/^\/worlds\/([^/]+)\//.exec(root)?.[1] || "defau
 function ask(method, path, body, headers = {}, signal = null) {
   const token = sessionStorage.getItem("token");
   if (token) headers.Authorization = `Bearer ${token}`;
+  headers["X-Mock-Viewer"] = "web UI";
   if (body) headers["Content-Type"] = "application/json";
   return fetch(base + path, { method, headers, body: body && JSON.stringify(body), cache: "no-store", signal, keepalive: method === "DELETE" });
 }
@@ -72,6 +73,11 @@ function askForToken() {
 }
 
 // ---- time in words --------------------------------------------------------------------------------------
+function durationText(milliseconds) {
+  if (milliseconds < 999.5) return `${Math.round(milliseconds)} ms`;
+  if (milliseconds < 100_000) return `${+(milliseconds / 1000).toPrecision(2)} s`;
+  return milliseconds < 100 * MINUTE ? `${Math.floor(milliseconds / MINUTE)} min` : `${Math.floor(milliseconds / HOUR)} h`;
+}
 const WEEKDAYS = ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
 const MONTHS = ["January", "February", "March", "April", "May", "June", "July", "August", "September", "October",
   "November", "December"];

@@ -1,0 +1,87 @@
+"""Debugging a handler with the web UI: pending webhooks, exact bodies, copying, the keyboard and Undo."""
+
+import threading
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+from playwright.sync_api import expect
+
+from support import Server
+from test_page import InBrowser
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.server.resume.wait()
+        self.send_response_only(200)
+        self.end_headers()
+        self.wfile.write(b'{"order":1970670598291982290,"price":1.10}')
+
+
+class DebuggingTests(InBrowser):
+    def setUp(self):
+        super().setUp()
+        self.world = self.enterContext(Server(now="2026-01-01", webhook_timeout="none"))
+        self.world.job("tea", "0 0 9 * * *")
+
+    def paused_handler(self):
+        app = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), Handler))
+        app.resume = threading.Event()
+        threading.Thread(target=app.serve_forever, args=[0.01], daemon=True).start()
+        self.addCleanup(app.shutdown)
+        self.addCleanup(app.resume.set)
+        forwarding = {"to": f"http://127.0.0.1:{app.server_port}", "path": "/due", "webhookSecret": "hush-1234"}
+        self.world.call("PUT", "forwarding", forwarding)
+        return app.resume
+
+    def test_a_pending_webhook_is_shown_and_then_its_exact_response(self):
+        resume, page = self.paused_handler(), self.live()
+        page.click("[data-move=next]")
+        expect(page.locator("#pending")).to_contain_text("#1 tea at http://127.0.0.1")
+        expect(page.locator("#jobs")).to_contain_text("Being handled")
+        resume.set()
+        expect(page.locator("#pending")).to_be_hidden()
+        page.click("[data-key=delivery-1]")
+        expect(page.locator("#details")).to_contain_text('"order": 1970670598291982290, "price": 1.10')
+        self.assertRegex(page.text_content("[data-key=delivery-1] .right"), r"^[\d.]+ s$")
+        self.assertEqual(page.evaluate("[999, 14020, 600000].map(durationText)"), ["999 ms", "14 s", "10 min"])
+        steps = self.world.call("GET", "recording")["steps"]
+        self.assertEqual(sum(step["request"].get("path") == "/jobs" for step in steps), 1)
+
+    def test_copy_shows_the_text_on_a_plain_http_host(self):
+        self.paused_handler().set()
+        self.world.call("POST", "jobs/1/run")
+        page = self.live()
+        page.goto(f"http://devbox:{self.world.port}/#open=delivery-1")
+        page.get_by_role("button", name="Copy as curl").click()
+        expect(page.locator("#copy")).to_contain_text("Secrets are masked")
+        self.assertIn("x-webhook-secret: ***", page.evaluate("getSelection().toString()"))
+
+    def test_enter_goes_to_the_first_match_of_what_was_typed(self):
+        self.world.job("coffee", "0 0 10 * * *")
+        self.world.call("POST", "clock/advance", {"by": "P1D"})
+        for tab, text, key in [("api", "deleteExecutor", "operation-deleteExecutor"), ("deliveries", "job:1", "delivery-1")]:
+            page = self.live(f"#tab={tab}")
+            page.fill("#search", text)
+            page.keyboard.press("Enter")
+            expect(page.locator(f"[data-key={key}]")).to_be_focused()
+
+    def test_j_moves_through_the_tab_that_a_digit_chose(self):
+        page = self.live()
+        page.keyboard.press("3")
+        expect(page.locator("#list .line").first).to_be_visible()
+        page.keyboard.type("jj")
+        expect(page.locator("#list .line").nth(1)).to_be_focused()
+
+    def test_undo_asks_before_it_deletes_a_job(self):
+        page = self.live()
+        page.click("[data-move=P1D]")
+        undo = page.get_by_role("button", name="Undo", exact=True)
+        expect(undo).to_be_visible()
+        self.world.job("coffee", "0 0 10 * * *")
+        undo.click()
+        page.get_by_role("button", name="Cancel").click()
+        self.assertEqual(self.world.call("GET", "jobs")["total"], 2)
+        undo.click()
+        page.get_by_role("button", name="Undo everything").click()
+        expect(page.locator("#jobs .job")).to_have_count(1)
