@@ -133,8 +133,9 @@ def test_a_long_day_replays_whenever_it_is_saved(seed, receiver, cli, tmp_path):
         call("GET", "snapshots"),
         save,
     ]
+    profile = ["documented", "server"][seed % 2]
     for start in range(2):
-        with Server(now="2026-01-01", profile=["documented", "server"][seed % 2], database=tmp_path / "dev.db") as server:
+        with Server(now="2026-01-01", profile=profile, database=tmp_path / "dev.db") as server:
             world = server.world()
             world.end_faults()
             play(world, f"{seed} {start}", receiver, [*steps, pass_the_limit] if start == seed // 2 % 2 else steps)

@@ -60,7 +60,8 @@ class DebuggingTests(InBrowser):
     def test_enter_goes_to_the_first_match_of_what_was_typed(self):
         self.world.job("coffee", "0 0 10 * * *")
         self.world.call("POST", "clock/advance", {"by": "P1D"})
-        for tab, text, key in [("api", "deleteExecutor", "operation-deleteExecutor"), ("deliveries", "job:1", "delivery-1")]:
+        cases = [("api", "deleteExecutor", "operation-deleteExecutor"), ("deliveries", "job:1", "delivery-1")]
+        for tab, text, key in cases:
             page = self.live(f"#tab={tab}")
             page.fill("#search", text)
             page.keyboard.press("Enter")
