@@ -86,7 +86,7 @@ def with_asgi(probe):
         body = json.loads((await receive())["body"])
         headers = {name.decode(): value.decode() for name, value in scope["headers"]}
         await probe.handle_async(body, headers[SECRET.lower()], scope["scheme"], headers["host"], scope["state"])
-        await send({"type": "http.response.start", "status": 200})
+        await send({"type": "http.response.start", "status": 200, "headers": []})
         await send({"type": "http.response.body"})
 
     return app

@@ -2,7 +2,7 @@
 
 import asyncio
 import threading
-from contextlib import asynccontextmanager, contextmanager, nullcontext
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager, nullcontext
 
 import pytest
 import uvloop
@@ -63,7 +63,7 @@ def from_sync_test(world, app, has_lifespan):
 def from_async_test(world, app, has_lifespan):
     async def test():
         world.deliver_to(app, host="shop.invalid")
-        async with lifespan_on_this_loop(app) if has_lifespan else nullcontext():
+        async with lifespan_on_this_loop(app) if has_lifespan else AsyncExitStack():
             return await world.advance_async(days=1)
 
     return asyncio.run(test())

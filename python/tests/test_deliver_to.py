@@ -3,6 +3,7 @@
 import asyncio
 import contextvars
 import sqlite3
+import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, closing
@@ -254,6 +255,23 @@ def test_webhooks_resume_after_scripted_outcomes(scheduler0_mock):
     assert (scheduler0_mock.advance(days=1).failed, len(seen)) == (0, 1)
     scheduler0_mock.outcomes(456, "failure", then="live")
     assert (scheduler0_mock.advance(days=3).failed, len(seen)) == (1, 3)
+
+
+def test_looking_for_event_loops_survives_a_garbage_collection(pytester):
+    script = pytester.makepyfile("""
+import gc, threading
+from scheduler0_mock.receivers.event_loops import running_loops
+
+for threshold in range(1, 50):
+    gc.collect(0)
+    gc.set_threshold(threshold)
+    cycle = [threading.local()]
+    cycle.append(cycle)
+    del cycle
+    running_loops()
+assert gc.isenabled()
+""")
+    assert pytester.run(sys.executable, script, timeout=30).ret == 0
 
 
 def test_a_pair_overlaps_on_threads(scheduler0_mock):

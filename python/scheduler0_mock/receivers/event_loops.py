@@ -2,6 +2,7 @@
 
 import _socket
 import asyncio
+import gc
 import socket
 import sys
 import threading
@@ -12,6 +13,7 @@ Loop = asyncio.AbstractEventLoop
 #: A test may have replaced `socket.socket` before this module is imported.
 _REAL_SOCKET = next(each for each in _socket.socket.__subclasses__() if each.__module__ == "socket")
 _RUNNERS = {"run_forever", "run_until_complete"}
+_COLLECTOR_LOCK = threading.Lock()
 
 
 def current_loop() -> Optional[Loop]:
@@ -23,7 +25,19 @@ def current_loop() -> Optional[Loop]:
 
 def running_loops() -> dict[int, Loop]:
     """By the ID of their thread. asyncio keeps no such list, so this reads the threads' stacks."""
-    return {thread: loop for thread, frame in sys._current_frames().items() if (loop := _loop_run_by(frame))}
+    return {thread: loop for thread, frame in _innermost_frames().items() if (loop := _loop_run_by(frame))}
+
+
+def _innermost_frames() -> dict[int, FrameType]:
+    """Python 3.11 can deadlock if it collects a `threading.local` during this call, so the collector pauses."""
+    with _COLLECTOR_LOCK:
+        was_enabled = gc.isenabled()
+        gc.disable()
+        try:
+            return sys._current_frames()
+        finally:
+            if was_enabled:
+                gc.enable()
 
 
 def _loop_run_by(frame: Optional[FrameType]) -> Optional[Loop]:
