@@ -71,8 +71,9 @@ def test_under_exec_and_on_a_running_server(project):
         assert [each["name"] for each in server.world().call("GET", "worlds")["worlds"]] == ["default"]
 
 
-def test_a_job_from_an_import_in_a_modules_fixture_stays(pytester):
-    pytester.makeini(INI)
+@pytest.mark.parametrize("scoped", ["false", "true"])
+def test_a_job_from_an_import_in_a_modules_fixture_stays(pytester, scoped):
+    pytester.makeini(f"{INI}scheduler0_mock_scoped_jobs = {scoped}")
     pytester.makeconftest("import pytest\n@pytest.fixture(scope='module')\ndef app(): import app")
     test = """
 import pytest
@@ -84,6 +85,26 @@ def test_nightly(app, scheduler0_mock):
     on_time, overdue = test.format("2026-06-01"), test.format("2026-12-01")
     pytester.makepyfile(shop=SHOP, app="import shop\nshop.subscribe()", test_1=on_time, test_2=on_time, test_3=overdue)
     pytester.runpytest_subprocess().assert_outcomes(passed=3)
+
+
+@pytest.mark.parametrize("given", [{}, {"NO_PROXY": "db.invalid", "SCHEDULER0_ACTOR": "ada"}, {"no_proxy": "*"}])
+def test_it_sets_the_variables_of_exec(pytester, passes, monkeypatch, given):
+    for name in ("no_proxy", "NO_PROXY"):
+        monkeypatch.delenv(name, raising=False)
+    for name, value in given.items():
+        monkeypatch.setenv(name, value)
+    lines = pytester.run(find_program(), "exec", "--", "env").outlines
+    of_exec = dict(line.split("=", 1) for line in lines if line.upper().startswith(("SCHEDULER0_", "NO_PROXY")))
+    del of_exec["SCHEDULER0_BASE_URL"], of_exec["SCHEDULER0_EXEC"]
+    pytester.makeini(INI)
+    passes(f"import os\ndef test_it(): assert dict(os.environ) == dict(os.environ, **{of_exec})")
+
+
+def test_a_variable_that_is_set_again_gets_a_warning(pytester, passes):
+    pytester.makeini(INI + "filterwarnings = error:scheduler0-mock")
+    pytester.makeconftest("import os\nos.environ['SHOP_API'] = 'elsewhere'")
+    text = passes("def test_it(): pass").stdout.str()
+    assert text.count("was changed after scheduler0_mock_environment") == text.count("SHOP_API was changed") == 1
 
 
 def test_the_url_outlasts_a_restart(project):

@@ -7,15 +7,18 @@ import os
 import re
 from contextlib import suppress
 from string import Template
-from typing import Any, Optional
+from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
 
 from ..errors import MockError
+from ..printing import warn
 from ..world import World
-from .options import ENVIRONMENT, EXEC, START, fail, is_on
+from .job_scopes import JobScopes
+from .options import ENVIRONMENT, EXEC, START, fail, has_scoped_jobs, is_on
 from .run_servers import servers_of
+from .run_world import CopiedState, RunWorld
 from .set_up import settings_of_run
 
 
@@ -24,9 +27,6 @@ class Environment:
 
     def __init__(self, config: pytest.Config, lines: list[str]) -> None:
         self._name = f"pytest-{os.urandom(6).hex()}"
-        self._is_aliased = False
-        self._last_request = 0
-        self._state: Optional[dict[str, Any]] = None
         templates = dict(_assignment(line) for line in lines if not is_on(line))
         try:
             self._server = servers_of(config).start_own()
@@ -37,11 +37,15 @@ class Environment:
             if not config.stash[EXEC].get("clock"):
                 self._world.freeze(START)
             variables = self._world.environment
+            self._run_world = RunWorld(self._world)
         except MockError as error:
             raise pytest.UsageError(f"{ENVIRONMENT}: {error}") from None
+        config.pluginmanager.register(JobScopes(self._run_world, has_scoped_jobs(config)))
+        additions = _additions_of_exec(urlsplit(self._server.url).hostname or "")
+        self._variables = {**variables, **_expanded(templates, {**variables, **additions})}
         patch = pytest.MonkeyPatch()
         config.add_cleanup(patch.undo)
-        for name, value in {**variables, **_expanded(templates, variables)}.items():
+        for name, value in {**additions, **self._variables}.items():
             patch.setenv(name, value)
 
     def _stop(self) -> None:
@@ -54,19 +58,19 @@ class Environment:
             if settings := settings_of_run(session.config, self._server):
                 self._world.call("PUT", "settings", settings)
 
+    def pytest_collection_finish(self) -> None:
+        for name, value in self._variables.items():
+            if os.environ.get(name) != value:
+                warn(
+                    f"{name} was changed after {ENVIRONMENT} had set it, so the application may not reach the mock; "
+                    "remove it from pytest-env's settings, .env or conftest.py",
+                    stacklevel=1,
+                )
+
     def pytest_scheduler0_mock_configure(self, options: dict[str, Any]) -> None:
         """What the application has created outside tests, such as its executor, is in each test's world."""
-        if not self._is_aliased:
-            with suppress(MockError):
-                self._read_state()
-        if self._state:
-            options.setdefault("seed", self._state)
-
-    def _read_state(self) -> None:
-        requests = self._world.call("GET", f"requests?since={self._last_request}&limit=100000")["requests"]
-        self._last_request = max([self._last_request, *(each["id"] for each in requests)])
-        if any(each["method"] != "GET" for each in requests):
-            self._state = {key: value for key, value in self._world.state().items() if key not in ("clock", "settings")}
+        if (state := self._run_world.state()) and "seed" not in options:
+            options["seed"] = CopiedState(state)
 
     def pytest_scheduler0_mock_world_ready(self, name: str, world: World) -> None:
         if name:
@@ -77,14 +81,24 @@ class Environment:
                 "scheduler0_mock_server cannot replace it; give the options to `scheduler0-mock exec -- pytest`"
             )
         world.call("PUT", f"aliases/{self._name}")
-        self._is_aliased = True
+        self._run_world.is_aliased = True
 
     @pytest.hookimpl(trylast=True)
     def pytest_scheduler0_mock_world_finished(self, name: str, world: World) -> None:
         if not name:
-            self._is_aliased = False
+            self._run_world.is_aliased = False
             with suppress(MockError):
                 world.call("DELETE", f"aliases/{self._name}")
+
+
+def _additions_of_exec(host: str) -> dict[str, str]:
+    """What `exec` adds to the user's own values: an actor for the official command, and an exemption from proxies."""
+    variables = {"SCHEDULER0_ACTOR": os.environ.get("SCHEDULER0_ACTOR") or "scheduler0-mock"}
+    for name in ("no_proxy", "NO_PROXY"):
+        hosts = os.environ.get(name) or os.environ.get(name.swapcase()) or host
+        # `*` means all hosts only when it stands alone.
+        variables[name] = hosts if hosts == "*" or host in hosts.split(",") else f"{hosts},{host}"
+    return variables
 
 
 def _assignment(line: str) -> tuple[str, str]:

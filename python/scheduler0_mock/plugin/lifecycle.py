@@ -18,10 +18,16 @@ from ..world import World, sdk_level
 from . import run_report
 from .options import EXEC, fail, marked
 from .run_servers import servers_of
+from .run_world import CopiedState, unmute
 from .set_up import set_up_request
 from .strict import fail_on
 
 _USED_NAMES = pytest.StashKey[Set[str]]()
+
+
+def _has_copied_jobs(options: Dict[str, Any]) -> bool:
+    seed = options.get("seed")
+    return isinstance(seed, CopiedState) and bool(seed.get("jobs"))
 
 
 class WorldsOfTest:
@@ -30,6 +36,7 @@ class WorldsOfTest:
         self.failed = False
         self.has_passed = False
         self.next_item: Optional[pytest.Item] = None
+        self._is_setting_up = True
         self._item = item
         self._server = server
         self._options: Dict[str, Dict[str, Any]] = {}
@@ -116,10 +123,21 @@ class WorldsOfTest:
         if isinstance(seed, (str, os.PathLike)):
             place = os.fspath(seed)
             seed = read_bytes(os.path.join(self._item.path.parent, place))
+        is_muted = _has_copied_jobs(options)
         try:
-            return world.call("PUT", "test/seed", seed)
+            begun = world.call("PUT", "test/seed?mute=true" if is_muted else "test/seed", seed)
         except MockError as error:
             raise MockError(f"{place}: {error}") from None
+        if is_muted and not self._is_setting_up:  # The test itself has asked for this world, or reset it.
+            unmute(world)
+        return begun
+
+    def end_set_up(self) -> None:
+        """From now on, copied jobs send their webhooks like any others."""
+        self._is_setting_up = False
+        for name, world in self.worlds.items():
+            if _has_copied_jobs(self._options[name]):
+                unmute(world)
 
     def _has_report(self, name: str) -> bool:
         return name in self._strict or (self._collects_reports and self._options[name].get("audit", True))

@@ -49,6 +49,7 @@ _PREFIX = "SCHEDULER0_MOCK_"
 _OWN_VARIABLES = [_PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "SOURCE"]]
 
 ENVIRONMENT = "scheduler0_mock_environment"
+SCOPED_JOBS = "scheduler0_mock_scoped_jobs"
 
 #: What `scheduler0-mock exec` says of its server: `url`, `command`, its `settings`, and whether it set the `clock`.
 EXEC = pytest.StashKey[Dict[str, Any]]()
@@ -67,6 +68,7 @@ def add_options(parser: pytest.Parser) -> None:
     parser.addini(
         ENVIRONMENT, "set the connection's variables before conftest.py is imported: true, or lines of NAME=$VARIABLE"
     )
+    parser.addini(SCOPED_JOBS, f"with {ENVIRONMENT}, end the jobs of a class's or module's fixture with that fixture")
 
 
 def detect_exec(config: pytest.Config) -> None:
@@ -177,10 +179,16 @@ def _is_misspelt(switch: object) -> bool:
 
 def check_switches(config: pytest.Config) -> None:
     """A misspelt value must not turn a check off."""
-    for name in ["strict", "fail_on_ignored", "sync_time"]:
-        value = option(config, name)
+    values = {name: option(config, name) for name in ["strict", "fail_on_ignored", "sync_time"]}
+    for name, value in {**values, "scoped_jobs": ini_text(config, SCOPED_JOBS)}.items():
         if _is_misspelt(value):
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
+    if has_scoped_jobs(config) and not environment_lines(config):
+        raise pytest.UsageError(f"{SCOPED_JOBS} needs {ENVIRONMENT}, without which no job is copied")
+
+
+def has_scoped_jobs(config: pytest.Config) -> bool:
+    return is_on(ini_text(config, SCOPED_JOBS))
 
 
 def is_strict(item: pytest.Item) -> bool:

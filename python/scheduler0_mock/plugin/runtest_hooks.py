@@ -41,6 +41,8 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     if outcome.excinfo:
         return
     report, own = outcome.get_result(), item.stash.get(WORLDS, None)
+    if own and call.when == "setup" and report.passed:
+        own.end_set_up()
     if own and call.when == "call" and report.passed:
         own.has_passed = True
     if own and report.failed:

@@ -1,0 +1,61 @@
+"""The world that an application reaches outside tests. Each test's world begins as a copy of it."""
+
+from contextlib import suppress
+from typing import Any, Optional
+
+from .. import control
+from ..errors import MockError
+from ..world import World
+
+#: The lists of a state that belong to jobs, each with the field that holds the job's ID.
+_OF_JOBS = {"jobs": "id", "schedules": "jobId", "executions": "jobId", "quotaStops": "jobId"}
+
+
+class CopiedState(dict[str, Any]):
+    """A seed that the test has not asked for. Its jobs are muted during the test's set-up."""
+
+
+class RunWorld:
+    def __init__(self, world: World) -> None:
+        self.world = world
+        #: While a test runs, this world's URL leads to the test's.
+        self.is_aliased = False
+        self._last_request = 0
+        self._state: Optional[dict[str, Any]] = None
+        self._seeded_jobs = _job_ids(world.state())
+
+    def state(self) -> Optional[dict[str, Any]]:
+        """Without the clock and the settings. None if the application has changed nothing."""
+        if not self.is_aliased:
+            with suppress(MockError):
+                self._read_state()
+        return self._state
+
+    def _read_state(self) -> None:
+        requests = self.world.call("GET", f"requests?since={self._last_request}&limit=100000")["requests"]
+        self._last_request = max([self._last_request, *(each["id"] for each in requests)])
+        if any(each["method"] != "GET" for each in requests):
+            self._state = {key: value for key, value in self.world.state().items() if key not in ("clock", "settings")}
+
+    def created_jobs(self) -> set[int]:
+        return _job_ids(self.state() or {}) - self._seeded_jobs
+
+    def remove_jobs(self, ids: set[int]) -> None:
+        """Leaves no trace, so that later jobs get the IDs that they would have had without these."""
+        state = self._state = dict(self.state() or {})
+        for name, field in _OF_JOBS.items():
+            # A schedule with a source is that of a Flask-APScheduler job.
+            state[name] = [row for row in state.get(name, []) if row.get("source") or row[field] not in ids]
+        with suppress(MockError):  # A test has ended the server.
+            self.world.call("PUT", "state?mute=true", state)
+        unmute(self.world)
+
+
+def _job_ids(state: dict[str, Any]) -> set[int]:
+    return {job["id"] for job in state.get("jobs", [])}
+
+
+def unmute(world: World) -> None:
+    """Not through `World.call`, which would run the handlers of `deliver_to` before the test asks for that."""
+    with suppress(MockError):
+        control.call(f"{world.url}/__admin/mute", "DELETE", token=world._token)
