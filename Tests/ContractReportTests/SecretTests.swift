@@ -56,6 +56,9 @@ struct SecretTests {
 
     @Test(arguments: [
         ("api.key=Q&v=2", "api.key=***&v=2"), ("/a?api.key=Q&v=2", "/a?api.key=***&v=2"), ("db.pass=Q", "db.pass=***"),
+        ("pwd=[Q,Q\nuser=a", "pwd=***\nuser=a"), ("pwd =\n\tQ: Q\nuser = a", "pwd =\n\t***\nuser = a"),
+        ("{a: b\n  c, pwd: Q\n  Q}", "{a: b\n  c, pwd: ***"),
+        ("{a: b, pwd: Q Q=Q}", "{a: b, pwd: ***"), ("pwd: '''Q'\na: b", "pwd: '***'\na: b"),
         ("API key: Q", "API key: ***"), ("2fa_token: Q", "2fa_token: ***"),
         (#"Authorization: Token token="Q""#, "Authorization: Token ***"),
         ("Cookie: theme=\"dark\"; sid=Q\r\nAccept: a", "Cookie: ***\r\nAccept: a"),
@@ -90,7 +93,7 @@ struct SecretTests {
     /// Each would take minutes, or overflow the stack, if a part of the text were read again for each repetition.
     @Test(arguments: [
         "\"", "\\\"", "a=", "token:[", "://a:", "Bearer/", "x=%2525", " ", "\"a\" ", "'", "pwd: ", "pwd='a'b",
-        "pwd:\n ", "\n", "- ", "[", "pwd='\n", "a='%41",
+        "pwd:\n ", "\n", "- ", "[", "pwd='\n", "a='%41", "'\"",
     ])
     func longRepetitionsAreReadOnce(_ piece: String) {
         let text = String(repeating: piece, count: 20_000)

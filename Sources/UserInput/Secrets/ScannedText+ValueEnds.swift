@@ -12,7 +12,8 @@ extension ScannedText {
             closings.append(place)
         }
         func isTriple(_ place: Int) -> Bool { (place..<place + 3).allSatisfy { self[$0] == quote } }
-        if isTriple(opening) {
+        // In YAML, three single quotes begin a string whose first character is a quote.
+        if isTriple(opening), quote.isOne(of: "\"") || followsEqualsSign(opening) {
             var place = opening + 2
             repeat { place = closingQuote(of: place) } while place < end && !isTriple(place)
             closings.append(max(place, skipping(from: place) { $0 == quote } - 1))
@@ -72,6 +73,10 @@ extension ScannedText {
         return min(place, end)
     }
 
+    func followsEqualsSign(_ place: Int) -> Bool {
+        self[skippingBack(from: place, while: \.isSpace) - 1].isOne(of: "=")
+    }
+
     func closesQuotation(at place: Int) -> Bool {
         guard self[place].isQuote, self[place - 1] != self[place], !self[place - 1].isOne(of: "\\") else {
             return false
@@ -87,8 +92,8 @@ extension ScannedText {
         }
         let closed = skipping(from: word.upperBound) { $0.isSpace || $0.isOne(of: ")]}") }
         if closed == end { return true }
-        let next = skipping(from: closed) { $0.isBlank || $0.isOne(of: ",;&{[") }
-        return next > word.upperBound && field(at: next) != nil
+        let next = skipping(from: closed) { $0.isBlank || $0.isOne(of: ",;{[") }
+        return next > word.upperBound && field(at: next)?.hasEqualsSign == followsEqualsSign(word.lowerBound)
     }
 
     /// Whether this word names a kind of login, as in an `Authorization` header.
@@ -110,7 +115,9 @@ extension ScannedText {
             let depth = next - skippingBack(from: next, while: \.isSpace)
             let isItem = mayBeList && (depth == indentation && self[next].isOne(of: "-") || self[next].isOne(of: "#"))
             let isJoined = self[skippingBack(from: stop, while: \.isSpace) - 1].isOne(of: "\\")
-            guard depth > indentation || isItem || isJoined else { break }
+            // A value may begin in a line that is itself a continuation, and go on at the same depth.
+            let isWrapped = depth > 0 && depth == indentation && !self[next].isOne(of: "#]}") && field(at: next) == nil
+            guard depth > indentation || isItem || isJoined || isWrapped && !has("- ", at: next) else { break }
             stop = lineEnd(from: next)
         }
         return stop

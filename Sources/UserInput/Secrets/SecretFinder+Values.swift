@@ -16,7 +16,9 @@ extension SecretFinder {
             if !text.canEndValue(at: end, in: setting) { takeLines(from: start, through: end) }
             return end
         }
-        guard text[start].isLineBreak else { return takeBare(at: start, name, in: setting) }
+        // In an INI file, the indented lines after `name =` are one value.
+        let isContinued = setting == .line && text.followsEqualsSign(start) && text[start + 1].isSpace
+        guard text[start].isLineBreak, !isContinued else { return takeBare(at: start, name, in: setting) }
         guard start >= max(endOfSecretBlock, endOfBareValue), setting != .query else { return start }
         endOfSecretBlock = text.endOfLines(from: start)
         // JSON that is quoted in other text may have the value on the next line, without indentation.
@@ -26,27 +28,30 @@ extension SecretFinder {
     }
 
     private mutating func takeQuoted(at start: Int, _ name: SecretName, in setting: TextField.Setting) -> Int {
-        let closings = text.closingQuotes(of: start).sorted()
-        // A shell joins the strings in `name='a'"'"'b'`.
-        let isJoined =
-            text[start - 1].isOne(of: "=")
-            && closings.contains { text.has(#"'"'"'"#, at: $0) || text.has(#"'\''"#, at: $0) }
-        if isJoined {
-            let end = text.endOfShellWord(from: start)
-            takeSecret(start..<end, .secret)
-            return end
-        }
+        let closings = text.closingQuotes(of: start).sorted(), last = closings[closings.count - 1]
         let possible = closings.filter { text.canEndValue(at: $0 + 1, in: setting) }
         for closing in possible.isEmpty ? [closings[0]] : possible {
             decoding(start + 1..<closing, .backslash) { $0.takeSecret($0.text.whole, name) }
         }
-        if let last = closings.last, last != possible.last { takeLines(from: start, through: last) }
-        // In a properties file a quote is an ordinary character, and the next line has another field.
-        let earliest = min((possible.first ?? closings[0]) + 1, text.end)
-        guard setting == .line, let lineBreak = text[start..<earliest].firstIndex(where: \.isLineBreak) else {
-            return earliest
+        takeShellWord(at: start)
+        if last != possible.last {
+            takeLines(from: start, through: last)
+            // Python has wrapped the string, and its next part follows.
+            if setting == .list, text[last + 1].isLineBreak { return last + 1 }
         }
-        return isInsideSecret(start) ? earliest : lineBreak
+        let earliest = min((possible.first ?? closings[0]) + 1, text.end)
+        guard setting == .line, !isInsideSecret(start) else { return earliest }
+        // In a properties file a quote is an ordinary character, and the next line has another field.
+        return text[start..<earliest].firstIndex(where: \.isLineBreak) ?? earliest
+    }
+
+    /// Takes the strings that a shell joins to escape a quote, as in `name='a'"'"'b'`.
+    private mutating func takeShellWord(at start: Int) {
+        guard start >= endOfShellWord, text[start].isOne(of: "'"), text.followsEqualsSign(start) else { return }
+        let closing = text.skipping(from: start + 1) { !$0.isOne(of: "'") }
+        guard text.has(#"'"'"'"#, at: closing) || text.has(#"'\''"#, at: closing) else { return }
+        endOfShellWord = text.endOfShellWord(from: start)
+        takeSecret(start..<endOfShellWord, .secret)
     }
 
     /// Takes a value that goes on after its closing quote or bracket.
@@ -92,6 +97,11 @@ extension SecretFinder {
         var (place, open, name) = (start, 0, SecretName.enclosed)
         repeat {
             let byte = text[place]
+            if byte.isLineBreak, !isJSON, text.field(at: place + 1)?.hasEqualsSign == true {
+                // This is the next line of a properties file, so the bracket was an ordinary character.
+                takeLines(from: start, through: place)
+                return place
+            }
             if byte.isBlank || byte.isOne(of: "{}[],") {
                 open += byte.isOne(of: "{[") ? 1 : byte.isOne(of: "}]") ? -1 : 0
                 place += 1

@@ -14,6 +14,8 @@ struct SecretFinder {
     var edits: [TextEdit] = []
     /// The end of the last value without quotes. It may have been taken too far, so names in it are still read.
     var endOfBareValue = 0
+    /// The end of the last value that was read as a shell would read it.
+    var endOfShellWord = 0
     /// The end of the lines that are indented under a secret's name.
     var endOfSecretBlock = 0
     private var endOfJSON = 0

@@ -31,9 +31,9 @@ extension ScannedText {
         let name = isInQuotes ? start + 1..<closingQuote(of: start) : start..<endOfName(from: start)
         guard !name.isEmpty else { return nil }
         let isQuoted = self[name.upperBound].isQuote
-        let sign = skipping(from: skipping(from: name.upperBound, while: \.isQuote)) {
-            isInQuotes ? $0.isBlank : $0.isSpace
-        }
+        // YAML doubles the quotes of a name that is inside a string.
+        let closed = skipping(from: name.upperBound) { isQuoted && $0 == self[name.upperBound] }
+        let sign = skipping(from: closed) { isInQuotes ? $0.isBlank : $0.isSpace }
         let hasEqualsSign = self[sign].isOne(of: "=")
         // The colons in `auth:8080` and `token:read` follow no name.
         let isSeparated = isQuoted || self[sign + 1].isBlank || self[sign + 1].isOne(of: "'\"=")
