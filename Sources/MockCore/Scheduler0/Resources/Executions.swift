@@ -41,11 +41,12 @@ enum Executions {
     ) throws {
         let local = "SELECT id FROM executors WHERE type = 'local'"
         guard !request.has(.localJobsLogFirstRun), try request.db.count("SELECT EXISTS (\(local))") > 0 else { return }
+        let wasNeverActive = "status = 'inactive' AND date_modified IS NULL AND last_run IS NULL"
         let matches = try request.db.count(
             """
             SELECT EXISTS (SELECT 1 FROM (
-                SELECT account_id, project_id, id AS job_id, 0 AS state, date_created FROM jobs
-                WHERE executor_id IN (\(local))
+                SELECT account_id, project_id, id AS job_id, 0 AS state, date_created FROM \(StoredJob.tables)
+                WHERE executor_id IN (\(local)) AND NOT (\(wasNeverActive))
             ) WHERE \(condition))
             """, SQLArguments(arguments))
         if matches > 0 { _ = request.api.follows(.localJobsLogFirstRun, localJobDifference) }
