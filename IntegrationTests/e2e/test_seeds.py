@@ -164,7 +164,7 @@ def test_filters_of_the_request_log(world):
 @pytest.mark.parametrize(("name", "row", "fields"), [
     ("accounts", {"id": 123}, ["tokens", "name", "apiLevel"]),
     ("credentials", {"apiKey": "api-key"}, ["id", "scopes"]),
-    ("executors", {"id": 456}, ["webhookUrl", "type"]),
+    ("executors", {"id": 456.0}, ["webhookUrl", "type"]),
     ("accountFeatures", {"featureId": 1, "accountId": 1}, []),
 ])
 def test_null_under_extends_is_the_same_as_omitted(world, name, row, fields):

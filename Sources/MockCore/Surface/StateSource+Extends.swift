@@ -29,11 +29,15 @@ package struct QuickstartRows {
         return seed
     }
 
+    /// Some programs write the ID 123 as 123.0.
+    private static func normalised(_ value: JSON?) -> JSON? { value?.intValue.map(JSON.int) ?? value }
+
     /// A row of the seed that has the same ID or API key changes the fields that it names.
     private func adding(to rows: [JSON], _ base: JSON) -> [JSON] {
         let identities = [["id"], ["apiKey"], ["accountId", "featureId"]]
         let same = rows.firstIndex { row in
-            identities.contains { keys in keys.allSatisfy { base[$0] != .none && row[$0] == base[$0] } }
+            identities.contains { keys in keys.allSatisfy { base[$0] != .none && Self.normalised(row[$0]) == base[$0] }
+            }
         }
         guard let same, var merged = base.objectValue else { return rows + [base] }
         for (key, value) in rows[same].objectValue ?? [:] {
