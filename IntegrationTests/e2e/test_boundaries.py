@@ -17,7 +17,7 @@ DOCUMENTS = {
     "/__admin": "Sources/MockCore/Control/control.json",
     "": "Sources/MockCore/FlaskAPScheduler/flask-apscheduler.json",
 }
-NUMBERS = [0, 2**32, MAX, -MAX - 1, 1e308]
+NUMBERS = [-1, 0, 2**32, MAX, -MAX - 1, 1e308]
 DATES = ["0000-01-01T00:00:00+23:59", "0001-01-02T00:00:00Z", "9999-12-31T23:59:59Z", "9999-12-31T23:59:59-23:59"]
 DURATIONS = ["PT0S", f"PT{MAX // 1000}.807S", "2562047h"]
 # The first never ends; the second has its own test.
@@ -35,6 +35,7 @@ def world(server):
     """A world with jobs, runs, scripts and a fault, saved as the snapshot `start`."""
     world = RawWorld(server.start().url)
     world.admin("POST", "reset")
+    world.admin("PUT", "test", {})
     world.admin("PUT", "sinks/quickstart", {"answers": [{"status": 500}]})
     world.admin("PUT", "executors/456/outcomes", {"outcomes": [{"result": "failure", "times": 1}], "then": "live"})
     world.admin("PUT", "faults/slow", {"delay": "PT0S"})
@@ -69,6 +70,9 @@ def variants(schema, value, document, name=""):
     fields = value if isinstance(value, dict) else {}
     for key, part in schema.get("properties", {}).items():
         yield from ({**fields, key: new} for new in variants(part, fields.get(key), document, key))
+    if isinstance(schema.get("additionalProperties"), dict):
+        key = next(iter(fields), "a")
+        yield from ({**fields, key: new} for new in variants(schema["additionalProperties"], fields.get(key), document))
     if "items" in schema:
         yield from ([new] for new in variants(schema["items"], (value or [None])[0], document, name))
     if re.search("integer|number", str(schema.get("type"))):

@@ -96,6 +96,8 @@ struct Firing<Source: JobSource> {
         run.fault = engine.meet(RunFault.self, subject)
         switch run.fault?.effect {
         case .missed: try finish(run, nil, next: following(run))
+        // Postponed by nothing, the run would meet the fault again without end.
+        case .late(let delay) where delay == .zero: return false
         case .late(let delay): try schedules.postpone(job: run.jobID, until: run.dueAt + delay)
         case .repeated, .unrecorded: return false
         case nil: return try isDelayedAtMidnight(run, subject)
