@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import run
 
+#: Enough to fill the log, which keeps 20,000 rows or 32 MiB.
 REQUESTS = 20_000
 #: Every row has them all, so each word is looked for in each row.
 WORDS = ["invoice", "ada@shop.invalid", "password", "timezone", "success"]
@@ -24,10 +25,9 @@ def seconds(work: Callable[[], object]) -> float:
     return time.perf_counter() - start
 
 
-def search(server: run.Server, words: list[str]) -> None:
-    found = json.loads(server.send("GET", f"/__admin/requests?search={'+'.join(words)}", timeout=600))["total"]
-    if found < REQUESTS * 0.9:
-        raise SystemExit(f"the search found only {found} of {REQUESTS} requests")
+def search(server: run.Server, words: list[str]) -> int:
+    """Returns the number of rows found."""
+    return int(json.loads(server.send("GET", f"/__admin/requests?search={'+'.join(words)}", timeout=600))["total"])
 
 
 def main() -> None:
@@ -47,8 +47,11 @@ def main() -> None:
         while not first.done():
             latencies.append(latency())
         again = statistics.median(seconds(lambda: search(server, WORDS)) for _ in range(5))
+        rows = search(server, [])
+        if search(server, WORDS) != rows:
+            raise SystemExit(f"the search did not find all {rows} requests")
     busy = statistics.median(latencies)
-    run.report(f"five words in a full log (first search {first.result():.2f} s)", again, "s", 0.3, at_most=True)
+    run.report(f"five words in {rows} rows (first search {first.result():.2f} s)", again, "s", 0.3, at_most=True)
     name = f"API during a search {busy * 1000:.2f} ms, without {idle * 1000:.2f} ms"
     run.report(name, busy / idle, "x", 1.2, at_most=True, floor=2)
     sys.exit(1 if run.failed else 0)
