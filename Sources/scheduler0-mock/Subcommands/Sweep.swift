@@ -104,11 +104,24 @@ struct Sweep: ParsableCommand {
         let accepted = try causes(accept, "accept"), skipped = try causes(skip, "skip")
         try FaultCatalogue.builtIn.validate(accepted: accepted, skipped: skipped)
         let destinations = try reports.destinations(environment)
-        var commandSweep = try CommandSweep(runner, skipping: Causes(skipped), saving: folder)
+        let document = try APIDocument.forCommand().contract
+        var report = Report(
+            kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
         let all = try environment.isSet(self.all, "all")
-        let tests = try commandSweep.results(
-            all: all, budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget, accept: accepted,
-            hasProfileFile: try world.profileFile.read(environment) != nil)
+        let tests: [SweptTest]
+        do {
+            var commandSweep = try CommandSweep(runner, skipping: Causes(skipped), saving: folder)
+            tests = try commandSweep.results(
+                all: all, budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget,
+                accept: accepted,
+                hasProfileFile: try world.profileFile.read(environment) != nil)
+        } catch let failure as CommandFailure {
+            // Without this, CI would show no report, or that of an earlier run.
+            let reason = String((failure.message ?? "interrupted").prefix { !$0.isNewline })
+            report.checks = [Check(name: reason, scenario: "sweep", outcome: .failed)]
+            try ReportFlags.write(report, to: destinations, environment)
+            throw failure
+        }
         let note = "API calls without the header X-Mock-Caller: test count as the application's."
         let style = SummaryStyle(
             acceptOption: "--accept", isVerbose: try environment.isSet(verbose, "verbose"),
@@ -116,9 +129,6 @@ struct Sweep: ParsableCommand {
         let summary = SweepSummary(tests, style: style, all: all, .builtIn)
         let terminal = destinations.contains { $0.path == nil } ? Standard.error : Standard.output
         terminal.write((summary.lines + [""]).joined(separator: "\n"))
-        let document = try APIDocument.forCommand().contract
-        var report = Report(
-            kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
         report.notes = [note, summary.conclusion]
         report.sweepRows = summary.rows.map {
             SweepRow(

@@ -58,6 +58,12 @@ def add_finding(
     add_part(config, {"kind": "tests", "findings": [finding]})
 
 
+def add_failure(config: pytest.Config, subject: str, reason: str) -> None:
+    """Names in the reports a reason why the run fails that is no finding."""
+    check = {"story": subject, "name": reason, "outcome": "failed"}
+    add_part(config, {"kind": "tests", "findings": [], "checks": [check]})
+
+
 def is_wanted(config: pytest.Config) -> bool:
     """`scheduler0-mock exec` prints the summary itself."""
     return not config.stash[EXEC] or is_requested(config)
@@ -85,7 +91,7 @@ def _accepting(config: pytest.Config) -> List[str]:
 
 
 def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str]) -> Tuple[int, str]:
-    """Returns the exit code and output of `scheduler0-mock report`."""
+    """Returns the exit code of `scheduler0-mock report`, and its output, which is safe to print."""
     with real_files():
         import subprocess
 
@@ -96,11 +102,14 @@ def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str
         try:
             done = subprocess.run(
                 [find_program(option(config, "binary")), "report", "/dev/stdin", *arguments],
-                input=json.dumps(parts).encode(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=environment,
+                input=json.dumps(parts).encode(), capture_output=True, env=environment,
                 cwd=config.invocation_params.dir, check=False)
         except (MockError, OSError) as error:
-            return 2, f"scheduler0-mock: no summary: {error}"
-    return done.returncode, done.stdout.decode(errors="replace").partition("\nUsage:")[0].strip()
+            return 2, printable(f"scheduler0-mock: no summary: {error}")
+    summary = done.stderr.decode(errors="replace").partition("\nUsage:")[0]
+    summary = summary.replace("to accept it: --", "to accept it: --scheduler0-mock-")
+    # The program has escaped users' text in the reports. Escaping them again would disarm GitHub's annotations.
+    return done.returncode, (printable(summary) + done.stdout.decode(errors="replace")).strip()
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
@@ -125,7 +134,7 @@ def pytest_testnodedown(node: Any) -> None:
 @pytest.hookimpl(trylast=True)
 def pytest_sessionfinish(session: pytest.Session) -> None:
     config = session.config
-    parts = config.stash.get(_PARTS, [])
+    parts = config.stash.setdefault(_PARTS, [])
     if hasattr(config, "workeroutput"):
         config.workeroutput[_WORKER_KEY] = json.dumps(parts)
         config.workeroutput[_WARNINGS_KEY] = list(config.stash.get(_WARNINGS, ()))
@@ -134,11 +143,11 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
     arguments = _arguments(config)
     if _LOST_PART in parts and (has_gate(config) or option(config, "min_coverage")):
         session.exitstatus = session.exitstatus or pytest.ExitCode.TESTS_FAILED
+        add_failure(config, "pytest", _LOSS)
     if config.getoption("collectonly") or not is_wanted(config) or not (arguments or _is_remarkable(parts)):
         return
     if session.exitstatus:
-        check = {"story": "pytest", "name": f"exited with code {int(session.exitstatus)}", "outcome": "failed"}
-        parts = [*parts, {"kind": "tests", "findings": [], "checks": [check]}]
+        add_failure(config, "pytest", f"exited with code {int(session.exitstatus)}")
     code, config.stash[_SUMMARY] = _run(config, parts, arguments + _accepting(config))
     # A summary that nobody asked for must not fail the run just because it could not be made.
     if not session.exitstatus and (code == 1 or (code and arguments)):
@@ -155,7 +164,8 @@ def _is_remarkable(parts: List[Dict[str, Any]]) -> bool:
 
 
 def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> None:
-    lines = [config.stash[_SUMMARY]] if _SUMMARY in config.stash else []
+    summary = [config.stash[_SUMMARY]] if _SUMMARY in config.stash else []
+    lines = []
     if _LOST_PART in config.stash.get(_PARTS, []):
         is_failure = has_gate(config) or option(config, "min_coverage")
         lines.append(f"scheduler0-mock: {'the run fails' if is_failure else 'warning'}: {_LOSS}")
@@ -166,6 +176,6 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
         lines.append(f"scheduler0-mock: the execution quota stopped jobs in {tests}")
         lines.append("  lift it with scheduler0_mock_execution_quota = unlimited, or execution_quota= in the marker")
     lines += [f"scheduler0-mock: warning: {each}" for each in sorted(config.stash.get(_WARNINGS, ()))]
-    if lines:
+    if summary or lines:
         terminalreporter.write_sep("=", "scheduler0-mock")
-        terminalreporter.write_line(printable("\n".join(lines)))
+        terminalreporter.write_line("\n".join([*summary, *map(printable, lines)]))

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any, Optional
 import pytest
 
 from ..errors import MockError, Refused
+from ..plugin import run_report
 from ..plugin.options import EXEC, fail, marked, option
 from ..plugin.pytest_internals import add_failed_case, count_added_cases, keeping_session_fixtures, raise_from_wrapper
 from ..printing import printable
@@ -167,8 +168,6 @@ class _Sweep:
         return style
 
     def _report(self, session: pytest.Session, summary: dict[str, Any]) -> None:
-        from ..plugin import run_report
-
         self._lines = summary["lines"]
         nodeids = {test["name"]: test["nodeid"] for test in self._output["tests"]}
         cases = [
@@ -183,6 +182,8 @@ class _Sweep:
         session.testsfailed += len(cases)
         if not option(self._config, "report"):
             return
+        if "problem" in summary:
+            run_report.add_failure(self._config, "sweep", summary["problem"])
         run_report.add_part(self._config, {"kind": "tests", "findings": [], "sweep": summary["rows"]})
         for each in summary["findings"]:
             run_report.add_finding(
@@ -212,6 +213,8 @@ class _Sweep:
         if self._output["problems"] and not hasattr(self._config, "workerinput"):
             title = f"the sweep is incomplete: {self._output['problems'][0]}"
             add_failed_case(self._config, _CASE, printable(title), "")
+            if option(self._config, "report"):
+                run_report.add_failure(self._config, "pytest", title)
         if self._output["problems"] and session.exitstatus == pytest.ExitCode.OK:
             session.exitstatus = pytest.ExitCode.USAGE_ERROR
 

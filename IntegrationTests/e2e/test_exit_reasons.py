@@ -1,0 +1,256 @@
+"""At each entry point, and for each reason to fail, every format of the report names what set the exit code."""
+
+import html
+import json
+import re
+import signal
+import subprocess
+import sys
+import threading
+from urllib.parse import unquote
+from xml.etree import ElementTree as ET
+
+import pytest
+from cluster_stand_in import KEY, Request, envelope, gateway, mock
+from sweeping import SWEEP, run_pytest
+from test_contract_files import entry
+from test_verdict import HEADERS
+
+REPORTS = ["text=r.txt", "json=r.json", "junit=r.xml", "html=r.html", "github"]
+FLAGS = [f"--report={each}" for each in REPORTS]
+PYTEST_FLAGS = [f"--scheduler0-mock-report={each}" for each in REPORTS]
+STRICT = "--scheduler0-mock-strict"
+
+#: A path to request, and words of the finding that it causes.
+CLEAN = "/projects/123"
+REQUEST = "/executions?state=1", "query parameter state"
+ROUTE = "/jbos", "found GET /api/v1/jbos"
+IGNORED = "/jobs?projectid=1", "did you mean projectId?"
+DIFFERENCE = "/executors/99", "an executor with id 0"
+COVERAGE = CLEAN, "is below 99"
+
+APPLICATION = f"""
+import os, sys, requests
+
+def get(url, path):
+    return requests.get(url + "/api/v1" + path, headers={HEADERS})
+
+def create_job_and_ignore_errors(url):
+    job = dict(projectId=123, executorId=456, timezone="UTC", startDate="2099-01-01T00:00:00Z", createdBy="me")
+    try:
+        requests.post(url + "/api/v1/jobs", json=[job], headers={HEADERS}, timeout=5)
+    except OSError:
+        pass
+
+if __name__ == "__main__":
+    get(os.environ["SCHEDULER0_BASE_URL"], sys.argv[1])
+"""
+
+
+@pytest.fixture(autouse=True)
+def project(tmp_path, monkeypatch):
+    (tmp_path / "app.py").write_text(APPLICATION)
+    monkeypatch.setenv("GITHUB_STEP_SUMMARY", str(tmp_path / "r.md"))
+
+
+def failures_by_format(folder, output):
+    """What each format presents as a failure, without its warnings."""
+
+    def found(pattern, name):
+        return re.findall(pattern, (folder / name).read_text(), re.MULTILINE)
+
+    report = json.loads((folder / "r.json").read_text())
+    breaches = [each["sentence"] for each in report["findings"] if each["severity"] == "breach"]
+    marked = found(r"<h1><span>(?:RED|INTERRUPTED).*", "r.html") + found(r"<summary>.*>breach<.*", "r.html")
+    annotations = re.findall(r"^::(?:error |warning title=INTERRUPTED).*", output, re.MULTILINE)
+    return {
+        "json": breaches + ([] if report["passed"] else [report["verdict"]]),
+        "text": found(r"^(?:\d+\. BREACH|RED|INTERRUPTED).*", "r.txt"),
+        "junit": [each.get("message") for each in ET.parse(folder / "r.xml").iter("failure")],
+        "html": list(map(html.unescape, marked)),
+        "annotations": list(map(unquote, annotations)),
+        "step summary": list(map(html.unescape, found(r"(?:❌|INTERRUPTED).*", "r.md"))),
+    }
+
+
+@pytest.fixture
+def assert_reason(tmp_path):
+    """Without `words` the run has passed, and no format may show a failure."""
+
+    def check(result, words, code=1):
+        assert result.returncode == (code if words else 0), result
+        for name, failures in failures_by_format(tmp_path, result.stdout).items():
+            assert words.lower() in "\n".join(failures).lower() if words else not failures, (name, failures)
+
+    return check
+
+
+def write_test(folder, body, decorator=""):
+    (folder / "test_it.py").write_text(f"import app, pytest\n{decorator}\ndef test_it(scheduler0_mock):\n    {body}\n")
+
+
+def requesting(path):
+    return f"app.get(scheduler0_mock.url, {path!r})"
+
+
+@pytest.mark.parametrize(("options", "path", "words"), [
+    ([], DIFFERENCE[0], None),
+    ([STRICT], *DIFFERENCE),
+    ([STRICT, "-n1"], *REQUEST),
+    ([STRICT, "--scheduler0-mock-accept-difference=unknown-executor-is-zero"], DIFFERENCE[0], None),
+    (["--scheduler0-mock-fail-on-ignored"], *IGNORED),
+    (["--scheduler0-mock-min-coverage=99"], *COVERAGE),
+])
+def test_an_option_of_pytest(tmp_path, assert_reason, options, path, words):
+    write_test(tmp_path, requesting(path))
+    assert_reason(run_pytest(tmp_path, *options, *PYTEST_FLAGS), words)
+
+
+@pytest.mark.parametrize(("options", "marker", "words"), [
+    ([], "scheduler0_mock(strict=True)", DIFFERENCE[1]),
+    ([STRICT], "scheduler0_mock(strict=False)", None),
+    ([STRICT], "xfail", None),
+])
+def test_a_marker_of_pytest(tmp_path, assert_reason, options, marker, words):
+    write_test(tmp_path, requesting(DIFFERENCE[0]), f"@pytest.mark.{marker}")
+    assert_reason(run_pytest(tmp_path, *options, *PYTEST_FLAGS), words)
+
+
+OWN_SERVER = "from scheduler0_mock import Server\n    with Server() as server: "
+
+
+@pytest.mark.parametrize(("option", "body", "words"), [
+    ("-q", "assert False", "exited with code 1"),
+    (STRICT, f"{OWN_SERVER}app.get(server.url, {DIFFERENCE[0]!r})", DIFFERENCE[1]),
+    (STRICT, f"{OWN_SERVER}app.os.kill(server.pid, 9)", "ended before its findings were read"),
+    (SWEEP, "app.create_job_and_ignore_errors(scheduler0_mock.url); assert scheduler0_mock.jobs()", "503"),
+])
+def test_a_test_under_pytest(tmp_path, assert_reason, option, body, words):
+    write_test(tmp_path, body)
+    assert_reason(run_pytest(tmp_path, option, *PYTEST_FLAGS), words)
+
+
+def test_strict_mode_on_an_external_server(tmp_path, assert_reason):
+    write_test(tmp_path, requesting(DIFFERENCE[0]))
+    with mock() as url:
+        assert_reason(run_pytest(tmp_path, STRICT, f"--scheduler0-mock-url={url}", *PYTEST_FLAGS), DIFFERENCE[1])
+
+
+def test_strict_mode_under_exec(cli, tmp_path, assert_reason):
+    write_test(tmp_path, requesting(DIFFERENCE[0]))
+    assert_reason(cli("exec", *FLAGS, "--", sys.executable, "-m", "pytest", STRICT), DIFFERENCE[1])
+
+
+def test_only_our_own_commands_reach_the_log_of_pytest(tmp_path):
+    write_test(tmp_path, requesting("/jobs?%0A::stop-commands::x%0A%23%23[group]%1B[2J=1"))
+    others = [f"--scheduler0-mock-report={name}=-" for name in ("text", "junit", "html")]
+    output = run_pytest(tmp_path, "--scheduler0-mock-report=github", *others).stdout
+    assert re.findall(r"^\s*::([\w-]+).*::", output, re.MULTILINE) == ["warning", "notice"]
+    assert "stop-commands" in output and "##[" not in output and "\x1b" not in output
+
+
+@pytest.mark.parametrize(("option", "path", "words"), [
+    ("--fail-on-ignored", DIFFERENCE[0], None),
+    ("--fail-on-differences", *DIFFERENCE),
+    ("--strict-requests", *REQUEST),
+    ("--strict-requests", *ROUTE),
+    ("--fail-on-ignored", *IGNORED),
+    ("--min-coverage=99", *COVERAGE),
+])
+def test_an_option_of_exec(cli, assert_reason, option, path, words):
+    assert_reason(cli("exec", option, *FLAGS, "--", sys.executable, "app.py", path), words)
+
+
+def test_a_command_that_fails_beside_a_breach_also_in_the_merged_report(cli, tmp_path, assert_reason):
+    script = f"{sys.executable} app.py {ROUTE[0]}; exit 7"
+    assert_reason(cli("exec", "--strict-requests", *FLAGS, "--", "sh", "-c", script), "exited with code 7", code=7)
+    (tmp_path / "r.md").unlink()
+    assert_reason(cli("report", (tmp_path / "r.json").rename(tmp_path / "shard.json"), *FLAGS), "exited with code 7")
+
+
+SWEPT = """
+import app
+url = app.os.environ["SCHEDULER0_BASE_URL"]
+app.create_job_and_ignore_errors(url)
+assert app.requests.get(url + "/__admin/jobs").json()["total"] == 1
+"""
+
+
+@pytest.mark.parametrize(("script", "words", "code"), [
+    (SWEPT, "503", 1),
+    ("exit(1)", "fails without any variant", 2),
+    ("pass", "nothing to sweep", 2),
+], ids=["finding", "failing", "idle"])
+def test_the_sweep_of_a_command(cli, assert_reason, script, words, code):
+    assert_reason(cli("sweep", "--budget=2", "--all", *FLAGS, "--", sys.executable, "-c", script), words, code)
+
+
+def broken_health(url):
+    def respond(request):
+        return envelope(200, 7) if request.path == "/healthcheck" else request.send(url)
+
+    return gateway(respond)
+
+
+@pytest.mark.parametrize(("options", "words"), [
+    (["--only=health"], "found integer 7"),
+    (["--only=health", "--baseline=accepted.json", "--write-baseline"], None),
+    (["--only=path-ids", "--min-coverage=99"], COVERAGE[1]),
+])
+def test_the_contract_suite(cli, assert_reason, options, words):
+    with mock() as url, broken_health(url) as front:
+        assert_reason(cli("contract", "--base-url", front.url, *KEY, *options, *FLAGS), words)
+
+
+def test_an_interrupted_contract_suite(program, tmp_path, assert_reason):
+    is_under_way = threading.Event()
+
+    def respond(request):
+        if len(front.requests) > 30:
+            is_under_way.set()
+        return request.send(url)
+
+    with mock() as url, gateway(respond) as front:
+        command = [program, "contract", "--base-url", front.url, *KEY, *FLAGS]
+        with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as suite:
+            assert is_under_way.wait(60)
+            suite.send_signal(signal.SIGINT)
+            output = suite.communicate(timeout=120)[0]
+    assert_reason(subprocess.CompletedProcess(command, suite.returncode, output), "interrupted", code=130)
+
+
+TRAFFIC = pytest.mark.parametrize(("options", "path", "words"), [
+    ([], IGNORED[0], None),
+    ([], "/healthcheck", "found integer 7"),
+    ([], *ROUTE),
+    (["--strict-requests"], *REQUEST),
+    (["--fail-on-ignored"], *IGNORED),
+    (["--min-coverage=99"], *COVERAGE),
+])
+
+
+@pytest.fixture(scope="module")
+def cluster():
+    with mock() as url, broken_health(url) as front:
+        yield front.url
+
+
+@TRAFFIC
+def test_a_har_file(cli, tmp_path, cluster, assert_reason, options, path, words):
+    response = Request("GET", f"/api/v1{path}", HEADERS).send(cluster)
+    content = {"mimeType": "application/json", "text": response.body.decode()}
+    entries = [entry(), entry(path, status=response.status, content=content)]
+    (tmp_path / "a.har").write_text(json.dumps({"log": {"entries": entries}}))
+    assert_reason(cli("contract", "--har=a.har", *options, *FLAGS), words)
+
+
+@TRAFFIC
+def test_the_proxy(program, tmp_path, cluster, assert_reason, options, path, words):
+    command = [program, "proxy", "--target", cluster, "--listen=127.0.0.1:0", *options, *FLAGS]
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as proxy:
+        try:
+            Request("GET", f"/api/v1{path}", HEADERS).send(proxy.stdout.readline().split()[2])
+        finally:
+            proxy.terminate()
+        output = proxy.stdout.read()
+    assert_reason(subprocess.CompletedProcess(command, proxy.returncode, output), words)
