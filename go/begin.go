@@ -33,14 +33,17 @@ func begin(t reporter, test identity, options []Options) (*World, error) {
 	if err != nil {
 		return nil, err
 	}
+	if !server.isOurs {
+		preventCaching() // That server has options of its own, and may be waiting to judge the requests.
+	}
 	w := &World{URL: server.URL + "/worlds/" + worldName(test.Name, server), t: t, state: &state{server: server}}
-	chosen := append(options, Options{})[0]
-	response, err := w.setUp(test, chosen)
+	w.test, w.options = test, append(options, Options{})[0]
+	response, err := w.setUp()
 	if err != nil {
 		_ = w.control("DELETE", "test?failed=true", nil, nil) // The world may not exist.
 		return nil, err
 	}
-	w.isSwept = chosen.Variant != "" || os.Getenv("SCHEDULER0_SWEEP") != ""
+	w.isSwept = w.options.Variant != "" || os.Getenv("SCHEDULER0_SWEEP") != ""
 	warn(response.Warnings...)
 	login := response.Login
 	w.APIKey, w.APISecret, w.AccountID = login.APIKey, login.APISecret, login.AccountID.String()
@@ -48,21 +51,33 @@ func begin(t reporter, test identity, options []Options) (*World, error) {
 	return w, nil
 }
 
-func (w *World) setUp(test identity, options Options) (response setUpResponse, err error) {
-	request := setUpRequest{identity: test, Environment: mockVariables(), SeedFollows: options.Seed != ""}
-	if request.Options, err = options.body(); err != nil {
+// Reset returns the world to how it began, with its seed, clock, settings and faults. DeliverTo stays in effect.
+func (w *World) Reset() {
+	w.t.Helper()
+	w.Call("POST", "reset", nil, nil)
+	if _, err := w.setUp(); err != nil {
+		w.fail(err)
+	}
+	w.hasReportedFailure.Store(false) // A sweep begins a new trace here.
+}
+
+func (w *World) setUp() (response setUpResponse, err error) {
+	request := setUpRequest{identity: w.test, Environment: mockVariables(), SeedFollows: w.options.Seed != ""}
+	if request.Options, err = w.options.body(); err != nil {
 		return response, err
 	}
-	// The server knows whether it needs this file, and says so if it is missing.
-	request.ProfileFile, _ = os.ReadFile(os.Getenv("SCHEDULER0_MOCK_PROFILE_FILE"))
+	if path := os.Getenv("SCHEDULER0_MOCK_PROFILE_FILE"); path != "" {
+		// The server knows whether it needs this file, and says so if it is missing.
+		request.ProfileFile, _ = readInput(path)
+	}
 	if err := w.control("PUT", "test", request, &response); err != nil || !request.SeedFollows {
 		return response, err
 	}
-	return w.loadSeed(options.Seed)
+	return w.loadSeed(w.options.Seed)
 }
 
 func (w *World) loadSeed(path string) (response setUpResponse, err error) {
-	seed, err := os.ReadFile(path)
+	seed, err := readInput(path)
 	if err != nil {
 		return response, fmt.Errorf("cannot read the seed: %w", err)
 	}
@@ -73,6 +88,7 @@ func (w *World) loadSeed(path string) (response setUpResponse, err error) {
 }
 
 func mockVariables() map[string]string {
+	logVariables()
 	variables := map[string]string{}
 	for _, variable := range os.Environ() {
 		name, value, _ := strings.Cut(variable, "=")

@@ -13,7 +13,8 @@ import (
 const handlerGrace = 2 * time.Second
 
 // DeliverTo sends the world's webhooks to handler, one at a time. Executors keep their path and query, whatever
-// their host. Unless path is empty, the seed's executor 456 calls it. A panic is logged and becomes a 500.
+// their host. Unless path is empty, the seed's executor 456 calls it. A panic is logged and becomes a 500,
+// unless the response was flushed. DeliverTo(nil, "") sends webhooks to their executors' URLs again.
 func (w *World) DeliverTo(handler http.Handler, path string) {
 	w.t.Helper()
 	w.DeliverWithSecret(handler, path, "")
@@ -22,6 +23,10 @@ func (w *World) DeliverTo(handler http.Handler, path string) {
 // DeliverWithSecret is DeliverTo, with a webhook secret for executor 456.
 func (w *World) DeliverWithSecret(handler http.Handler, path, secret string) {
 	w.t.Helper()
+	if handler == nil && path == "" {
+		w.Call("DELETE", "forwarding", nil, nil)
+		return
+	}
 	if isInBubble() {
 		warn("DeliverTo listens on a socket, so time.Sleep and synctest.Wait in the same bubble never return")
 	}
@@ -60,19 +65,22 @@ func (h *handlers) serve(handler http.Handler) (url string, err error) {
 	server := &http.Server{Handler: http.HandlerFunc(func(response http.ResponseWriter, request *http.Request) {
 		h.call(handler, response, request)
 	})}
+	server.ConnContext = withConnection
 	h.lock.Lock()
 	defer h.lock.Unlock()
 	if h.running == nil {
 		h.running = map[string]string{}
 	}
 	h.servers = append(h.servers, server)
-	go func() { _ = server.Serve(listener) }()
+	go func() { _ = server.Serve(connectionListener{listener}) }()
 	return "http://" + listener.Addr().String(), nil
 }
 
 // call runs the handler. Every webhook passes through here.
 func (h *handlers) call(handler http.Handler, response http.ResponseWriter, request *http.Request) {
 	goroutine, path, hasReturned := currentGoroutine(), request.URL.Path, false
+	connection := connectionOf(request)
+	connection.hasResponded.Store(false)
 	h.lock.Lock()
 	h.running[goroutine] = path
 	h.lock.Unlock()
@@ -82,8 +90,8 @@ func (h *handlers) call(handler http.Handler, response http.ResponseWriter, requ
 		delete(h.running, goroutine)
 		if problem := recover(); problem != nil {
 			h.failures = withFailure(h.failures, path, fmt.Sprint("panicked: ", problem), string(debug.Stack()))
-			response.Header().Set("X-Mock-Handler", describePanic(problem))
-			http.Error(response, fmt.Sprint("panic: ", problem), http.StatusInternalServerError)
+			header := http.Header{"X-Mock-Handler": {describePanic(problem)}}
+			connection.respondWithError(header, fmt.Sprintln("panic:", problem))
 		} else if !hasReturned {
 			h.failures = withFailure(h.failures, path, "ended its goroutine, as t.Fatal does", string(debug.Stack()))
 		}

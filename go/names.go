@@ -36,22 +36,23 @@ func identify(t testing.TB) identity {
 	return test
 }
 
+// qualified tells tests of the same name in different packages apart.
 func qualified(name string) string {
-	if folder := folderInModule(); folder != "." {
-		return folder + "::" + name
+	root, isModule := moduleRoot()
+	if !isModule || root == packageFolder {
+		return name
 	}
-	return name
+	folder, _ := filepath.Rel(root, packageFolder)
+	return filepath.ToSlash(folder) + "::" + name
 }
 
-// folderInModule tells tests of the same name in different packages apart.
-func folderInModule() string {
-	for root := packageFolder; root != filepath.Dir(root); root = filepath.Dir(root) {
+func moduleRoot() (root string, isModule bool) {
+	for root = packageFolder; root != filepath.Dir(root); root = filepath.Dir(root) {
 		if _, err := os.Stat(filepath.Join(root, "go.mod")); err == nil {
-			folder, _ := filepath.Rel(root, packageFolder)
-			return filepath.ToSlash(folder)
+			return root, true
 		}
 	}
-	return "."
+	return "", false
 }
 
 // worldName never repeats. A name seeds its world's IDs, so it is random only if other processes share the server.

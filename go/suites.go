@@ -21,6 +21,7 @@ type Shared struct {
 
 // NewShared creates a world in TestMain. There is no test to fail, so an error panics; tests use For.
 func NewShared(options ...Options) *Shared {
+	preventCaching() // `go test` does not log what is read before m.Run.
 	output := &console{}
 	w, err := begin(output, identity{Name: qualified("TestMain")}, options)
 	if err != nil {

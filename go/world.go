@@ -34,6 +34,8 @@ type World struct {
 // state is what the copies that For makes of a world have in common.
 type state struct {
 	server   server
+	test     identity
+	options  Options
 	handlers handlers
 	// endedAt is the world's last time, and nil while the world exists.
 	endedAt atomic.Pointer[time.Time]

@@ -252,3 +252,17 @@ func TestASeedMayBeLargerThanOtherBodies(t *testing.T) {
 	}
 	equal(t, len(New(t, Options{Seed: seed}).Jobs()), 1)
 }
+
+func TestResetReturnsToTheOptionsAndKeepsTheHandler(t *testing.T) {
+	w := New(t, Options{Now: start.Add(day), APILevel: "1.0"})
+	w.DeliverTo(http.NotFoundHandler(), "/hook")
+	for round := 0; round < 2; round++ {
+		var settings struct{ APILevel string }
+		w.Call("GET", "settings", nil, &settings)
+		equal(t, []any{w.Now(), settings.APILevel, len(w.Jobs())}, []any{start.Add(day), "1.0", 0})
+		dailyJob(w, "0 0 9 * * *")
+		w.Advance(day)
+		equal(t, w.Deliveries()[0].Status, 404)
+		w.Reset()
+	}
+}

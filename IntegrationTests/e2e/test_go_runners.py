@@ -4,6 +4,7 @@ import shutil
 
 import pytest
 from client_packages import PACKAGES, ROOT, assert_verdicts, go_results, newer_tool, run, succeed, write_go_module
+from scheduler0_mock import Server
 
 pytestmark = pytest.mark.extra
 
@@ -85,3 +86,8 @@ def test_the_first_world_may_be_in_a_synctest_bubble(tmp_path):
 
 def test_the_sweep_checks_handlers_and_stops_at_a_soft_assertion(go_test):
     assert_verdicts(go_test.folder, "./runners.test", "-test.run=TestSwept")
+
+
+def test_a_missing_token_names_its_variable(go_test):
+    with Server(admin_token="t0ken") as server:
+        assert "SCHEDULER0_MOCK_TOKEN" in go_test("TestPasses", SCHEDULER0_MOCK_URL=server.url)[1]

@@ -1,0 +1,47 @@
+package scheduler0mock
+
+import (
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"testing"
+)
+
+func TestAPanicFailsTheWebhookUnlessTheResponseWasFlushed(t *testing.T) {
+	for name, each := range map[string]struct {
+		begin  func(http.ResponseWriter)
+		status int
+	}{
+		"header":  {func(response http.ResponseWriter) { response.WriteHeader(200) }, 500},
+		"body":    {func(response http.ResponseWriter) { fmt.Fprint(response, "ok") }, 500},
+		"interim": {func(response http.ResponseWriter) { response.WriteHeader(103) }, 500},
+		"flushed": {func(response http.ResponseWriter) { response.(http.Flusher).Flush() }, 200},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := New(t)
+			w.DeliverTo(http.HandlerFunc(func(response http.ResponseWriter, _ *http.Request) {
+				if w.Now().Day() == 2 {
+					each.begin(response)
+					panic("no tea")
+				}
+			}), "/hook")
+			dailyJob(w, "0 0 9 * * *")
+			w.Advance(3 * day)
+			sent := w.Deliveries()
+			equal(t, []int{sent[0].Status, sent[1].Status, sent[2].Status}, []int{200, each.status, 200})
+		})
+	}
+}
+
+func TestANilHandlerEndsTheDelivery(t *testing.T) {
+	w := New(t)
+	own := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	defer own.Close()
+	w.API("PUT", "/executors/456", object{
+		"name": "own", "type": "webhook_url", "webhookUrl": own.URL, "webhookMethod": "POST", "modifiedBy": "test",
+	}, nil)
+	w.DeliverTo(http.NotFoundHandler(), "")
+	w.DeliverTo(nil, "")
+	dailyJob(w, "0 0 9 * * *")
+	equal(t, w.Advance(day).Succeeded, 1)
+}
