@@ -16,7 +16,7 @@ const OPTIONS = [
 /**
  * @param {import("./names.js").Identity} test
  * @param {import("./index.d.ts").Options} options
- * @returns {Promise<{ world: World, handlers: Handlers, sweep: SweepFacts }>}
+ * @returns {Promise<{ world: World, handlers: Handlers, sweep: SweepFacts, hasChecks: boolean }>}
  */
 async function begin(test, options) {
   const unknown = Object.keys(options).find((name) => !OPTIONS.includes(name));
@@ -27,15 +27,20 @@ async function begin(test, options) {
   const url = `${server.url}/worlds/${worldName(test.name ?? test.place, server)}`;
   const sweep = new SweepFacts(url, server.headers, Boolean(options.variant || process.env.SCHEDULER0_SWEEP));
   const handlers = new Handlers(sweep), world = new World(url, server.headers, handlers, sweep);
+  world.reset = async () => {
+    await world.call("POST", "reset");
+    await setUp(world, test, options);
+    sweep.beginNewTrace();
+  };
   try {
-    const { login, warnings } = await setUp(world, test, options);
+    const { login, warnings, rules } = await setUp(world, test, options);
     for (const [name, value] of Object.entries(login)) world[name] = `${value ?? ""}`;
     warnings.forEach(warn);
+    return { world, handlers, sweep, hasChecks: rules.length > 0 || Boolean(options.variant) };
   } catch (error) {
     await world.call("DELETE", "test?failed=true").catch(() => {}); // The world may not exist.
     throw error;
   }
-  return { world, handlers, sweep };
 }
 
 /**

@@ -16,8 +16,10 @@ class Ending {
   endsWithTest = false;
   /** Whether we would hear of a failure after the world is closed, so that its report has to be kept. */
   isFollowed = false;
+  #hasFinalVerdict = false;
   #world;
   #handlers;
+  #hasChecks;
   /** @type {Promise<void> | undefined} */
   #closing;
   /** @type {Report | undefined} */
@@ -25,10 +27,14 @@ class Ending {
   /** @type {string | undefined} */
   #lastPrinted;
 
-  /** @param {import("./world.js").World} world @param {import("./handlers.js").Handlers} handlers */
-  constructor(world, handlers) {
+  /**
+   * @param {import("./world.js").World} world @param {import("./handlers.js").Handlers} handlers
+   * @param {boolean} hasChecks Whether the server may fail a test that has passed.
+   */
+  constructor(world, handlers, hasChecks) {
     this.#world = world;
     this.#handlers = handlers;
+    this.#hasChecks = hasChecks;
   }
 
   get isClosed() {
@@ -49,6 +55,12 @@ class Ending {
    */
   async judge(failed, print) {
     await this.#obey(await this.#verdict(failed ? "failed" : "passed", true), print);
+  }
+
+  /** Judges a world that nobody has closed. It stays open, because a global teardown or a later file may use it. */
+  async judgeIfOpen() {
+    if (this.isClosed || this.#hasFinalVerdict || !this.#hasChecks) return;
+    await this.#obey(await this.#verdict("passed", false), this.print);
   }
 
   /** Prints the report, also of a world that was closed before the test was known to have failed. */
@@ -82,6 +94,9 @@ class Ending {
 
   /** @param {"passed" | "failed" | "unfinished"} outcome @param {boolean} continues */
   #verdict(outcome, continues) {
+    // The final verdict ends the world's variant, so a second one would warn that it never occurred.
+    if (this.#hasFinalVerdict) continues = true;
+    this.#hasFinalVerdict ||= !continues;
     const facts = { outcome, continues, handlerErrors: this.#handlers.errors, clockAdvice: CLOCK_ADVICE };
     return this.#world.call("POST", "test/verdict", facts);
   }

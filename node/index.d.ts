@@ -119,13 +119,21 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
    * it, and sends `secret`.
    */
   deliverTo(target: string | RequestListener, path?: string, secret?: string): Promise<void>;
-  /** The same for an `http.Server`, which need not listen, a fetch handler, or an object with a `fetch` method. */
+  /**
+   * The same for an `http.Server`, which need not listen, a fetch handler, or an object with a `fetch` method.
+   * Write an inline fetch handler as `{ fetch: (request) => … }`, or give its parameter the type `Request`.
+   */
   deliverTo(target: string | Handler, path?: string, secret?: string): Promise<void>;
+  /** Sends webhooks to their executors' URLs again. */
+  deliverTo(target: null): Promise<void>;
   /**
    * For a fake to call: the handler must not acknowledge a webhook when the call of this name has failed.
    * It does nothing, except that it throws `error` once in a sweep's rerun.
    */
   mustSucceed(name: string, error?: unknown): void;
+
+  /** Returns the world to how it began, with its seed, clock, settings and faults. `deliverTo` stays in effect. */
+  reset(): Promise<void>;
 
   /** Sends any request of the control API, such as `call("PUT", "tasks", { mode: "manual" })`. */
   call<T = unknown>(method: string, path: string, body?: unknown): Promise<T>;

@@ -2,9 +2,11 @@
 "use strict";
 const { begin } = require("./begin.js");
 const { Ending } = require("./ending.js");
+const { closeAtExit, judgeAtExit } = require("./exit.js");
 const { followRunner, runningTest } = require("./jest-and-mocha.js");
 const { describePlace } = require("./names.js");
-const { closeAtExit, closeWithTest, describeContext, isContext, judgeWithTest } = require("./node-test.js");
+const { closeWithTest, describeContext, isContext, judgeWithTest, watchTest } = require("./node-test.js");
+const { watchAllTests } = require("./node-test-internals.js");
 const { MockError } = require("./transport.js");
 
 /** @type {typeof import("./index.d.ts").newWorld} */
@@ -23,7 +25,7 @@ async function withWorld(body, options) {
   try {
     result = await body(world);
   } catch (error) {
-    sweep.errorOfTest = () => error;
+    sweep.watch(() => ({ error }));
     await world.close({ failed: true }).catch(console.error);
     throw error;
   }
@@ -38,16 +40,23 @@ async function withWorld(body, options) {
 async function open(context, { name, ...options } = {}) {
   const running = context ? undefined : runningTest();
   const known = context ? describeContext(context) : running?.identity;
-  const { world, handlers, sweep } = await begin(name ? { name } : known ?? describePlace(), options);
-  // node:test wraps the error, Mocha keeps it in `err`, and Jest pairs it with the test's place.
-  sweep.errorOfTest = () => context?.error?.cause ?? running?.test.err ?? running?.test.errors?.flat()[0];
-  const ending = new Ending(world, handlers);
+  const { world, handlers, sweep, hasChecks } = await begin(name ? { name } : known ?? describePlace(), options);
+  const ending = new Ending(world, handlers, hasChecks);
   world.close = ({ failed } = {}) => ending.close(failed);
-  world.attach = (t) => judgeWithTest(t, ending);
+  world.attach = (t) => {
+    judgeWithTest(t, ending);
+    watchTest(t, sweep);
+  };
   // Node 20 has this symbol outside Jest's sandbox only.
   world[Symbol.asyncDispose ?? Symbol.for("nodejs.asyncDispose")] = () => world.close();
-  if (context) closeWithTest(context, ending);
-  else followRunner(ending, running?.test);
+  if (context) {
+    watchTest(context, sweep);
+    closeWithTest(context, ending);
+  } else {
+    followRunner(ending, sweep, running?.test);
+    judgeAtExit(ending);
+  }
+  watchAllTests(sweep);
   return { world, ending, sweep };
 }
 

@@ -5,13 +5,15 @@ const { testName } = require("./names.js");
 /**
  * @typedef {object} Runner
  * @property {() => { test: object, identity: import("./names.js").Identity } | undefined} runningTest
- * @property {() => number} countFailures How many tests and hooks have failed so far.
+ * @property {() => Map<object, unknown>} failures The error of each test and hook that has failed so far.
  */
 
 const HOOK_LIMIT_MS = 30_000;
 
 /** @type {Map<import("./ending.js").Ending, { test?: object, failuresBefore: number }>} */
 const followed = new Map();
+/** @type {Map<import("./ending.js").Ending, import("./sweep.js").SweepFacts>} */
+const openWorlds = new Map();
 const runner = jestRunner() ?? mochaRunner();
 
 /** The test that calls this, if the runner can tell. */
@@ -21,12 +23,15 @@ function runningTest() {
 
 /**
  * Has the world's report printed when its test fails. A world without a test answers for all tests while it is open.
- * @param {import("./ending.js").Ending} ending @param {object} [test]
+ * @param {import("./ending.js").Ending} ending @param {import("./sweep.js").SweepFacts} sweep @param {object} [test]
  */
-function followRunner(ending, test) {
+function followRunner(ending, sweep, test) {
   if (!runner) return;
   ending.isFollowed = true;
-  followed.set(ending, { test, failuresBefore: runner.countFailures() });
+  const earlier = runner.failures();
+  followed.set(ending, { test, failuresBefore: earlier.size });
+  openWorlds.set(ending, sweep);
+  sweep.watch(() => ({ error: [...runner.failures()].find(([failed]) => !earlier.has(failed))?.[1] }));
 }
 
 /**
@@ -34,8 +39,12 @@ function followRunner(ending, test) {
  * @param {"beforeEach" | "afterEach" | "afterAll"} hook
  */
 async function reportFailures(hook) {
+  for (const [ending, sweep] of openWorlds) {
+    if (ending.isClosed) openWorlds.delete(ending);
+    else await sweep.reportFirstFailure().catch(console.error);
+  }
   if (followed.size === 0) return;
-  const failures = runner.countFailures();
+  const failures = runner.failures().size;
   for (const [ending, world] of followed) {
     // A `withWorld` without a test may belong to a concurrent one. It has timed out if it outlasts them all.
     if (ending.endsWithTest && !world.test && (ending.isClosed || hook !== "afterAll")) continue;
@@ -48,6 +57,13 @@ async function reportFailures(hook) {
   }
 }
 
+/** Runs after all of the user's hooks, which may still use a world or close it. */
+async function judgeOpenWorlds() {
+  const messages = [];
+  for (const ending of openWorlds.keys()) await ending.judgeIfOpen().catch((error) => messages.push(error.message));
+  if (messages.length > 0) throw new Error(`in a world that was left open, ${messages.join("\n")}`);
+}
+
 /** @returns {Runner | undefined} */
 function jestRunner() {
   // Jest has no public way for a library to learn that a test has failed.
@@ -55,10 +71,15 @@ function jestRunner() {
   const state = key && globalThis[key];
   if (!state?.rootDescribeBlock) return undefined;
   // A hook that is added while tests run is an error.
-  if (!state.hasStarted) {
+  if (!state.hasStarted && globalThis.afterAll) {
     for (const hook of ["beforeEach", "afterEach", "afterAll"]) {
       globalThis[hook]?.(() => reportFailures(hook), HOOK_LIMIT_MS);
     }
+    globalThis.afterAll(judgeOpenWorlds, HOOK_LIMIT_MS);
+    // Jest runs hooks in the order of this list, so later ones are put in before ours.
+    const { hooks } = state.rootDescribeBlock;
+    hooks.push(state.currentDescribeBlock.hooks.pop());
+    hooks.push = (hook) => hooks.splice(-1, 0, hook);
   }
   const testsIn = (block) => block.children?.flatMap(testsIn) ?? [block];
   return {
@@ -68,7 +89,11 @@ function jestRunner() {
       if (!test || !testPath || testsIn(state.rootDescribeBlock).some((each) => each.concurrent)) return undefined;
       return { test, identity: { name: testName(test, testPath, currentTestName) } };
     },
-    countFailures: () => testsIn(state.rootDescribeBlock).filter((test) => test.errors.length > 0).length,
+    failures() {
+      const failed = testsIn(state.rootDescribeBlock).filter((test) => test.errors.length > 0);
+      // Jest pairs an error with the test's place.
+      return new Map(failed.map((test) => [test, test.errors.flat().find(Boolean)]));
+    },
   };
 }
 
@@ -85,14 +110,23 @@ function mochaRunner() {
       return reportFailures(hook);
     });
   }
+  after("scheduler0-mock", function () {
+    let outermost = this.test?.parent;
+    while (outermost?.parent) outermost = outermost.parent;
+    // A hook that is added this late runs last.
+    outermost?.afterAll("scheduler0-mock", function () {
+      this.timeout(HOOK_LIMIT_MS);
+      return judgeOpenWorlds();
+    });
+  });
   function failuresIn(suite) {
     const hooks = ["beforeAll", "beforeEach", "afterEach", "afterAll"].flatMap((name) => suite.getHooks?.(name) ?? []);
-    const own = [...suite.tests, ...hooks].filter((each) => each.state === "failed").length;
-    return suite.suites.reduce((sum, inner) => sum + failuresIn(inner), own);
+    const own = [...suite.tests, ...hooks].filter((each) => each.state === "failed");
+    return [...own.map((each) => [each, each.err ?? "failed"]), ...suite.suites.flatMap(failuresIn)];
   }
   return {
     runningTest: () => test && { test, identity: { name: testName(test, test.file ?? "", test.fullTitle()) } },
-    countFailures: () => root ? failuresIn(root) : 0,
+    failures: () => new Map(root ? failuresIn(root) : []),
   };
 }
 

@@ -1,13 +1,13 @@
 // Ties a world to a test or a suite of `node:test`.
 "use strict";
 const process = require("node:process");
+const { closeAtExit, closeIfOpen, failProcess } = require("./exit.js");
 const { relativePath, testName } = require("./names.js");
+const { collectTests, isTodo } = require("./node-test-internals.js");
 
 /** @typedef {import("node:test").TestContext} TestContext */
 /** @typedef {import("./ending.js").Ending} Ending */
 
-/** @type {Set<Ending>} */
-const leftForExit = new Set();
 /** @type {Ending[]} */
 const ofSuites = [];
 
@@ -75,6 +75,15 @@ function judgeWithTest(t, ending) {
 }
 
 /**
+ * Has a sweep told of the first failure of a test or of its subtests, before the next subtest begins.
+ * @param {TestContext} t @param {import("./sweep.js").SweepFacts} sweep
+ */
+function watchTest(t, sweep) {
+  sweep.watch(() => ({ error: !t.passed && !isTodo(t) && (t.error?.cause ?? t.error) }));
+  t.afterEach?.(() => sweep.reportFirstFailure());
+}
+
+/**
  * Calls `finish` once, however the test ends.
  *
  * `node:test` runs hooks in the order of their registration, and none after one that throws. Ours has to come last:
@@ -89,7 +98,8 @@ function afterTest(t, finish) {
     const number = ++hooks;
     after(() => number === hooks ? finishOnce() : undefined);
   }
-  t.afterEach((subtest) => void (subtestFailed ||= !subtest.passed));
+  collectTests();
+  t.afterEach((subtest) => void (subtestFailed ||= !subtest.passed && !isTodo(subtest)));
   t.after = (...hook) => {
     after(...hook);
     finishLast();
@@ -110,35 +120,6 @@ function printerOf(t) {
   return (text) => t.signal?.aborted ? console.error(text) : text.split("\n").forEach((line) => t.diagnostic(line));
 }
 
-/**
- * A world without a test's context has no hook, but strict mode must judge it even if nobody closes it.
- * @param {Ending} ending
- */
-function closeAtExit(ending) {
-  if (leftForExit.size === 0) process.once("beforeExit", closeRemaining);
-  for (const each of leftForExit) if (each.isClosed) leftForExit.delete(each);
-  leftForExit.add(ending);
-}
-
-function closeRemaining() {
-  leftForExit.forEach(closeIfOpen);
-  leftForExit.clear();
-}
-
-/**
- * It sets the exit code itself, because Node 20 ignores an error in the `after` hook of a file.
- * @param {Ending} ending
- */
-async function closeIfOpen(ending) {
-  if (!ending.isClosed) await ending.close(ending.endsWithTest || undefined).catch(failProcess);
-}
-
-/** @param {Error} error */
-function failProcess(error) {
-  console.error(`scheduler0-mock: ${error.message}`);
-  process.exitCode ||= 1;
-}
-
 /** @param {string} text */
 function exactly(text) {
   const code = (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, "0")}`;
@@ -151,4 +132,4 @@ function nodeOptions() {
   return words.filter((word, index) => !(word.startsWith("-") ? word : words[index - 1] ?? "").startsWith("--test"));
 }
 
-module.exports = { closeAtExit, closeWithTest, describeContext, isContext, judgeWithTest };
+module.exports = { closeWithTest, describeContext, isContext, judgeWithTest, watchTest };

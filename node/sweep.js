@@ -11,12 +11,11 @@ const MOST_LINES = 6;
 const ENGINE_MESSAGE = /^Cannot (read|set|destructure|convert) |is not (a function|a constructor|defined|iterable)/;
 const TEST_FILE = /(^|\/)(tests?|__tests__|__mocks__)\/|[._-](test|spec)\.\w+:/;
 
+/** @typedef {() => { error: unknown, isNoticedLate?: boolean }} ErrorSource */
+
 class SweepFacts {
-  /**
-   * Returns the error with which the test has failed, if it has. The code for each runner sets it.
-   * @type {() => unknown}
-   */
-  errorOfTest = () => undefined;
+  /** @type {ErrorSource[]} */
+  #errorSources = [];
   #admin;
   #headers;
   #isSwept;
@@ -32,6 +31,16 @@ class SweepFacts {
     this.#isSwept = isSwept;
   }
 
+  /** @param {ErrorSource} source Returns the error of a test that uses the world, once one has failed. */
+  watch(source) {
+    if (this.#isSwept) this.#errorSources.push(source);
+  }
+
+  /** After a reset, the server knows of no failure. */
+  beginNewTrace() {
+    this.#reporting = undefined;
+  }
+
   /** The world is about to be deleted. */
   close() {
     this.#isSwept = false;
@@ -39,11 +48,12 @@ class SweepFacts {
 
   /** Called before each of the test's calls, so that those of its hooks do not pass for the test going on. */
   async reportFirstFailure() {
-    const error = this.#isSwept && this.errorOfTest();
+    if (!this.#isSwept) return;
+    const { error, isNoticedLate } = this.#errorSources.map((source) => source()).find((each) => each.error) ?? {};
     if (!error) return;
     const failure = describe(error), isApplication = failure.isCrash && !TEST_FILE.test(failure.location);
     const facts = isApplication ? failure : { kind: "test", message: failure.message };
-    await (this.#reporting ??= send("POST", this.#admin, "sweep/failure", this.#headers, facts));
+    await (this.#reporting ??= send("POST", this.#admin, "sweep/failure", this.#headers, { ...facts, isNoticedLate }));
   }
 
   /**

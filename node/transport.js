@@ -16,7 +16,8 @@ class MockError extends Error {
     try {
       problem = JSON.parse(body);
     } catch { /* The body is quoted instead. */ }
-    super(`${request}: ${status}: ${problem?.error ? `${problem.error}\nhint: ${problem.hint}` : body.trim()}`);
+    const hint = status === 401 ? "set SCHEDULER0_MOCK_TOKEN to the server's --admin-token" : problem?.hint;
+    super(`${request}: ${status}: ${problem?.error ? `${problem.error}\nhint: ${hint}` : body.trim()}`);
     this.status = status;
   }
 }

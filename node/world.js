@@ -107,6 +107,7 @@ class World {
   }
 
   async deliverTo(target, path, secret) {
+    if (target === null && !path) return this.call("DELETE", "forwarding");
     const inProcess = typeof (target?.href ?? target) !== "string";
     const to = inProcess ? await this.#handlers.serve(target) : target;
     await this.call("PUT", "forwarding", { to, path, webhookSecret: secret, inProcess });

@@ -6,6 +6,7 @@ import shutil
 
 import pytest
 from client_packages import PACKAGES, ROOT, assert_verdicts, newer_tool, run, samples, succeed, sweep, tap_results
+from scheduler0_mock import Server
 
 pytestmark = pytest.mark.extra
 TOOLS = ROOT / ".venv/node-tools/usr"
@@ -135,3 +136,53 @@ await kept.now().catch((error) => console.log(error.status));
 @pytest.mark.parametrize("runner", [["node"], JEST, MOCHA], ids=["node", "jest", "mocha"])
 def test_the_sweep_checks_handlers_and_ignores_hooks_after_a_failure(project, runner):
     assert_verdicts(project, *runner, "handlers.spec.js")
+
+
+@pytest.mark.parametrize(
+    "runner", [["node", "--test"], JEST, MOCHA, MOCHA_WITHOUT_HOOKS], ids=["node", "jest", "mocha", "unknown-runner"]
+)
+def test_strict_mode_judges_worlds_that_are_left_open(project, runner):
+    assert "clock: frozen" not in succeed(project, *runner, "unclosed.spec.js")
+    code, output = run(project, *runner, "unclosed.spec.js", SPEC="0 9 * * *")
+    assert (code, len(reported(output))) == (1, 2), output
+    assert "strict mode is on" in output and "cleaned up" in output, output
+
+
+def sweep_shared_world(project, style, node="node", **variables):
+    runner = {"jest": JEST, "mocha": MOCHA}.get(style, [node])
+    options = ["--budget=1", "--skip=response-lost", "--timeout=5m", "--report=json=shared.json"]
+    (project / "shared.json").unlink(missing_ok=True)
+    run(project, "scheduler0-mock", "sweep", *options, "--", *runner, "shared.spec.js", STYLE=style, **variables)
+    return [row["outcome"] for row in json.loads((project / "shared.json").read_text())["sweep"]]
+
+
+@pytest.mark.parametrize("style", ["subtests", "attached", "unattached", "jest", "mocha"])
+def test_the_sweep_stops_at_the_first_failure_in_a_shared_world(project, style):
+    assert sweep_shared_world(project, style) == ["reported"]
+
+
+def test_the_sweep_sees_the_tests_of_a_suite_in_a_newer_node(project):
+    assert sweep_shared_world(project, "unattached", newer_tool("nodejs=24", "node")) == ["reported"]
+
+
+@pytest.mark.parametrize("style", ["subtests", "mocha"])
+def test_the_sweep_finds_a_hidden_error_in_a_shared_world(project, style):
+    assert sweep_shared_world(project, style, HIDES="1") == ["finding"]
+
+
+def test_a_failed_todo_does_not_switch_strict_mode_off(project, node):
+    (project / "todo.js").write_text("""
+require("node:test")("parent", async (t) => {
+  await require("./job.js")(await require("scheduler0-mock").newWorld(t, { strict: true }), "0 9 * * *");
+  await t.test("later", { todo: true }, () => Promise.reject(new Error("not yet")));
+});
+""")
+    code, output = run(project, node, "--test", "todo.js")
+    assert (code, "strict mode is on" in output) == (1, True), output
+
+
+def test_a_missing_token_names_its_variable(project):
+    script = 'require("scheduler0-mock").newWorld()'
+    with Server(admin_token="t0ken") as server:
+        _, output = run(project, "node", "--eval", script, SCHEDULER0_MOCK_URL=server.url)
+    assert "SCHEDULER0_MOCK_TOKEN" in output

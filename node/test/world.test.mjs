@@ -175,3 +175,32 @@ test("a logged request has its differences", async (t) => {
   await dailyJob(world, "0 9 * * *");
   assert.equal((await world.requests({ limit: 1 }))[0].differences[0].name, "cron-seconds-first");
 });
+
+test("reset returns to the options and keeps the handler", async (t) => {
+  const job = { spec: "0 0 9 * * *", executorId: 456, startDate: "2030-05-06T09:00:00Z" };
+  const now = new Date("2030-05-06"), seed = { extends: "quickstart", jobs: [job] };
+  const world = await newWorld(t, { now, seed, apiLevel: "1.0", faults: { status: { status: 503, times: 1 } } });
+  await world.deliverTo((_, response) => response.writeHead(202).end(), "/hook");
+  for (let round = 0; round < 2; round++) {
+    assert.deepEqual([await world.now(), (await world.call("GET", "settings")).apiLevel], [now, "1.0"]);
+    await assert.rejects(world.api("GET", "/jobs"), { status: 503 });
+    await world.advance("1d");
+    assert.deepEqual((await world.deliveries()).map((each) => each.status), [202]);
+    await world.reset();
+  }
+});
+
+test("strict mode remembers what happened before a reset", async (t) => {
+  t.mock.method(console, "error", () => {});
+  const differAndReset = (world) => dailyJob(world, "0 9 * * *").then(() => world.reset());
+  await assert.rejects(withWorld(differAndReset, { strict: true }), /cron-seconds-first/);
+});
+
+test("null ends the delivery to a handler", async (t) => {
+  const world = await newWorld(t);
+  await world.deliverTo((_, response) => response.end(), "/hook");
+  await world.deliverTo(null);
+  await dailyJob(world);
+  await world.advance("1d");
+  assert.equal((await world.sink("quickstart").received()).length, 1);
+});

@@ -12,6 +12,8 @@ export async function use(): Promise<[string, number]> {
   const world: World = await newWorld({ quirks: { "zero-dates": true }, webhookTimeout: "none", accept: [] });
   await world.deliverTo((request, response) => response.end(request.url));
   await world.deliverTo(createServer());
+  await world.deliverTo(null);
+  await world.reset();
   await world.deliverTo({ fetch: async (request) => new Response(await request.text()) });
   await world.deliverTo((request: Request) => new Response(request.url));
   // @ts-expect-error: A fetch handler returns a Response.

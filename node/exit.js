@@ -1,0 +1,52 @@
+// A world whose runner offers no hook is judged when the process ends.
+"use strict";
+const process = require("node:process");
+
+/** @typedef {import("./ending.js").Ending} Ending */
+
+/** @type {Map<Ending, () => Promise<void>>} */
+const lastSteps = new Map();
+
+/** @param {Ending} ending */
+function closeAtExit(ending) {
+  atExit(ending, () => closeIfOpen(ending));
+}
+
+/** @param {Ending} ending */
+function judgeAtExit(ending) {
+  atExit(ending, () => ending.judgeIfOpen().catch(failProcess));
+}
+
+/** @param {Ending} ending @param {() => Promise<void>} step It replaces the world's earlier one. */
+function atExit(ending, step) {
+  if (lastSteps.size === 0) process.once("beforeExit", runLastSteps);
+  for (const each of lastSteps.keys()) if (each.isClosed) lastSteps.delete(each);
+  lastSteps.set(ending, step);
+}
+
+function runLastSteps() {
+  lastSteps.forEach((step) => step());
+  lastSteps.clear();
+}
+
+/**
+ * It sets the exit code itself, because Node 20 ignores an error in the `after` hook of a file.
+ * @param {Ending} ending
+ */
+async function closeIfOpen(ending) {
+  if (!ending.isClosed) await ending.close(ending.endsWithTest || undefined).catch(failProcess);
+}
+
+/** @param {Error} error */
+function failProcess(error) {
+  console.error(`scheduler0-mock: ${error.message}`);
+  setExitCode();
+  // Mocha overwrites the code while the process exits.
+  process.off("exit", setExitCode).on("exit", setExitCode);
+}
+
+function setExitCode() {
+  process.exitCode ||= 1;
+}
+
+module.exports = { closeAtExit, closeIfOpen, failProcess, judgeAtExit };
