@@ -121,6 +121,7 @@ class Base:
     __slots__ = ()
     def send(self): return 1
     async def send_later(self): return 1
+    __call__ = send
     static = staticmethod(lambda: 1)
     of_class = classmethod(lambda cls: 1)
 
@@ -135,6 +136,7 @@ KINDS = {
     "coroutine": (Base, "send_later", lambda: Base().send_later()),
     "static": (Base, "static", lambda: Base().static()),
     "of_class": (Base, "of_class", lambda: Base.of_class()),
+    "called": (frozen, "__call__", lambda: frozen()),
     "mock": (mock, "send", lambda: mock.send()),
     "imported": (mail, "send", lambda: app.send()),
 }
@@ -150,7 +152,7 @@ def test_it(scheduler0_mock, kind):
     assert results == [1]
 """
     result = sweep(tmp_path, application, tests, OTHER_EVENTS)
-    assert list(rules(result, "dependency-fails").values()) == [["failure-acknowledged"]] * 8, result.output
+    assert list(rules(result, "dependency-fails").values()) == [["failure-acknowledged"]] * 9, result.output
 
 
 def test_a_lost_run_is_a_finding_only_after_an_accident(tmp_path, run_pytest):
@@ -241,3 +243,98 @@ def test_it(started):
 """
     result = sweep(tmp_path, application, tests, f"{SWEEP}-timeout=2")
     assert (result.exit_code, rules(result, "")) == (0, {"test_it": ["time-limit", "never-retries", "test-passed"]})
+
+
+def test_a_call_that_cannot_be_replaced_is_refused_in_a_plain_run(tmp_path, run_pytest):
+    (tmp_path / "test_it.py").write_text("""
+import collections, json, pytest
+
+@pytest.mark.parametrize(("owner", "name"), [
+    ([], "append"), (json, "JSONDecoder"), ("json", "dumps"), (collections.namedtuple("Pair", "send")(print), "send"),
+])
+def test_it(scheduler0_mock, owner, name):
+    with pytest.raises(TypeError, match="must_succeed"):
+        scheduler0_mock.must_succeed(owner, name)
+""")
+    assert "4 passed" in run_pytest().stdout
+
+
+def test_a_race_between_coroutines_shows_every_time(tmp_path, run_pytest):
+    (tmp_path / "app.py").touch()
+    (tmp_path / "test_it.py").write_text(HEADER + """
+@pytest.mark.parametrize("attempt", range(10))
+def test_it(scheduler0_mock, attempt):
+    sent = []
+    async def handle(webhook):
+        if not sent:
+            await asyncio.sleep(0)
+            sent.append(webhook)
+    scheduler0_mock.deliver_to(handle)
+    add_job(scheduler0_mock)
+    scheduler0_mock.advance(days=1)
+    assert len(sent) == 2
+""")
+    assert "10 passed" in run_pytest("--scheduler0-mock-variant=webhook-overlap").stdout
+
+
+def test_a_redirect_refuses_a_forgery_and_leads_a_rerun_to_no_new_host(tmp_path):
+    application = """
+import flask
+web = flask.Flask("web")
+web.get("/login")(lambda: "Please log in")
+
+@web.post("/due")
+def due():
+    return "" if flask.request.headers.get("X-Webhook-Secret") == "hush" else flask.redirect(web.login)
+"""
+    tests = """
+import select, socket
+
+@pytest.mark.parametrize("place", ["own", "other"])
+def test_it(scheduler0_mock, place):
+    with socket.create_server(("127.0.0.1", 0)) as other:
+        app.web.login = "/login" if place == "own" else f"http://127.0.0.1:{other.getsockname()[1]}/"
+        scheduler0_mock.deliver_to(app.web, "/due", secret="hush")
+        add_job(scheduler0_mock)
+        scheduler0_mock.advance(days=1)
+        assert select.select([other], [], [], 0)[0] == []
+"""
+    result = sweep(tmp_path, application, tests, OTHER_EVENTS)
+    assert rules(result, "wrong-secret") == {"own": ["test-passed"], "other": ["test-passed"]}, result.output
+
+
+def test_a_web_form_may_report_an_error_without_an_error_status(tmp_path):
+    application = """
+import flask, uuid
+from scheduler0.types import JobDeleteRequestBody
+web = flask.Flask("web")
+web.secret_key = "key"
+
+@web.post("/<style>")
+def cancel(style):
+    try:
+        web.client.delete_job(1, JobDeleteRequestBody("app"))
+        word = "done"
+    except OSError:
+        word = "impossible"
+    if style == "flash":
+        flask.flash(word)
+    pages = {"page": f"<p>That is {word}.</p>", "silent": f"<p>Request {uuid.uuid4()}</p>"}
+    return pages.get(style) or flask.redirect(f"/{word}" if style == "redirect" else "/")
+"""
+    tests = """
+@pytest.fixture(scope="module")
+def web():
+    return app.web
+
+@pytest.mark.parametrize("style", ["page", "redirect", "flash", "silent"])
+def test_it(scheduler0_mock, web, style):
+    web.client = scheduler0_mock.client()
+    add_job(scheduler0_mock)
+    web.test_client().post(style)
+    assert scheduler0_mock.jobs() == []
+"""
+    result = sweep(tmp_path, application, tests, f"{SWEEP}-budget=2")
+    shown = dict.fromkeys(["page", "redirect", "flash"], ["result-changed"])
+    assert rules(result, "transient-503") == {**shown, "silent": ["error-hidden"]}, result.output
+    assert "can hide a failure: web\n" in result.output

@@ -29,6 +29,8 @@ public struct Delivery: Sendable, Identifiable {
     package var copies: WebhookCopies?
     /// Whether it is one of those copies.
     package var isCopy = false
+    /// Says whether a redirect may lead to a `host:port`; nil allows all.
+    package var allowsRedirect: (@Sendable (String) -> Bool)?
     package static let secretHeader = "X-Webhook-Secret"
 
     package var isForSink: Bool { url.contains("/__sink/") }

@@ -8,7 +8,7 @@ package struct VariantResult: Codable, Sendable {
         case tiedToTiming
         /// The world shows a mistake that no assertion notices. Listed among the risks, without a reproduction.
         case unnoticed
-        /// The test passed, but a webhook to a host that the passing run did not call was not sent.
+        /// A webhook to a host that the passing run did not call was not sent.
         case withheld
     }
 

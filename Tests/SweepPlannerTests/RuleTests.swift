@@ -47,6 +47,7 @@ import Testing
         } unless: {
             $0.failure = .test
         },
+        Case(.webhookWithheld, .taskFails, .withheld) { ($0.hasWithheldWebhook, $0.lacksWebhook) = (true, true) },
         Case(.endlessLoop, .taskFails, .finding) {
             ($0.failure, $0.endedInLoop) = (.timeout, true)
         } unless: {

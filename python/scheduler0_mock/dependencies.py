@@ -2,6 +2,7 @@
 
 import inspect
 from collections.abc import Callable
+from types import MethodDescriptorType
 from typing import Any, NamedTuple, Union
 
 __tracebackhide__ = True
@@ -27,10 +28,22 @@ def declare(url: str, owner: Any, attribute: Any, error: Any) -> None:
     """A mistake in the arguments shows in a plain run too."""
     if isinstance(owner, str) or not isinstance(attribute, str):
         raise TypeError('must_succeed() takes an object, a class or a module and a name, as in (mailer, "send")')
+    if hasattr(type(owner), "_get_current_object"):  # It is a proxy of Werkzeug or Celery.
+        owner = owner._get_current_object()
     dependency = Dependency(owner, attribute, ConnectionError("injected by the sweep") if error is None else error)
-    if not callable(getattr(owner, attribute)):
+    if not callable(getattr(owner, attribute)) or inspect.isclass(getattr(owner, attribute)):
         raise TypeError(f"must_succeed(): {dependency.name} is not a function or a method")
+    if _is_read_only(owner, attribute):
+        raise TypeError(f"must_succeed(): {dependency.name} cannot be replaced; declare a function that wraps it")
     if not issubclass(error if inspect.isclass(error) else type(dependency.error), BaseException):
         raise TypeError(f"must_succeed(): error= takes an exception, not {error!r}")
     if watcher := WATCHERS.get(url):
         watcher(dependency)
+
+
+def _is_read_only(owner: Any, attribute: str) -> bool:
+    """A property, a field of a named tuple, or a method of a built-in type."""
+    found = inspect.getattr_static(owner, attribute, None)
+    if type(found) is MethodDescriptorType:
+        return inspect.isclass(owner) or not hasattr(owner, "__dict__")
+    return hasattr(type(found), "__set__") and not inspect.ismemberdescriptor(found)

@@ -35,6 +35,8 @@ struct Delivered: Sendable {
     var headers: Headers = []
     /// As much of it as came in time.
     var body: [UInt8] = []
+    /// The requests that followed redirects.
+    var redirects: [(method: String, host: String)] = []
 }
 
 extension Delivered {

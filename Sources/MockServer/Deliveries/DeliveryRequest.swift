@@ -6,10 +6,12 @@ struct DeliveryRequest: Sendable {
     enum RequestError: Error, Equatable, CustomStringConvertible {
         case tooMany(limit: Int)
         case badLocation(String)
+        case withheld(host: String)
 
         var description: String {
             switch self {
             case .tooMany(let limit): "stopped after \(limit) redirects"
+            case .withheld(let host): "redirected to \(host), which the passing run did not call"
             case .badLocation(let location): "redirected to \(location), which is not a valid http or https URL"
             }
         }

@@ -25,9 +25,7 @@ struct HTTPDeliveryClient: Sendable {
 
     func deliver(_ delivery: Delivery, timeout: Span? = Delivery.timeLimit) async -> Delivered {
         do {
-            let answer = try await follow(DeliveryRequest(delivery), within: timeout?.duration ?? Self.longestWait)
-            return Delivered(
-                outcome: .answered(status: answer.status), headers: answer.headers, body: Self.readableBody(of: answer))
+            return try await follow(delivery, within: timeout?.duration ?? Self.longestWait)
         } catch let error as DeliveryRequest.RequestError {
             return Delivered(outcome: .failed(reason: error.description))
         } catch HTTPClient.Failure.unanswered(let reason) {
@@ -47,9 +45,9 @@ struct HTTPDeliveryClient: Sendable {
     }
 
     /// The last response.
-    private func follow(_ first: DeliveryRequest, within limit: Duration) async throws -> HTTPClient.Answer {
+    private func follow(_ delivery: Delivery, within limit: Duration) async throws -> Delivered {
         let clock = WallClock()
-        var request = first
+        var request = DeliveryRequest(delivery), redirects: [(method: String, host: String)] = []
         for _ in 0..<Self.redirectLimit {
             let answer = try await client.send(
                 HTTPClient.Request(
@@ -57,8 +55,13 @@ struct HTTPDeliveryClient: Sendable {
                     reading: Self.reading),
                 within: limit - clock.uptime)
             guard let next = try request.following(status: answer.status, location: answer.header("Location")) else {
-                return answer
+                return Delivered(
+                    outcome: .answered(status: answer.status), headers: answer.headers,
+                    body: Self.readableBody(of: answer), redirects: redirects)
             }
+            let host = URLParts(next.url).address
+            if delivery.allowsRedirect?(host) == false { throw DeliveryRequest.RequestError.withheld(host: host) }
+            redirects.append((next.method, host))
             request = next
         }
         throw DeliveryRequest.RequestError.tooMany(limit: Self.redirectLimit)

@@ -84,7 +84,7 @@ final class WorldEvents: WorldObserver {
 
     func didReset(in turn: WorldTurn) { differences.withLock { $0.forgetCounts() } }
 
-    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn) {
         guard feed.isHeard else { return }
         switch input.kind {
         case .api(let request):

@@ -80,10 +80,8 @@ final class Recorder: Clearable, WorldObserver {
         contents.withLock { $0.open[input.id] = (step, input.kind) }
     }
 
-    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn) {
         guard let step = takeStep(of: input) else { return }
-        // The recording, the request log and the socket then share the bytes.
-        if case .api = input.kind { response.encode() }
         complete(step, with: response, in: turn)
         // A document that is too long for a step is recorded as the state that it led to.
         if input.kind.effect == .replacesState { takeCheckpointIfNeeded(in: turn) }

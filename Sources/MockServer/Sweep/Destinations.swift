@@ -20,7 +20,9 @@ struct Destinations {
     mutating func admit(_ delivery: Delivery) -> Delivery {
         guard !delivery.isForSink, delivery.fault?.end == nil else { return delivery }
         var delivery = delivery
-        if let host = delivery.outsideHost, (allowedInRun ?? allowed)?.allows(host) == false {
+        let hosts = allowedInRun ?? allowed, first = URLParts(delivery.url).address
+        if let hosts { delivery.allowsRedirect = { $0 == first || hosts.allows($0) } }
+        if let host = delivery.outsideHost, hosts?.allows(host) == false {
             withheld.insert(host)
             delivery.fault = WebhookFault(end: .refused)
         } else if calledRoutes.count + calledHosts.count < Trace.limit {
@@ -28,6 +30,12 @@ struct Destinations {
             if let host = delivery.outsideHost { calledHosts.insert(host) }
         }
         return delivery
+    }
+
+    mutating func noteRedirects(of completed: CompletedDelivery) {
+        guard calledHosts.count < Trace.limit else { return }
+        calledHosts.formUnion(
+            completed.delivered.redirects.map(\.host).filter { $0 != URLParts(completed.delivery.url).address })
     }
 
     /// Moves what has happened since the last trace into this one.
@@ -42,13 +50,18 @@ struct Destinations {
     }
 }
 
+extension URLParts {
+    /// The host and port in the form in which they are compared.
+    var address: String { hostAndPort?.lowercased() ?? "" }
+}
+
 extension Hosts {
     init(_ json: JSON) { self.init(called: json.strings("called"), known: json.strings("known")) }
 }
 
 extension Delivery {
     /// Nil for a webhook that the user has forwarded.
-    fileprivate var outsideHost: String? { isForwarded ? nil : URLParts(url).hostAndPort?.lowercased() }
+    fileprivate var outsideHost: String? { isForwarded ? nil : URLParts(url).address }
 
     fileprivate var route: String {
         let path = URLParts(url).path

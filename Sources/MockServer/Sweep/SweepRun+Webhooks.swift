@@ -86,7 +86,7 @@ extension SweepRun {
         }
         if outcome.succeeded { trace.webhooks += 1 } else { trace.failedWebhooks += 1 }
         if outcome.succeeded, delivery.hasSecret, handler.seesHeaders != false { trace.hasSecret = true }
-        trace.violation = violation(by: delivery, outcome) ?? trace.violation
+        trace.violation = violation(by: delivery, completed.delivered) ?? trace.violation
         if !delivery.isCopy { addAttempt(delivery, outcome, error: handler.error, in: world) }
     }
 
@@ -101,9 +101,11 @@ extension SweepRun {
         }
     }
 
-    private func violation(by delivery: Delivery, _ outcome: DeliveryOutcome) -> String? {
-        switch stage.variant {
-        case .test(.wrongSecret)? where delivery.isCopy && outcome.succeeded:
+    private func violation(by delivery: Delivery, _ delivered: Delivered) -> String? {
+        // A redirect to a login page ends with a 200 too, but for a GET.
+        let outcome = delivered.outcome, keptMethod = delivered.redirects.allSatisfy { $0.method == delivery.method }
+        return switch stage.variant {
+        case .test(.wrongSecret)? where delivery.isCopy && outcome.succeeded && keptMethod:
             "the handler accepted a webhook with \(delivery.hasSecret ? "a wrong" : "no") secret (\(outcome))"
         case .test(.newField)? where delivery.isForHandler && !outcome.succeeded:
             "the handler refused the webhook (\(outcome))"

@@ -121,6 +121,7 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
     }
 
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {
+        destinations.withLock { $0.noteRedirects(of: delivery) }
         run.withLock { $0?.didComplete(delivery, in: turn.world) }
     }
 

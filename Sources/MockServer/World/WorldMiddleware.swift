@@ -32,7 +32,9 @@ struct WorldHooks {
 
     func finish(_ input: WorldInput, _ response: consuming HTTPResponse, in turn: WorldTurn) -> HTTPResponse {
         middleware.conclude(input, response, in: turn)
-        for each in observers { each.didHandle(input, &response, in: turn) }
+        // The recording, the request log and the socket then share the bytes.
+        if case .api = input.kind { response.encode() }
+        for each in observers { each.didHandle(input, response, in: turn) }
         return response
     }
 

@@ -4,8 +4,7 @@ import MockCore
 /// Hears what happens in one world. Each method is called synchronously, in a turn of the world's actor.
 protocol WorldObserver: Sendable {
     func willHandle(_ input: WorldInput, in turn: WorldTurn)
-    /// A request has its response. An observer that needs the bytes encodes it, so that this is done only once.
-    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn)
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn)
     /// A webhook's receiver has responded or failed. The world does not know yet.
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn)
     /// A delivery has ended, and its outcome still matters to the world.
@@ -20,7 +19,7 @@ protocol WorldObserver: Sendable {
 
 extension WorldObserver {
     func willHandle(_ input: WorldInput, in turn: WorldTurn) {}
-    func didHandle(_ input: WorldInput, _ response: inout HTTPResponse, in turn: WorldTurn) {}
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn) {}
     func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {}
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {}
     func didMeet(_ differences: [Differences.Entry]) {}

@@ -19,6 +19,7 @@ extension Facts {
         hasExtraJob = trace.jobCount > passing.jobCount
         hasMoreFailedWebhooks = trace.failedWebhooks > passing.failedWebhooks
         hasWithheldWebhook = !trace.withheld.isEmpty
+        lacksWebhook = trace.webhooks + trace.sinkWebhooks < passing.webhooks + passing.sinkWebhooks
 
         switch variant {
         case .realServer(let quirks?, _): quirkReach = QuirkReach(of: quirks, in: passing, catalogue)

@@ -36,7 +36,8 @@ struct RequestEvidence {
 
     var facts: Facts.Request {
         Facts.Request(
-            method: faulted.method, signal: signal, retryStatus: retry?.status, gaveUp: gaveUp,
+            method: faulted.method, signal: signal, isSignalInferred: steps == nil, retryStatus: retry?.status,
+            gaveUp: gaveUp,
             leftDuplicate: leftDuplicate, keptBothResults: keptBothResults, deletedJobFirst: deletedJobFirst,
             lookedAtTask: lookedAtTask, onlyPassesTaskOn: steps != nil && !preceding.contains(where: \.isWrite),
             mayFollowFailure: trace.failure?.isNoticedLate == true && later.allSatisfy(\.isFromApplication),

@@ -37,6 +37,7 @@ struct StepEvidence {
         if let status = step.status, status >= 500 || status != before?.status {
             return status == 404 ? .notFound : status >= 400 ? .error : .changed
         }
+        if let usualWords = before?.words, step.words?.isSubset(of: usualWords) == false { return .changed }
         return hasOtherFlags(step, countingNull: true) ? .changed : .asUsual
     }
 

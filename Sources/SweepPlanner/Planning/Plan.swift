@@ -59,6 +59,7 @@ package struct Plan: Codable, Sendable {
         let possible = (faults + quirks + dates + extra).filter { seen.insert($0).inserted }
         let planned = possible.filter { !skipping.contains($0) }
         skip(possible.count - planned.count, "you asked to skip their cause")
+        if planned.isEmpty, !possible.isEmpty { notSwept = "you asked to skip all of its variants" }
         variants = planned.prefix(max(0, budget)).map(\.id)
         skip(planned.count - variants.count, "over the budget of \(budget) variants per test")
         skip(trace.omittedCalls, "the call comes after the first \(Trace.limit) of its test")

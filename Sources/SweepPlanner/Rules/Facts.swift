@@ -27,6 +27,8 @@ struct Facts {
     struct Request {
         var method = "POST"
         var signal = Signal.asUsual
+        /// Whether the signal was inferred from how far the test came.
+        var isSignalInferred = false
         /// The status of the same request when it was sent again.
         var retryStatus: Int?
         /// Whether it was sent again, and every one of those failed.
@@ -102,6 +104,8 @@ struct Facts {
     var hasExtraJob = false
     var hasMoreFailedWebhooks = false
     var hasWithheldWebhook = false
+    /// Whether fewer webhooks arrived than usual.
+    var lacksWebhook = false
     /// Whether the test computed a date that does not exist, or moved the clock to one in the past.
     var testUsedInvalidDate = false
     /// A UTC spec that differs by one hour between the seasons.

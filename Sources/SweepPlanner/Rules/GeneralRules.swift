@@ -8,9 +8,9 @@ extension Rule {
         facts.eventOccurred ? nil : Verdict(.notReached)
     }
 
-    /// The test has not seen what the webhook would have done.
+    /// The test has not seen what the webhook would have done, or misses it.
     static let webhookWithheld = Rule("webhook-withheld") { facts in
-        facts.failure == nil && facts.hasWithheldWebhook ? Verdict(.withheld) : nil
+        facts.hasWithheldWebhook && (facts.failure == nil || facts.lacksWebhook) ? Verdict(.withheld) : nil
     }
 
     static let testPassed = Rule("test-passed") { facts in

@@ -7,7 +7,7 @@ extension Rule {
         // The world shows a mistake, whatever the test asserts.
         forgeryAccepted, newFieldRefused, retriedTooSoon,
 
-        // The test passed.
+        // The test passed, or only misses a webhook that was withheld.
         deletedOtherJobs, extraJobUnnoticed, seasonalSpecUnnoticed, webhookWithheld, testPassed,
 
         // From here on the test has failed. These events are never findings.

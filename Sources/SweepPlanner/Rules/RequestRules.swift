@@ -136,7 +136,9 @@ extension Rule {
     }
 
     static let errorHidden = Rule("error-hidden", for: requestErrors) { facts in
-        facts.bug("the application did not report the \(facts.event == .taskFails ? "failure" : "error")")
+        let reason = "the application did not report the \(facts.event == .taskFails ? "failure" : "error")"
+        let doubt = ", or the test reads the world before it checks for one"
+        return facts.bug(facts.request.isSignalInferred ? reason + doubt : reason)
     }
 
     static let goneJobNotHandled = Rule("gone-job-not-handled", for: [.jobGone]) { _ in .risk() }

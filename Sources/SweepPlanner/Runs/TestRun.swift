@@ -44,6 +44,8 @@ struct TestStep: Codable, Sendable {
     var exitCode: Int?
     /// The result, or its fields, as far as they can tell success from failure: booleans, null, single words.
     var flags: [String: String]?
+    /// Checksums of the words in a returned message or page, and of where a response redirects to.
+    var words: Set<Int>?
     /// Whether it is a call of the control API, not of the application.
     var isControl: Bool?
 }

@@ -80,7 +80,7 @@ class Callers:
         if self.sources[code.co_filename] is not Role.TEST and code.co_filename != str(self._item.path):
             return False
         if self.sources.stated:
-            return self.sources[code.co_filename] is Role.TEST
+            return Path(code.co_filename) not in self.sources.stated
         if code.co_name.startswith("<") and code.co_name != "<lambda>" and frame.f_back:
             return self.is_test_code(frame.f_back)
         if "self" in frame.f_locals and type(frame.f_locals["self"]) is getattr(self._item, "cls", None):

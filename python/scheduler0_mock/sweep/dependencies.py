@@ -47,8 +47,10 @@ def intercept(dependency: Dependency, should_fail: Callable[[], bool], sources: 
             return fail_when_awaited()
         raise error
 
-    if not hasattr(owner, "__dict__") and not hasattr(inspect.getattr_static(owner, attribute, None), "__set__"):
-        owner = type(owner)  # An object with __slots__ has no room for a method of its own.
+    # An object with __slots__ has no room for a method of its own, and Python looks for __call__ only in the class.
+    has_room = hasattr(owner, "__dict__") or inspect.ismemberdescriptor(inspect.getattr_static(owner, attribute, None))
+    if not has_room or (attribute == "__call__" and not inspect.isclass(owner)):
+        owner = type(owner)
     original = getattr(owner, attribute)
     if type(original) is _Intercepted:
         return
@@ -77,8 +79,5 @@ def _replace(owner: Any, name: str, replacement: _Intercepted, undo: ExitStack) 
         else:
             base.__setattr__(owner, name, replacement.__wrapped__)
 
-    try:
-        base.__setattr__(owner, name, replacement)
-    except (AttributeError, TypeError):
-        return  # Built-in types cannot be changed. The summary lists the declaration as not reached.
+    base.__setattr__(owner, name, replacement)
     undo.callback(restore)

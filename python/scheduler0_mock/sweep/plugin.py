@@ -161,6 +161,8 @@ class _Sweep:
         notes = [describe_guess(self._config, self._output["installed"])]
         if any(test.get("couldNotTakeTurns") for test in self._output["tests"]):
             notes.append("Threads could not take turns under a profiler, so webhook-overlap may have missed a race.")
+        if kept := sorted({name for test in self._output["tests"] for name in test.get("keptFixtures", ())}):
+            notes.append(f"These fixtures kept their state between reruns, which can hide a failure: {', '.join(kept)}")
         is_verbose = self._config.getoption("verbose", 0) > 0
         style = {"acceptOption": ACCEPT, "verbose": is_verbose, "notes": list(filter(None, notes))}
         if sys.stdout.isatty() or "COLUMNS" in os.environ:

@@ -17,6 +17,7 @@ from ..world import World
 from .isolation import isolated, steady_hypothesis
 from .options import RUN, SHARED, SweepOptions
 from .run import VariantRun
+from .sources import sources_of
 
 PROBE_DATE = datetime(2026, 1, 15, tzinfo=timezone.utc)
 #: Options with a value that a reproduction needs as well.
@@ -93,8 +94,20 @@ class _TestSweep:
             results += self._try(variant, passing, results)
             if results[-1]["outcome"] == "flaky":
                 break
-        result["couldNotTakeTurns"] = self._could_not_take_turns
+        result["couldNotTakeTurns"], result["keptFixtures"] = self._could_not_take_turns, self._kept_fixtures()
         return {**result, **plan, "results": results, "reruns": self._reruns}
+
+    def _kept_fixtures(self) -> list[str]:
+        """The project's fixtures that were not set up again for each rerun."""
+        item, sources = self._item, sources_of(self._item.config)
+        definitions = [each for many in fixture_definitions(item).values() for each in many]
+        return [
+            each.argname
+            for each in definitions
+            if each.cached_result
+            and each.cached_result[0] is not None
+            and sources.has_module(sys.modules.get(each.func.__module__))
+        ]
 
     def _seed_has_clock(self) -> bool:
         """Whether the world does not start on the date that the plugin gives it."""

@@ -22,7 +22,7 @@ from ..plugin.options import as_list, command_line, option
 _TRANSPORTS = {"scheduler0", "scheduler0_mock", "requests", "urllib3", "urllib", "http", "aiohttp"}
 _TRANSPORTS |= {"httpx", "httpx2", "httpcore", "httpcore2"}
 _TEST_FOLDERS = {"test", "tests"}
-_TEST_FILE = re.compile(r"conftest|tests|test_.*|.*_test")
+_TEST_FILE = re.compile(r"conftest|tests|test_.*")
 _INSTALLED = re.compile(r"(.*/(?:site|dist)-packages)/([^/.]+)")
 _NEVER_PROJECT = (sysconfig.get_path("stdlib") + os.sep, str(Path(__file__).parents[1]) + os.sep, "<")
 OPTION = "--scheduler0-mock-source"

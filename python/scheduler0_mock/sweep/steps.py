@@ -5,6 +5,7 @@ import dis
 import inspect
 import re
 import sys
+import zlib
 from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
@@ -78,6 +79,7 @@ class Steps:
             outcome = {"isControl": True}
         elif has_returned and "exitCode" not in outcome:  # What a process prints does not tell its caller.
             outcome["flags"] = self._flags(_json(value) if "status" in outcome else value)
+            outcome["words"] = _words(_texts_of_response(value) if "status" in outcome else _texts(value))
         place = f"{caller.f_code.co_name}:{caller.f_lineno}:{code.co_name}"
         self._seen[place] += 1
         calls = self._count_calls() if self._count_calls else 0
@@ -134,3 +136,29 @@ def _json(response: Any) -> Any:
         if "json" in response.headers["Content-Type"] and not inspect.iscoroutinefunction(response.json):
             return response.json() if callable(response.json) else response.json
     return None
+
+
+def _texts(value: Any) -> list[str]:
+    fields = value.values() if type(value) is dict else value if type(value) is tuple else [value]
+    return [each for each in islice(fields, MOST_FIELDS) if type(each) is str]
+
+
+def _texts_of_response(response: Any) -> list[str]:
+    """A web form shows an error on its page, redirects to another, or leaves a message in a cookie."""
+    texts = _texts(_json(response))
+    with suppress(Exception):
+        headers = response.headers
+        cookie = headers.get("Set-Cookie") or str(getattr(response, "cookies", {}).get("messages", ""))
+        # A cookie's value differs in each run, but its length does not.
+        texts += [headers.get("Location", ""), "x" * len(cookie)]
+        # Reading a stream would take it from the test.
+        if headers["Content-Type"].startswith(("text/html", "text/plain")):
+            body = response.data if "Content-Length" in headers and hasattr(response, "get_data") else response.content
+            texts.append(body.decode(errors="replace"))
+    return texts
+
+
+def _words(texts: list[str]) -> list[int]:
+    """Words with a digit are left out: IDs, dates and tokens differ from run to run."""
+    words = {word for text in texts for word in re.findall(r"[\w-]+", text) if not any(map(str.isdigit, word))}
+    return sorted(zlib.crc32(word.encode()) for word in words)

@@ -11,14 +11,16 @@ import queue
 import sqlite3
 import sys
 import threading
+from collections.abc import Awaitable
 from concurrent.futures import thread
 from contextlib import suppress
 from types import FrameType
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Optional
 
 import pytest
 
-from ..receivers.handling import HANDLING
+from ..receivers.handling import Handling
+from ..receivers.targets import Target
 from ..world import World
 from .sources import Sources
 
@@ -26,8 +28,8 @@ PAUSE_SECONDS = 0.002
 #: How long a thread waits for the other to take its turn, and how often in a run it does so in vain.
 TURN_SECONDS = 0.25
 MOST_MISSED_TURNS = 6
-#: How long a coroutine waits for its copy.
-LOOP_SECONDS = 0.05
+#: The server sends up to ten pairs.
+MOST_COPIES = 20
 #: For each call of the control API, and for the whole run.
 MOST_PAUSES = (200, 600)
 #: How long a thread waits for another's transaction.
@@ -60,7 +62,7 @@ class Turns:
         #: The thread that paused last, and whether it has already waited in vain.
         self._last = (0, False)
         self._missed_turns = 0
-        self._held_loop_for: list[object] = []
+        self._started_coroutines = 0
         self._uses: dict[int, _Use] = {}
         self._atomic = threading.RLock()
         self._atomic_codes: tuple[Any, Any] = (None, None)
@@ -69,7 +71,11 @@ class Turns:
             if django and django.connection.vendor == "sqlite":
                 atomic = sys.modules["django.db.transaction"].Atomic
                 self._atomic_codes = (atomic.__enter__.__code__, atomic.__exit__.__code__)
-        original = World.call
+        original, call_handler = World.call, Target.call
+
+        def call_in_step(target: Target, handling: Handling, state: Any) -> Optional[Awaitable[None]]:
+            rest = call_handler(target, handling, state)
+            return self._in_step(rest) if rest and handling.is_urgent else rest
 
         def call(world: World, method: str, *more: Any, **named: Any) -> Any:
             if method == "GET":
@@ -83,6 +89,7 @@ class Turns:
                     self._calls -= 1
 
         patch.setattr(World, "call", call)
+        patch.setattr(Target, "call", call_in_step)
         for owner, name in HAND_OVERS:
             patch.setattr(owner, name, self._joining(getattr(owner, name)))
         threading.setprofile(self._on_event)
@@ -114,9 +121,7 @@ class Turns:
             return
         caller = frame if event == "c_call" else frame.f_back if event == "call" else None
         if caller and self._sources.has_frame(caller) and all(map(operator.lt, self._pauses, MOST_PAUSES)):
-            if caller.f_code.co_flags & inspect.CO_COROUTINE:
-                self._hold_loop()
-            else:
+            if not caller.f_code.co_flags & inspect.CO_COROUTINE:
                 self._pause()
         if event.startswith("c_"):
             owner = getattr(value, "__self__", None)
@@ -129,12 +134,15 @@ class Turns:
             with suppress(RuntimeError):  # The wait had timed out.
                 self._atomic.release()
 
-    def _hold_loop(self) -> None:
-        """Coroutines take turns wherever they wait. The other copy only has to reach their event loop in time."""
-        handling = HANDLING.get(None)
-        if handling and handling.is_urgent and handling not in self._held_loop_for:
-            self._held_loop_for.append(handling)
-            self._never.wait(LOOP_SECONDS)
+    async def _in_step(self, handler: Awaitable[None]) -> None:
+        """Coroutines take turns wherever they wait, so the two copies only have to begin together."""
+        self._started_coroutines += 1
+        for _ in range(int(TURN_SECONDS / PAUSE_SECONDS)):
+            if self._started_coroutines % 2 == 0 or self._started_coroutines > MOST_COPIES:
+                break
+            self._never.wait(PAUSE_SECONDS)
+            await asyncio.sleep(0)
+        await handler
 
     def _pause(self) -> None:
         """The other thread may be waiting for a lock, or have finished. Then this one goes on with short pauses."""
