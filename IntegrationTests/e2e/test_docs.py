@@ -22,7 +22,8 @@ def blocks(page, language):
 @pytest.mark.parametrize("page", ["edge-cases", "jobs", "local-executors", "quotas", "cluster"])
 def test_shell_samples_print_what_their_comments_say(page, tmp_path):
     """Runs a page's lines in one shell. A line without a comment must succeed, also by its HTTP status."""
-    lines = [line.partition("  # ") for line in "".join(blocks(f"docs/{page}.md", "sh")).splitlines()]
+    samples = blocks("docs/concepts.md", "sh") + blocks(f"docs/{page}.md", "sh")
+    lines = [line.partition("  # ") for line in "".join(samples).splitlines()]
     script = ['curl() { command curl -sS $fail "$@"; }']
     for command, _, expected in lines:
         script += ["fail=" if expected else "fail=--fail-with-body", command, r"printf '\0'"]
@@ -56,6 +57,12 @@ def test_the_curl_sample_of_the_readme_causes_no_warning():
         world = server.world("demo")
         assert not world.differences()
         assert [request.violations for request in world.requests()] == [[]]
+
+
+def test_the_readme_shows_the_warning_that_its_test_gets_without_a_start_date(pytester):
+    pytester.makepyfile(re.sub(r', start_date=".*?"', "", blocks("README.md", "python")[0]))
+    result = pytester.runpytest_subprocess()
+    assert (result.ret, blocks("README.md", "text")[0] in result.stdout.str()) == (0, True)
 
 
 def test_the_manual_names_every_subcommand_and_option(cli):
