@@ -53,7 +53,10 @@ package final class CheckpointCoder {
         let events = world.scheduler0.quirkState.taskEvents.sorted { $0.key < $1.key }.map { task, state -> JSON in
             ["task": .int(task), "state": .int(state.rawValue)]
         }
-        return ["counters": .array(counters), "taskEvents": .array(events), "state": try stateDocument(of: world)]
+        return [
+            "counters": .array(counters), "taskEvents": .array(events),
+            "otherJobs": world.scheduler0.quirkState.otherJobs.json, "state": try stateDocument(of: world),
+        ]
     }
 
     private func stateDocument(of world: World) throws -> JSON {
@@ -96,6 +99,7 @@ package final class CheckpointCoder {
             let state: TaskState = try field("state", of: row) { $0.intValue.flatMap(TaskState.init(rawValue:)) }
             world.scheduler0.quirkState.taskEvents[task] = state
         }
+        world.scheduler0.quirkState.otherJobs = OtherJobs.State(json["otherJobs"] ?? [:])
         return try Snapshot(of: world)
     }
 

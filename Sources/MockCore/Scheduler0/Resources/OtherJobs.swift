@@ -18,7 +18,7 @@ struct OtherJobsFault: RequestFaultEffect {
 
 /// Other people's jobs, with one execution each. They exist only in the API's responses, so they never run.
 struct OtherJobs {
-    enum List { case jobs, executions }
+    enum List: String, CaseIterable { case jobs, executions }
 
     /// What the fault remembers between requests.
     struct State {
@@ -98,5 +98,21 @@ struct OtherJobs {
         execution["jobId"] = JSON.int(job)
         execution["uniqueId"] = JSON.string("other-\(job)")
         return .object(execution)
+    }
+}
+
+/// The state as a recording's checkpoint has it.
+extension OtherJobs.State {
+    init(_ json: JSON) {
+        deleted = Set(json["deleted"]?.arrayValue?.compactMap(\.intValue) ?? [])
+        for list in OtherJobs.List.allCases { models[list] = json[list.rawValue] }
+    }
+
+    var json: JSON {
+        var object: JSONObject = ["deleted": .array(deleted.sorted().map(JSON.int))]
+        for list in OtherJobs.List.allCases {
+            if let model = models[list] { object.append(list.rawValue, model) }
+        }
+        return .object(object)
     }
 }
