@@ -31,6 +31,8 @@ class Handlers {
   async serve(target) {
     const listener = listenerFor(target);
     const server = http.createServer((request, response) => this.#call(listener, request, response));
+    // Node would respond 408 to a webhook that stays unread while a debugger has paused the process.
+    server.headersTimeout = server.requestTimeout = 0;
     this.#servers.push(server);
     await once(server.listen(0, "127.0.0.1").unref(), "listening");
     return `http://127.0.0.1:${server.address().port}`;

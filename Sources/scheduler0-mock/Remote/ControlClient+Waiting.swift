@@ -12,7 +12,7 @@ extension ControlClient {
         try waitFor {
             let progress = Task { try await showProgress(showsClock: showsClock) }
             defer { progress.cancel() }
-            return try await send(method, path, body, timeout: .seconds(1_000_000))
+            return try await send(method, path, body, timeout: Self.longestWait)
         }
     }
 

@@ -7,6 +7,8 @@ import WireJSON
 struct ControlClient: Sendable {
     /// The largest `limit` that the lists of the control API accept.
     static let mostRows = 100_000
+    /// For calls that take as long as the world is large, or as a handler is paused.
+    static let longestWait = Duration.seconds(1_000_000)
 
     var url: String
     let token: String?

@@ -30,7 +30,7 @@ struct EventReader {
         let (chunks, sender) = AsyncThrowingStream<[UInt8], any Error>.makeStream()
         let request = Task {
             do {
-                _ = try await client.send("GET", path, timeout: .seconds(1_000_000)) { sender.yield($0) }
+                _ = try await client.send("GET", path, timeout: ControlClient.longestWait) { sender.yield($0) }
                 sender.finish()
             } catch {
                 sender.finish(throwing: error)

@@ -18,7 +18,8 @@ struct SaveCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let recording = try client.call("GET", "recording"), steps = recording.number("stepCount")
+        let recording = try waitFor { try await client.send("GET", "recording", timeout: ControlClient.longestWait) }
+        let steps = recording.number("stepCount")
         try write(recording.prettyPrinted() + "\n")
         if file != "-" {
             client.print(
