@@ -53,7 +53,7 @@ extension World {
 
     /// A checkpoint holds neither active deliveries nor the stages of a test's set-up.
     package var isReadyForCheckpoint: Bool {
-        engine.deliveries.isEmpty && !awaitsSeed && shared.muted.duringSetUp.isEmpty
+        engine.deliveries.isEmpty && !awaitsSeed && shared.muted.copies.isEmpty
     }
 
     /// Where the advance that is under way will end.

@@ -134,12 +134,12 @@ extension World {
     /// Reloads cached state from the database.
     func reload(_ db: Database) throws {
         sinkExtent = nil
-        shared.muted = MutedJobs()
         awaitsSeed = false
         try useSettings(db)
         try engine.reload(db)
         for api in apis { try api.reload(db) }
         engine.faults.load(try storedFaults(db))
+        try Muting(api: scheduler0, db: db).reload()
     }
 
     private func storedFaults(_ db: Database) throws -> [ActiveFault] {

@@ -9,19 +9,23 @@ struct Muting {
 
     /// Mutes the jobs that the world has now.
     func begin() throws {
-        let executors = try db.all("SELECT id, account_id FROM executors") { ($0[0] as Int64, $0[1] as Int64) }
-        for (id, account) in executors {
-            guard let executor = try StoredExecutor.find(id, account: account, in: db, evenDeleted: true),
-                api.callsOwnURL(executor)
-            else { continue }
-            let jobs = try db.all("SELECT id FROM jobs WHERE executor_id = ?", [id]) { $0[0] as Int64 }
-            api.shared.muted.duringSetUp.formUnion(jobs)
-        }
+        api.shared.muted.copies = try ownURLs()
+        api.shared.muted.duringSetUp = Set(api.shared.muted.copies.keys)
+        try noteOverdueRuns()
+    }
+
+    /// Mutes the copies that a loaded state or a snapshot has brought back. Another seed may reuse their IDs.
+    func reload() throws {
+        let copies = api.shared.muted.copies
+        api.shared.muted = MutedJobs(copies: copies)
+        guard !copies.isEmpty else { return }
+        api.shared.muted.duringSetUp = Set(try ownURLs().filter { copies[$0.key] == $0.value }.keys)
         try noteOverdueRuns()
     }
 
     func end() throws {
         if api.shared.forwarding == nil { try noteOverdueRuns() }
+        api.shared.muted.copies = [:]
         api.shared.muted.duringSetUp = []
     }
 
@@ -31,6 +35,20 @@ struct Muting {
         guard !run.isManual, isInSetUp || api.shared.muted.overdue[run.jobID] == run.dueAt else { return false }
         api.shared.muted.haveRun.insert(run.jobID)
         return true
+    }
+
+    /// The jobs that would call their executor's own URL, each with that URL.
+    private func ownURLs() throws -> [Int64: String] {
+        var urls: [Int64: String] = [:]
+        let executors = try db.all("SELECT id, account_id FROM executors") { ($0[0] as Int64, $0[1] as Int64) }
+        for (id, account) in executors {
+            guard let executor = try StoredExecutor.find(id, account: account, in: db, evenDeleted: true),
+                api.callsOwnURL(executor)
+            else { continue }
+            let jobs = try db.all("SELECT id FROM jobs WHERE executor_id = ?", [id]) { $0[0] as Int64 }
+            for job in jobs { urls[job] = executor.webhookURL }
+        }
+        return urls
     }
 
     private func noteOverdueRuns() throws {
