@@ -178,3 +178,19 @@ def test_a_wrong_argument_is_named_and_the_earlier_target_stays(world, target, a
     with pytest.raises((TypeError, ValueError), match=words):
         world.deliver_to(target, **arguments)
     assert next_status(world) == 204
+
+
+def test_a_functions_headers_are_a_dict_that_ignores_case(world):
+    seen = []
+    world.deliver_to(lambda _, headers: seen.append(headers))
+    world.advance(days=1)
+    headers = seen[0].copy()
+    assert isinstance(headers, dict) and "Content-Type" in list(headers)
+    assert "content-type" in headers
+    assert headers["content-type"] == headers.get("CONTENT-TYPE") == headers.pop("content-Type") == "application/json"
+    assert ("Content-Type" in headers, headers.get("content-type", "none"), headers.get(1)) == (False, "none", None)
+
+
+def test_a_function_that_fails_as_an_application_is_told_of_interface(world):
+    world.deliver_to(lambda payload, db: payload["job"], "/due")
+    assert (next_status(world), 'interface="function"' in report(world)) == (500, True)

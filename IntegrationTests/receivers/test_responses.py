@@ -8,11 +8,14 @@ from types import SimpleNamespace
 
 import fastapi
 import flask
-import litestar
+import litestar.background_tasks
 import pytest
 import quart
-from django.http import HttpResponse
+from django.http import HttpResponse, StreamingHttpResponse
+from hypercorn.middleware import DispatcherMiddleware
+from starlette.background import BackgroundTask
 from webhooks import daily, next_status, report
+from werkzeug.exceptions import Forbidden, HTTPException
 
 from scheduler0_mock.receivers.handling import HANDLING
 
@@ -23,6 +26,9 @@ from scheduler0_mock.receivers.handling import HANDLING
     (quart.Response(status=401), 401),
     (litestar.Response("", status_code=401), 401),
     (HttpResponse(status=401), 401),
+    (Forbidden(), 403),
+    ((Forbidden(), 401), 401),
+    (HTTPException(response=flask.Response(status=401)), 401),
     (("no", 401), 401),
     (({"error": "no"}, HTTPStatus.UNAUTHORIZED, {}), 401),
     (("no", "401 UNAUTHORIZED"), 401),
@@ -39,6 +45,34 @@ def test_the_status_of_a_functions_result(scheduler0_mock, result, status):
     for function in [lambda _: result, lambda _: asyncio.sleep(0, result)]:
         scheduler0_mock.deliver_to(function)
         assert next_status(scheduler0_mock) == status
+
+
+def chunks(error):
+    yield "half"
+    if error:
+        raise error
+
+
+async def async_chunks(error):
+    for chunk in chunks(error):
+        yield chunk
+
+
+@pytest.mark.parametrize("stream, status", [
+    (chunks, 200),
+    (async_chunks, 200),
+    (lambda error: (chunks(error), 202), 202),
+    (lambda error: flask.Response(chunks(error), 202), 202),
+    (lambda error: fastapi.responses.StreamingResponse(chunks(error), 202), 202),
+    (lambda error: litestar.response.Stream(async_chunks(error), status_code=202), 202),
+    (lambda error: StreamingHttpResponse(chunks(error), status=202), 202),
+])
+def test_a_function_that_streams_is_run_to_its_end(scheduler0_mock, stream, status):
+    daily(scheduler0_mock)
+    scheduler0_mock.deliver_to(lambda _: stream(None))
+    assert next_status(scheduler0_mock) == status
+    scheduler0_mock.deliver_to(lambda _: stream(LookupError("no card")))
+    assert (next_status(scheduler0_mock), "no card" in report(scheduler0_mock)) == (500, True)
 
 
 def after_fastapi(work):
@@ -69,10 +103,42 @@ def after_quart(work):
     return app
 
 
-in_the_background = pytest.mark.parametrize("after", [after_fastapi, after_flask, after_quart])
+def after_mounted_quart(work):
+    app = fastapi.FastAPI()
+    app.mount("/", after_quart(work))
+    return app
 
 
-@in_the_background
+def after_dispatched_quart(work):
+    return DispatcherMiddleware({"": after_quart(work)})
+
+
+def after_another_task_of_quart(work):
+    async def first():
+        await asyncio.sleep(0.05)
+        quart.current_app.add_background_task(work)
+
+    return after_quart(first)
+
+
+def after_starlette_response(work):
+    return lambda _: fastapi.Response(status_code=202, background=BackgroundTask(work))
+
+
+def after_litestar_response(work):
+    return lambda _: asyncio.sleep(0, litestar.Response("", background=litestar.background_tasks.BackgroundTask(work)))
+
+
+def after_flask_response(work):
+    response = flask.Response(status=202)
+    response.call_on_close(work)
+    return lambda _: response
+
+
+@pytest.mark.parametrize("after", [
+    after_fastapi, after_flask, after_quart, after_mounted_quart, after_dispatched_quart, after_another_task_of_quart,
+    after_starlette_response, after_litestar_response, after_flask_response,
+])
 def test_the_clock_waits_for_background_work_and_its_exception_fails_no_run(scheduler0_mock, after):
     seen = []
 
@@ -88,7 +154,7 @@ def test_the_clock_waits_for_background_work_and_its_exception_fails_no_run(sche
     assert "raised 2 times" in report(scheduler0_mock)
 
 
-@in_the_background
+@pytest.mark.parametrize("after", [after_fastapi, after_flask, after_quart])
 def test_background_work_that_outlasts_the_timeout_is_no_failure(scheduler0_mock, after):
     finished = threading.Event()
 

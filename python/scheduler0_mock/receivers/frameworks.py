@@ -4,9 +4,13 @@ import asyncio
 import sys
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
+from contextvars import ContextVar
 from typing import Any
 
 from .handling import HANDLING
+
+#: The Quart applications that a webhook has reached, each with the background tasks that it had before.
+_EARLIER_TASKS: ContextVar[dict[Any, set[Any]]] = ContextVar("scheduler0_mock_earlier_tasks")
 
 
 def _instances(layers: list[Any], module: str, name: str) -> list[Any]:
@@ -32,14 +36,17 @@ def host_of(layers: list[Any]) -> str:
 @asynccontextmanager
 async def finishing_background_tasks(layers: list[Any]) -> AsyncIterator[None]:
     """Quart's outlive the call of the application, whereas other frameworks run theirs inside it."""
-
-    def tasks() -> set[Any]:
-        return {task for each in _instances(layers, "quart", "Quart") for task in each.background_tasks}
-
-    earlier = tasks()
+    earlier = {each: set(each.background_tasks) for each in _instances(layers, "quart", "Quart")}
+    _EARLIER_TASKS.set(earlier)
+    if signals := sys.modules.get("quart.signals"):
+        signals.request_started.connect(_note_quart)  # A mounted application is none of the layers.
     yield
-    if added := tasks() - earlier:
+    while added := [task for each in earlier for task in set(each.background_tasks) - earlier[each] if not task.done()]:
         await asyncio.wait(added)
+
+
+async def _note_quart(application: Any, **details: Any) -> None:
+    _EARLIER_TASKS.get({}).setdefault(application, set(application.background_tasks))
 
 
 def watch_exceptions(layers: list[Any]) -> None:

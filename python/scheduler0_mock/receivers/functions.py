@@ -1,12 +1,15 @@
-"""Calls a function with a webhook's JSON, and reads a status from its result."""
+"""Calls a function with a webhook's JSON, and treats its result as a framework would."""
 
 import inspect
 import json
 import re
-from collections.abc import Awaitable
+from collections.abc import AsyncIterator, Awaitable, Iterator
 from typing import Any, Optional
 
 from .handling import Handling, Response
+
+#: Where the streaming responses of Starlette, Litestar and Django keep their body.
+_STREAMS = ("body_iterator", "iterator", "streaming_content")
 
 
 def call(function: Any, handling: Handling, headers: Optional[dict[str, str]]) -> Optional[Awaitable[None]]:
@@ -14,28 +17,69 @@ def call(function: Any, handling: Handling, headers: Optional[dict[str, str]]) -
     result = function(json.loads(handling.webhook.body), **({} if headers is None else {"headers": headers}))
 
     async def finish() -> None:
-        handling.respond(Response(_status(await result)))
+        if rest := _send(await result, handling):
+            await rest
 
-    if inspect.isawaitable(result):
+    return finish() if inspect.isawaitable(result) else _send(result, handling)
+
+
+def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
+    """Runs the code that a result still holds: a streamed body before the response, and background work after it."""
+    body, status = _split(result)
+    if _is_a(body, "werkzeug", "HTTPException"):
+        body = body.get_response()
+    response = Response(status or _status_of_response(body) or 200)
+    if _is_a(body, "werkzeug", "Response") and hasattr(body, "call_on_close"):
+        body.make_sequence()  # The test can still read it afterwards.
+        handling.respond(response)
+        body.close()
+        return None
+    stream = _stream_of(body)
+    has_background = _is_a(body, "starlette", "Response") or _is_a(body, "litestar", "Response")
+    background = body.background if has_background else None
+
+    async def finish() -> None:
+        if isinstance(stream, AsyncIterator):
+            async for _ in stream:
+                if handling.released.done():
+                    break
+        handling.respond(response)
+        if background is not None:
+            await background()
+
+    for _ in stream if isinstance(stream, Iterator) else ():
+        if handling.released.done():  # It may have no end.
+            break
+    if isinstance(stream, AsyncIterator) or background is not None:
         return finish()
-    handling.respond(Response(_status(result)))
+    handling.respond(response)
     return None
 
 
-def _status(result: Any) -> int:
-    """A result that says nothing of a status is a success."""
-    if type(result) is tuple and len(result) in (2, 3):
-        body, status = result[:2]
-        if isinstance(status, str) and re.match(r"\d{3}( |$)", status):  # Flask also takes "401 UNAUTHORIZED".
-            status = int(status[:3])
-        is_body = body is None or isinstance(body, (str, bytes, dict, list)) or _is_response(body)
-        return (is_body and (_valid(status) or _status_of_response(body))) or 200
-    return _valid(result) or _status_of_response(result) or 200
+def _split(result: Any) -> tuple[Any, Optional[int]]:
+    """The body or the response, and the status if the result names one itself."""
+    if type(result) is not tuple or len(result) not in (2, 3):
+        return result, _valid(result)
+    body, status = result[:2]
+    if isinstance(status, str) and re.match(r"\d{3}( |$)", status):  # Flask also takes "401 UNAUTHORIZED".
+        status = int(status[:3])
+    is_body = body is None or isinstance(body, (str, bytes, dict, list)) or _is_response(body) or _stream_of(body)
+    return body, _valid(status) if is_body else None
+
+
+def _stream_of(body: Any) -> Any:
+    if inspect.isgenerator(body) or inspect.isasyncgen(body):
+        return body
+    return next((getattr(body, name) for name in _STREAMS if _is_response(body) and hasattr(body, name)), None)
+
+
+def _is_a(value: object, package: str, name: str) -> bool:
+    return any((each.__module__.partition(".")[0], each.__name__) == (package, name) for each in type(value).__mro__)
 
 
 def _is_response(value: object) -> bool:
     """The class decides, because a database row may well have a `status` too."""
-    return any("Response" in each.__name__ for each in type(value).__mro__)
+    return any("Response" in each.__name__ for each in type(value).__mro__) or _is_a(value, "werkzeug", "HTTPException")
 
 
 def _status_of_response(value: object) -> Optional[int]:

@@ -12,7 +12,7 @@ class Parameters(NamedTuple):
     """The counts are of positional parameters other than `headers`."""
 
     required: int = 1
-    #: Whether it takes enough optional ones to have another interface.
+    #: Whether it takes enough optional ones to have another interface, or their names are not an application's.
     is_ambiguous: bool = False
     has_headers: bool = False
 
@@ -44,4 +44,5 @@ def _read(signature: inspect.Signature) -> Parameters:
     positional = [each for each in others if each.kind < each.VAR_POSITIONAL]
     required = sum(each.default is each.empty for each in positional)
     takes_more = len(positional) > max(required, 1) or any(each.kind is each.VAR_POSITIONAL for each in others)
-    return Parameters(required, takes_more and required < 3, "headers" in signature.parameters)
+    is_oddly_named = required > 1 and positional[0].name not in ("environ", "env", "scope")
+    return Parameters(required, is_oddly_named or (takes_more and required < 3), "headers" in signature.parameters)

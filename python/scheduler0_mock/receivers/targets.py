@@ -7,6 +7,7 @@ from typing import Any, Optional
 from . import asgi, frameworks, functions, wsgi
 from .addresses import checked_root, split_host
 from .handling import Handling
+from .header_dict import HeaderDict
 from .interfaces import INTERFACES, parameters_of
 from .lifespans import given_lifespan
 from .wrappers import layers_of
@@ -62,7 +63,7 @@ class Target:
         if self.interface == "wsgi":
             wsgi.call(self.application, handling, self._root_path)
             return None
-        headers = {**dict(handling.webhook.headers), **self._host_header} if self.sees_headers else None
+        headers = HeaderDict(handling.webhook.headers, **self._host_header) if self.sees_headers else None
         return functions.call(self.application, handling, headers)
 
     async def _call_asgi(self, handling: Handling, state: Mapping[str, Any]) -> None:
