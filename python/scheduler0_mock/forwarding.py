@@ -2,6 +2,7 @@
 
 from typing import TYPE_CHECKING, Any, Optional, Protocol
 
+from . import missing_path
 from .control import members
 from .errors import Refused
 from .files import real_files
@@ -25,13 +26,17 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
     given = [name for name, value in about_target.items() if value is not None]
     if given and (target is None or isinstance(target, str)):
         raise TypeError(f"deliver_to(): {given[0]}= applies only to an application or a function in this process")
+    missing_path.end(world.url)
     if target is None:
         world.call("DELETE", "forwarding")
         return close_receiver(world.url)
     if isinstance(target, str):
         world.call("PUT", "forwarding", members({"to": target, "path": path, "webhook_secret": secret}))
+        if path is None:
+            missing_path.watch(world.url, world.call)
         return close_receiver(world.url)
     with real_files():
+        from .receivers.interfaces import INTERFACES
         from .receivers.receiver import Receiver
         from .receivers.targets import Target
 
@@ -45,6 +50,10 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
         raise
     close_receiver(world.url)
     RECEIVERS[world.url] = receiver
+    if path is None and not receiver.target.is_function:
+        kind = INTERFACES[receiver.target.interface]
+        doubt = f'; the target counts as {kind}, so if it is a function, pass interface="function"'
+        missing_path.watch(world.url, world.call, doubt)
 
 
 def _has_forwarded_executor(world: _World, body: dict[str, Any]) -> bool:

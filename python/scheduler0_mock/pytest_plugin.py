@@ -9,6 +9,7 @@ if hasattr(pytest, "StashKey"):  # Since pytest 7.
         "scheduler0_mock.plugin.run_report",
         "scheduler0_mock.plugin.other_servers",
         "scheduler0_mock.plugin.sync_time",
+        "scheduler0_mock.plugin.early_world",
         "scheduler0_mock.plugin.recordings",
         "scheduler0_mock.sweep.plugin",
     ]

@@ -10,6 +10,7 @@ from datetime import date, timedelta
 from typing import IO, Any, Dict, List, Optional, Protocol
 from urllib.parse import quote
 
+from . import missing_path
 from .binary import find_program
 from .control import as_json
 from .errors import ServerError
@@ -79,6 +80,7 @@ class Server:
 
     def drop(self, name: str) -> None:
         """Forgets a world."""
+        missing_path.end(self._world(name).url)
         self._world(None).call("DELETE", f"worlds/{quote(name, safe='')}", taken=(404,))
         close_receiver(self._world(name).url)
 
@@ -120,6 +122,7 @@ class Server:
 
     def stop(self) -> Optional[int]:
         """Ends the server that `start` has started and returns its exit code. Does nothing in a forked process."""
+        missing_path.end_on_server(self.url)
         return self._end(signal.SIGTERM)
 
     def kill(self) -> None:

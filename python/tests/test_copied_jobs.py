@@ -1,6 +1,7 @@
 """Jobs that an application creates outside tests, which `scheduler0_mock_environment` copies into each test's world."""
 
 import random
+import re
 import threading
 from datetime import datetime, timedelta
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -145,6 +146,117 @@ def test_live_server(a_day_later, scheduler0_mock):
     assert len(own_url_calls) == 3
     assert "job 1 was copied into this world and fell due during the test's set-up" in text
     assert 'executor 456 has scripted outcomes, and after them every run is a success; with then="live"' in text
+
+
+def test_copies_stay_muted_when_a_fixture_loads_them_again(passes, own_url_calls):
+    passes("""
+import pytest, shop
+shop.subscribe("import")
+
+@pytest.fixture(params=["state", "later state", "snapshot", "other seed"])
+def world(request, scheduler0_mock):
+    state, snapshot = scheduler0_mock.state(), scheduler0_mock.snapshot()
+    if request.param == "later state":
+        state["clock"]["now"] = "2026-02-01T00:00:00Z"
+    if request.param == "other seed":
+        state["jobs"][0]["data"] = "seeded"
+        state["executors"][-1]["webhookUrl"] += "/other"
+    scheduler0_mock.load({})
+    snapshot.restore() if request.param == "snapshot" else scheduler0_mock.load(state)
+    scheduler0_mock.freeze("2026-02-01")
+    return scheduler0_mock
+
+def test_it(world): world.advance(seconds=1)
+""", count=4)
+    assert [b"seeded" in call for call in own_url_calls] == [True]
+
+
+def test_the_set_up_of_unittest_is_part_of_the_set_up(passes, own_url_calls):
+    passes("""
+import unittest, pytest, shop
+shop.subscribe("import")
+
+class Case:
+    @pytest.fixture(autouse=True)
+    def keep_world(self, scheduler0_mock): self.world = scheduler0_mock
+    def setUp(self): self.world.freeze("2026-02-01")
+    def test_it(self): self.world.freeze("2026-04-01")
+
+class TestSync(Case, unittest.TestCase): pass
+
+class TestAsync(Case, unittest.IsolatedAsyncioTestCase):
+    async def asyncSetUp(self): self.world.freeze("2026-03-01")
+    async def test_it(self): super().test_it()
+""", count=2)
+    assert len(own_url_calls) == 2
+
+
+def test_a_wider_fixture_that_first_runs_inside_a_test_gets_a_warning(passes):
+    text = passes("""
+import pytest, shop
+
+@pytest.fixture(scope="session")
+def of_session(): shop.subscribe("session")
+@pytest.fixture(scope="class")
+def of_class(): shop.subscribe("class")
+@pytest.fixture(scope="session")
+def only_reads(): shop.jobs()
+@pytest.fixture(scope="session")
+def in_time(): shop.subscribe("in time")
+
+class TestLazy:
+    def test_it(self, request, in_time):
+        for name in ["of_session", "of_class", "only_reads"]:
+            request.getfixturevalue(name)
+
+def test_without_a_class(request): request.getfixturevalue("of_class")
+""", count=2).stdout.str()
+    assert re.findall(r"the fixture (\w+) first ran inside this test", text) == ["of_session", "of_class"]
+
+
+def test_a_fixtures_marker_counts_and_keeps_what_earlier_fixtures_created(fails, own_url_calls):
+    text = fails("""
+import time, pytest, shop
+shop.subscribe("import")
+
+@pytest.fixture(autouse=True)
+def marks(request, keywords):
+    shop.subscribe("before")
+    request.applymarker(pytest.mark.scheduler0_mock(**keywords))
+
+@pytest.fixture(autouse=True)
+def then(marks): shop.subscribe("after", start="2026-12-01T09:00:00Z")
+
+@pytest.mark.parametrize("keywords", [{"now": "soon"}, {"nwo": 1}])
+def test_wrong(): pass
+
+@pytest.mark.parametrize("keywords", [{"strict": True}])
+def test_strict(scheduler0_mock, then): shop.subscribe("five fields", spec="0 9 * * *")
+
+@pytest.mark.parametrize("keywords", [{"now": "2026-02-01", "sync_time": True}])
+def test_date(): assert (time.gmtime()[:3], shop.jobs()) == ((2026, 2, 1), ["after", "before", "import"])
+
+@pytest.mark.parametrize("keywords", [{"seed": {}}])
+def test_seed(): assert "before" in shop.jobs()
+""", passed=2, failed=1, errors=2)
+    assert "--scheduler0-mock-strict is on" in text
+    assert (re.findall(r"the marker's (.*) came too late", text), own_url_calls) == (["seed"], [])
+
+
+def test_a_fixtures_marker_does_not_double_what_a_hook_creates(pytester, passes):
+    pytester.makeconftest("""
+import pytest, shop
+@pytest.hookimpl(trylast=True)
+def pytest_scheduler0_mock_world_ready(): shop.subscribe("hook")
+""")
+    passes("""
+import pytest, shop
+
+@pytest.fixture
+def marks(request): request.applymarker(pytest.mark.scheduler0_mock(now="2025-02-01"))
+
+def test_it(marks, scheduler0_mock): assert (scheduler0_mock.now.month, shop.jobs()) == (2, ["hook"])
+""")
 
 
 def test_sinks_keep_their_webhooks_under_any_name(passes):

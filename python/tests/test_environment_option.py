@@ -124,3 +124,18 @@ def test_lists_and_booleans_in_pyproject_toml(pytester, passes, table):
     settings = 'scheduler0_mock_environment = ["KEY=$SCHEDULER0_API_KEY"]\nscheduler0_mock_sync_time = true'
     pytester.makepyprojecttoml(f"[tool.{table}]\n{settings}")
     passes("import os, time\ndef test_it(): assert (os.environ['KEY'], time.time()) == ('api-key', 1767225600)")
+
+
+def test_an_overriding_fixture_runs_before_all_others(pytester, passes):
+    pytester.makeini(INI)
+    passes("""
+import pytest
+order = []
+
+@pytest.fixture
+def scheduler0_mock(scheduler0_mock): order.append("world")
+@pytest.fixture(autouse=True)
+def app(): order.append("app")
+
+def test_it(): assert order == ["world", "app"]
+""")

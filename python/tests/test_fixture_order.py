@@ -2,6 +2,7 @@
 
 import time
 from datetime import datetime, timezone
+from pathlib import Path
 
 import pytest
 import time_machine
@@ -45,6 +46,10 @@ def test_the_clock_of_an_earlier_fixture_gives_way(signed_up, usual_date, schedu
     assert (signed_up, today()) == ("2026-01-01", "2026-01-03")
 
 
+def test_the_clock_of_an_earlier_fixture_stays_if_no_world_is_asked_for(usual_date):
+    assert today() == "2024-05-05"
+
+
 def test_the_clock_of_a_later_fixture_stays(scheduler0_mock, usual_date):
     assert today() == "2024-05-05"
 
@@ -77,3 +82,9 @@ def test_written(scheduler0_mock): assert time.gmtime().tm_year == 2030
 def test_missing(scheduler0_mock): pass
 """, passed=1, errors=1)
     assert "No such file" in text
+
+
+def test_the_environment_option_keeps_this_order(passes):
+    arguments = ["-o", "scheduler0_mock_environment=true", "-k", "(earlier or later) and not seed"]
+    text = passes(Path(__file__).read_text(), *arguments, count=6).stdout.str()
+    assert text.count("came too late") == text.count("the marker's now, profile came too late") == 1

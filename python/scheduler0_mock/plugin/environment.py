@@ -5,6 +5,7 @@ They name one world for the whole run. While a test runs, the server treats that
 
 import os
 import re
+from collections.abc import Iterator
 from contextlib import suppress
 from string import Template
 from typing import Any
@@ -18,7 +19,7 @@ from ..world import World
 from .job_scopes import JobScopes
 from .options import ENVIRONMENT, EXEC, START, fail, has_scoped_jobs, is_on
 from .run_servers import servers_of
-from .run_world import CopiedState, RunWorld
+from .run_world import CopiedState, RunWorld, Writes
 from .set_up import settings_of_run
 
 
@@ -64,6 +65,24 @@ class Environment:
                 warn(
                     f"{name} was changed after {ENVIRONMENT} had set it, so the application may not reach the mock; "
                     "remove it from pytest-env's settings, .env or conftest.py",
+                    stacklevel=1,
+                )
+
+    @pytest.hookimpl(hookwrapper=True)
+    def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
+        """What a wider fixture creates inside a test cannot be copied: its IDs depend on what that test has created."""
+        if not self._run_world.is_aliased or isinstance(request.node, pytest.Item):
+            yield
+            return
+        writes = Writes(self._world)
+        with suppress(MockError):
+            writes.take()
+        yield
+        with suppress(MockError):
+            if writes.take():
+                warn(
+                    f"the fixture {fixturedef.argname} first ran inside this test, so later tests lack what it created "
+                    "in the mock; request it as an argument or with usefixtures instead of getfixturevalue",
                     stacklevel=1,
                 )
 

@@ -9,16 +9,17 @@ from typing import Any, Dict, List, Optional, Set
 
 import pytest
 
-from .. import control
+from .. import control, missing_path
 from ..errors import MockError
 from ..files import read_bytes
 from ..forwarding import close_receiver
+from ..printing import warn
 from ..server import Server
 from ..world import World, sdk_level
 from . import run_report
-from .options import EXEC, fail, marked
+from .options import EXEC, IS_RERUN, environment_lines, fail, marked
 from .run_servers import servers_of
-from .run_world import CopiedState, unmute
+from .run_world import CopiedState, Writes, copy_of, unmute
 from .set_up import set_up_request
 from .strict import fail_on
 
@@ -40,6 +41,14 @@ class WorldsOfTest:
         self._item = item
         self._server = server
         self._options: Dict[str, Dict[str, Any]] = {}
+        #: The marker's keywords when the newest world was set up.
+        self._markers: Dict[str, Any] = {}
+        #: What fixtures had created in the first world when a marker replaced it.
+        self._carried: Optional[CopiedState] = None
+        #: Follows the first world, if fixtures can reach that through the application.
+        self._writes: Optional[Writes] = None
+        #: Whether a seed or a hook has filled that world, and would do so again in its replacement.
+        self._is_prefilled = False
         #: The worlds in which findings fail the test.
         self._strict: Set[str] = set()
         #: What the verdicts on those worlds have forbidden.
@@ -60,8 +69,11 @@ class WorldsOfTest:
         """The world that the test calls `name`, set up at its first use."""
         if name not in self.worlds:
             item = self._item
+            self._markers = marked(item)
             options = self._options[name] = marked(item)
             item.ihook.pytest_scheduler0_mock_configure(item=item, options=options)
+            if self._carried and not name:
+                options["seed"] = self._carried
             try:
                 if not self._server.is_running:
                     self._server.start()  # Another test has brought it down.
@@ -78,7 +90,36 @@ class WorldsOfTest:
                 fail(error)
             self.worlds[name] = world
             item.ihook.pytest_scheduler0_mock_world_ready(item=item, name=name, world=world)
+            if not name and environment_lines(item.config):
+                self._writes = Writes(world)
+                has_seed = "seed" in options and not isinstance(options["seed"], CopiedState)
+                self._is_prefilled = self._writes.take() or has_seed
         return self.worlds[name]
+
+    def discard_if_outdated(self) -> None:
+        """Discards the first world if a fixture has applied a marker, but not what the application has created."""
+        world, markers = self.worlds.get(""), marked(self._item)
+        if not world or markers == self._markers:
+            return
+        if self._writes and (self._carried or self._writes.has_any()):
+            if self._is_prefilled or "seed" in markers:
+                return  # The marker gets a warning when the test ends.
+            self._carried = copy_of(world)
+            self._judge("")
+        self.discard("")
+
+    def _warn_of_late_markers(self) -> None:
+        if not self.worlds or IS_RERUN in self._item.stash:
+            return
+        given = {name for marker in self._item.iter_markers("scheduler0_mock") for name in marker.kwargs}
+        with suppress(pytest.fail.Exception):  # A misspelt keyword has had no effect either.
+            given = {name for name, value in marked(self._item).items() if value != self._markers.get(name)}
+        if late := sorted(given - {"accept"}):  # The sweep reads that one after the test.
+            warn(
+                f"the marker's {', '.join(late)} came too late for this test's world; "
+                "apply the marker before any fixture uses that world",
+                stacklevel=1,
+            )
 
     def discard(self, name: str) -> None:
         """Deletes a world that the test has not been given yet, so that `get` sets it up anew."""
@@ -172,6 +213,7 @@ class WorldsOfTest:
     def finish(self) -> None:
         item = self._item
         self._servers.before_end = lambda server: None
+        self._warn_of_late_markers()
         # A failed test's worlds can be inspected on a server that outlives the run.
         keep = self.failed and not self._server._is_ours and not item.config.stash[EXEC]
         try:
@@ -201,6 +243,7 @@ class WorldsOfTest:
             run_report.note_quota(self._item.config, self._item.nodeid)
 
     def _end(self, name: str, world: World, keep: bool) -> None:
+        missing_path.end(world.url)
         close_receiver(world.url)
         url = f"{world.url}/__admin/test" + ("?keep=true" if keep else "")
         start = partial(control.start, url, "DELETE", token=world._token, on_headers=partial(self._note_quota, name))

@@ -22,6 +22,14 @@ def fixture_definitions(item: pytest.Item) -> dict[str, list[Any]]:
     return getattr(getattr(item, "_fixtureinfo", None), "name2fixturedefs", {})
 
 
+def requested_fixtures(item: Any) -> list[str]:
+    """In pytest's order, with repeats: those of the ini file, autouse ones, those of `usefixtures`, and arguments."""
+    autouse = item.session._fixturemanager._getautousenames
+    names = list(autouse(item.nodeid if "nodeid" in autouse.__code__.co_varnames[:2] else item))  # An ID in pytest 7.
+    names += [name for marker in item.iter_markers("usefixtures") for name in marker.args]
+    return names + list(getattr(getattr(item, "_fixtureinfo", None), "argnames", ()))
+
+
 def add_last_finalizer(item: pytest.Item, finalizer: Callable[[], None]) -> None:
     """Runs it after the teardown of all the test's function-scoped fixtures, also of those that are set up already."""
     item.session._setupstate.stack[item][0].insert(0, finalizer)

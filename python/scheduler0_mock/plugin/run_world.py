@@ -15,12 +15,37 @@ class CopiedState(dict[str, Any]):
     """A seed that the test has not asked for. Its jobs are muted during the test's set-up."""
 
 
+def copy_of(world: World) -> CopiedState:
+    """Without the clock and the settings."""
+    return CopiedState({key: value for key, value in world.state().items() if key not in ("clock", "settings")})
+
+
+class Writes:
+    """Follows a world's request log."""
+
+    def __init__(self, world: World) -> None:
+        self._world = world
+        self._last_request = 0
+        self._has_any = False
+
+    def has_any(self) -> bool:
+        """Whether a request since the last `take` may have changed the world."""
+        requests = self._world.call("GET", f"requests?since={self._last_request}&limit=100000")["requests"]
+        self._last_request = max([self._last_request, *(each["id"] for each in requests)])
+        self._has_any |= any(each["method"] != "GET" for each in requests)
+        return self._has_any
+
+    def take(self) -> bool:
+        has_any, self._has_any = self.has_any(), False
+        return has_any
+
+
 class RunWorld:
     def __init__(self, world: World) -> None:
         self.world = world
         #: While a test runs, this world's URL leads to the test's.
         self.is_aliased = False
-        self._last_request = 0
+        self._writes = Writes(world)
         self._state: Optional[dict[str, Any]] = None
         self._seeded_jobs = _job_ids(world.state())
 
@@ -28,14 +53,9 @@ class RunWorld:
         """Without the clock and the settings. None if the application has changed nothing."""
         if not self.is_aliased:
             with suppress(MockError):
-                self._read_state()
+                if self._writes.take():
+                    self._state = copy_of(self.world)
         return self._state
-
-    def _read_state(self) -> None:
-        requests = self.world.call("GET", f"requests?since={self._last_request}&limit=100000")["requests"]
-        self._last_request = max([self._last_request, *(each["id"] for each in requests)])
-        if any(each["method"] != "GET" for each in requests):
-            self._state = {key: value for key, value in self.world.state().items() if key not in ("clock", "settings")}
 
     def created_jobs(self) -> set[int]:
         return _job_ids(self.state() or {}) - self._seeded_jobs

@@ -1,11 +1,13 @@
 """The hooks around a test that has worlds. They are registered with the first world, so other runs do not pay."""
 
+import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, Optional
 
 import pytest
 
+from .. import missing_path
 from ..control import query
 from ..errors import MockError
 from ..files import real_files
@@ -13,7 +15,7 @@ from ..forwarding import RECEIVERS
 from ..printing import printable
 from ..world import World
 from .keys import TITLE, WORLDS
-from .options import IS_RERUN
+from .options import IS_RERUN, environment_lines
 
 _ADVICE = (
     "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
@@ -42,7 +44,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         return
     report, own = outcome.get_result(), item.stash.get(WORLDS, None)
     if own and call.when == "setup" and report.passed:
-        own.end_set_up()
+        _after_set_up(item, own.end_set_up)
     if own and call.when == "call" and report.passed:
         own.has_passed = True
     if own and report.failed:
@@ -56,6 +58,30 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     if call.when == "teardown":
         for receiver in RECEIVERS.values():
             receiver.forget_failures()
+
+
+def _after_set_up(item: pytest.Item, action: Callable[[], None]) -> None:
+    """pytest runs unittest's `setUp` as a part of the test's call. That matters only to copied jobs."""
+    case: Any = getattr(item, "instance", None)
+    unittest = sys.modules.get("unittest")
+    if not (unittest and isinstance(case, unittest.TestCase) and environment_lines(item.config)):
+        return action()
+    is_async = isinstance(case, unittest.IsolatedAsyncioTestCase)
+    name = "asyncSetUp" if is_async else "setUp"
+    original = getattr(case, name)
+
+    def set_up() -> Any:
+        result = original()
+        action()
+        return result
+
+    async def set_up_async() -> None:
+        await original()
+        action()
+
+    patch = pytest.MonkeyPatch()
+    patch.setitem(vars(case), name, set_up_async if is_async else set_up)
+    item.addfinalizer(patch.undo)
 
 
 def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None:
@@ -74,7 +100,7 @@ def _describe(world: World) -> str:
             text = world.call("GET", "test/summary" + parameters)["text"]
         except MockError as error:
             text = str(error)
-        return "\n".join([text.rstrip("\n"), *_handler_errors(world.url)])
+        return "\n".join([text.rstrip("\n"), *_handler_errors(world.url), *missing_path.advice(world.url)])
     except (Exception, pytest.fail.Exception) as error:  # The test's patches are active; raising would end the run.
         return f"the world cannot be described: {error!r}"
 

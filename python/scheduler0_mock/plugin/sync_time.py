@@ -3,19 +3,16 @@
 import threading
 import time
 from collections.abc import Callable
-from contextlib import suppress
-from typing import TYPE_CHECKING, Any, Dict, Optional
+from typing import TYPE_CHECKING, Any, Dict
 
 import pytest
 
 from . import monotonic
-from .keys import WORLDS
 from .options import fail, is_switched_on, marked
-from .pytest_internals import add_last_finalizer, fixture_definitions
+from .pytest_internals import add_last_finalizer
 
 if TYPE_CHECKING:
     from ..world import World
-    from .lifecycle import WorldsOfTest
 
 
 class WorldTime:
@@ -70,7 +67,6 @@ class WorldTime:
 
 
 _TIME = pytest.StashKey[WorldTime]()
-_FIRST_FIXTURE = "scheduler0_mock_worlds"
 
 
 def _travel(item: pytest.Item) -> Callable[[], None]:
@@ -90,66 +86,18 @@ def _travel(item: pytest.Item) -> Callable[[], None]:
     return travel.stop
 
 
-class _EarlyWorld:
-    """A plugin that sets the world up for the fixtures that come before `scheduler0_mock`, so that they see its time.
-
-    They keep their place in the order: a marker that they apply counts, and a clock that they set gives way.
-    """
-
-    def __init__(self) -> None:
-        self._handed_out: Optional[WorldsOfTest] = None
-        self._markers: Optional[Dict[str, Any]] = None
-
-    @pytest.hookimpl(tryfirst=True)
-    def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> None:
-        item = request.node
-        worlds = item.stash.get(WORLDS, None)
-        if not worlds or worlds is self._handed_out or "scheduler0_mock" not in item.fixturenames:
-            return
-        earlier, self._markers = self._markers, _valid_markers(item)
-        if earlier != self._markers:
-            worlds.discard("")
-        if _FIRST_FIXTURE in fixturedef.argnames:
-            self._handed_out = worlds
-            if _TIME in item.stash:
-                request.addfinalizer(_travel(item))
-        elif _may_sync(item):
-            try:
-                worlds.get("")
-            except (Exception, pytest.fail.Exception, pytest.skip.Exception):
-                # It may need this fixture, to write its seed for example. If not, the error recurs in its turn.
-                worlds.discard("")
+def take_over(request: pytest.FixtureRequest) -> None:
+    """Puts the world's time above a travel that an earlier fixture has started, until this fixture ends."""
+    if _TIME in request.node.stash:
+        request.addfinalizer(_travel(request.node))
 
 
-def pytest_collection_finish(session: pytest.Session) -> None:
-    synced = [item for item in session.items if "scheduler0_mock" in _fixture_names(item) and _may_sync(item)]
-    for item in synced:
-        definitions = fixture_definitions(item)
-        _fixture_names(item).sort(key=lambda name: 1 if name == _FIRST_FIXTURE else _rank(definitions.get(name)))
-    if synced:
-        session.config.pluginmanager.register(_EarlyWorld())
-
-
-def _fixture_names(item: pytest.Item) -> list[str]:
-    return getattr(item, "fixturenames", [])
-
-
-def _valid_markers(item: pytest.Item) -> Optional[Dict[str, Any]]:
-    with suppress(pytest.fail.Exception):
-        return marked(item)
-    return None
-
-
-def _may_sync(item: pytest.Item) -> bool:
+def is_wanted(item: pytest.Item) -> bool:
     """A wrong marker is reported when its test is set up, not during collection."""
     try:
         return is_switched_on("sync_time", marked(item), item.config)
     except pytest.fail.Exception:
         return False
-
-
-def _rank(definitions: Optional[list[Any]]) -> int:
-    return 0 if definitions and definitions[-1].scope != "function" else 2
 
 
 def pytest_scheduler0_mock_configure(item: pytest.Item, options: Dict[str, Any]) -> None:
