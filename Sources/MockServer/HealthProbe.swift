@@ -1,23 +1,22 @@
 import Sockets
 import UserInput
 
-/// Asks a Scheduler0 server, this one or a real one, whether it is well.
+/// Checks the health of a Scheduler0 server, whether it is a mock or a real one.
 ///
-/// It asks `/api/v1/healthcheck`, which needs no credentials and is there without the control API too.
+/// It requests `/api/v1/healthcheck`, which needs neither credentials nor the control API.
 public struct HealthProbe: Sendable {
     public let baseURL: String
 
-    /// - Parameter baseURL: `http://127.0.0.1:7070`; nil is returned for what is no http or https URL.
+    /// Returns nil unless `baseURL` is an http or https URL, such as `http://127.0.0.1:7070`.
     public init?(baseURL: String) {
         guard let url = try? BaseURL(baseURL) else { return nil }
         self.baseURL = url.root
     }
 
-    /// What is wrong with the server; nil when it is well. Takes 5 s at most.
+    /// Returns what is wrong with the server, or nil if it is healthy. The request times out after 5 seconds.
     public func problem() async -> String? { await ask(HTTPClient(), within: .seconds(5)) }
 
-    /// What is still wrong with the server after asking it again and again for as long as `limit`; nil as soon as it is
-    /// well.
+    /// Polls the server for up to `limit`. Returns nil as soon as it is healthy, and otherwise the last problem.
     public func problem(after limit: Duration) async -> String? {
         let client = HTTPClient()
         defer { client.close() }

@@ -14,18 +14,18 @@ public final class Statistics: Sendable {
 
     init() {}
 
-    /// Requests answered, those to the control API and to sinks included.
+    /// The number of requests served, including those to the control API and to sinks.
     public var requestsServed: Int { requests.load(ordering: .relaxed) }
 
-    /// Contract violations of the OpenAPI document in answers of the API.
+    /// The number of violations of the OpenAPI documents in the server's own responses.
     public var contractViolations: Int { violations.load(ordering: .relaxed) }
 
     package var worldsStoppedByQuota: Int { quotaStops.load(ordering: .relaxed) }
 
-    /// Where the real server would have done otherwise, over all worlds, in the order in which they were met.
+    /// The differences from the real server in all worlds, in the order in which they first occurred.
     public var differences: [Differences.Entry] { reported.withLock(\.differences).filter { $0.count > 0 } }
 
-    /// Answers those that were not there before.
+    /// Adds the counts, and returns the differences that have occurred for the first time.
     func add(_ news: [Differences.Entry]) -> [Difference] {
         reported.withLock { reported in
             var new: [Difference] = []

@@ -1,2 +1,2 @@
-/// The version of this server, as `--version` and `GET /__admin/health` tell it.
+/// The version that `--version` and `GET /__admin/health` report.
 public let mockServerVersion = "0.2.0"

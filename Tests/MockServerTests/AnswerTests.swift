@@ -64,7 +64,7 @@ struct ProducedAnswerTests {
             try await connection.setReading(false)
             try await connection.send(request("GET", "/"))
             try await Task.sleep(for: .milliseconds(500))
-            // What the system holds for both sides, and no more.
+            // The producer gets only as far as the sockets' buffers allow.
             #expect(pieces.load(ordering: .relaxed) < total / 2)
             try await connection.setReading(true)
             try await eventually("all of it", within: .seconds(30)) {
@@ -105,7 +105,7 @@ struct ProducedAnswerTests {
         }
     }
 
-    /// Silence is the producer's right; a client that takes nothing is given up.
+    /// A producer may pause for any time, but a client that stops reading is disconnected.
     @Test func theLimitIsForTheClientNotForTheAnswer() async throws {
         var limits = WireLimits()
         limits.write = .milliseconds(200)

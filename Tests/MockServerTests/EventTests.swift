@@ -5,7 +5,7 @@ import WireJSON
 
 @testable import MockServer
 
-/// What happens, as it happens. Documented: product decisions, `events`.
+/// The event stream. Documented: product decisions, `events`.
 @Suite("Events", .serialized)
 struct EventTests {
     private struct Event: Equatable {
@@ -14,7 +14,7 @@ struct EventTests {
         let data: JSON
     }
 
-    /// What a listener has heard so far.
+    /// Parses the events that a listener has received so far.
     private func events(_ connection: RawConnection) -> [Event] {
         connection.text.split(separator: "id: ").dropFirst().compactMap { block in
             let lines = block.split(whereSeparator: \.isNewline)
@@ -70,14 +70,14 @@ struct EventTests {
                 #expect(events(again)[1].data["path"] == "/api/v1/executors")
                 await again.close()
             }
-            // An id of a server before this one.
+            // An ID this low can only come from an earlier server.
             let stranger = try await listen(server, "?since=7")
             _ = try await hear("missed", stranger)
             await stranger.close()
         }
     }
 
-    /// A listener that does not read costs the others nothing; later it hears that it has missed some.
+    /// A listener that does not read delays neither the world nor other listeners.
     @Test func aSlowListenerHoldsNobodyUp() async throws {
         try await withServer({ $0.limits.write = .milliseconds(300) }) { server in
             let slow = try await listen(server)
@@ -89,7 +89,7 @@ struct EventTests {
             let advanced = try await server.send("POST", "/__admin/clock/advance", body: #"{"by":"PT2H"}"#)
             #expect(advanced.json?["fired"] == 720)
             #expect(try await hear("progress", live).data["to"] == "2026-01-01T02:00:00Z")
-            // A quiet stream outlives the time that a client may take for a response.
+            // A quiet stream must outlast the write timeout.
             try await Task.sleep(for: .milliseconds(500))
             let seen = events(live).count
             _ = try await server.send("GET", "/api/v1/projects")
@@ -141,7 +141,7 @@ struct EventTests {
     }
 }
 
-/// The page's files; what they do is tested in a browser (`IntegrationTests/page`).
+/// The web UI's files. Their behaviour is tested in a browser (`IntegrationTests/page`).
 @Suite struct PageFileTests {
     @Test func thePageIsServedUnderAStrictPolicyAndMakesNoWorld() async throws {
         try await withServer { server in

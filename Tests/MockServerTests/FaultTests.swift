@@ -43,7 +43,7 @@ struct FaultTests {
             try await on(server, "stall", #"{"times":1}"#)
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(project)
-            // On record, so it was answered as far as it ever will be.
+            // Once the request is in the log, the server has finished handling it.
             let waits = "/__admin/requests?atLeast=1&within=PT10S"
             #expect(try await server.send("GET", waits, headers: "").status == 200)
             try await Task.sleep(for: .milliseconds(100))
@@ -76,7 +76,7 @@ struct FaultTests {
         }
     }
 
-    /// With a frozen clock none of them takes real time.
+    /// With a frozen clock none of these faults takes real time.
     @Test(arguments: [
         ("webhook-status", "answered 500"), ("webhook-refused", "nothing listens there"),
         ("webhook-timeout", "no answer in time"),

@@ -4,7 +4,7 @@ import WireJSON
 
 @testable import MockServer
 
-/// Receivers that take a webhook and never answer.
+/// Receivers that accept a webhook and never respond.
 @Suite(.serialized) struct HangingReceiverTests {
     /// A server with `count` jobs for a receiver that hangs, each with `fields`.
     private func withHangingJobs(
@@ -82,7 +82,6 @@ import WireJSON
         }
     }
 
-    /// The record is that of the new world, also when a webhook of the old one was on its way.
     @Test func aResetLeavesNoTraceOfWhatWasOnItsWay() async throws {
         try await withHangingJobs(1, Self.hourly, isFrozen: true) { server in
             let advancing = try await beginAdvance(server)

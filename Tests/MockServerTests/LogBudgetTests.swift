@@ -2,7 +2,7 @@ import Testing
 
 @testable import MockServer
 
-/// The logs of all worlds are bounded in sum.
+/// The logs of all worlds share one memory limit.
 @Suite struct LogBudgetTests {
     private struct Row: LogRow {
         var id: Int64 = 0

@@ -8,7 +8,7 @@ import WireJSON
     import Foundation
 #endif
 
-/// A state of any length comes and goes, and nobody waits for it.
+/// Large state documents can be saved and loaded without blocking other requests.
 @Suite("Long states", .serialized)
 struct LongStateTests {
     private static let long = Duration.seconds(60)
@@ -60,7 +60,6 @@ struct LongStateTests {
         }
     }
 
-    /// The world goes on while a document is read for it.
     @Test func othersAreServedMeanwhile() async throws {
         try await withServer { server in
             async let put = server.send("PUT", "/worlds/a/__admin/state", body: Self.state, within: Self.long)

@@ -5,7 +5,7 @@ import Synchronization
 import Testing
 import WireJSON
 
-/// What happened, on record and in the log. Documented: product decisions, `requests`, `deliveries`.
+/// The request log, the delivery log and the server's log. Documented: product decisions, `requests`, `deliveries`.
 @Suite("The record", .serialized)
 struct RecordTests {
     private func rows(_ server: RunningServer, _ target: String) async throws -> [JSON] {
@@ -15,7 +15,7 @@ struct RecordTests {
         return try #require(answer.json?[String(name)]?.arrayValue)
     }
 
-    /// An executor whose webhook goes to `url`, and a job of it.
+    /// Creates an executor whose webhooks go to `url`, and a job that uses it.
     private func hook(_ server: RunningServer, _ url: String, _ job: String) async throws {
         let body = #"{"name":"h","type":"webhook_url","webhookUrl":"\#(url)","webhookMethod":"POST","createdBy":"t"}"#
         let executor = try await server.send("POST", "/api/v1/executors", body: body)
@@ -33,7 +33,7 @@ struct RecordTests {
             #expect(all.map { $0["operation"] } == ["listProjects", "createProject"])
             #expect(all.map { $0["status"] } == [200, 400])
             #expect(all[0]["query"] == "limit=1")
-            // What the document demands and the request lacks.
+            // The request lacks fields that the OpenAPI document requires.
             #expect(all[1]["violations"]?[0]?["in"] == "request")
             for filter in [
                 "method=post", "path=/projects&status=400", "path=/api/v1/pro*&since=1", "operation=createProject",
@@ -118,7 +118,7 @@ struct RecordTests {
         }
     }
 
-    /// The reason is in the log, in the response of `run`, and in the log at its default level.
+    /// The reason is in the delivery log, in the response of `run`, and in the server's log at its default level.
     @Test func aFailedWebhookSaysWhy() async throws {
         let log = LogLines()
         let receiver = try await ScriptedReceiver.start([""])
@@ -176,7 +176,7 @@ struct RecordTests {
             }
             #expect(try await rows(server, "requests")[0]["hint"]?.stringValue?.contains(words) == true)
         }
-        // Said once, not three times.
+        // The three identical failures are logged once.
         #expect(log.lines.count { $0.hasPrefix("notice 401 for GET /api/v1/jobs: \(words)") } == 1, "\(log.lines)")
     }
 }

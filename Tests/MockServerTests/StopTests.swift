@@ -4,7 +4,7 @@ import WireJSON
 
 @Suite("Stopping", .serialized)
 struct StopTests {
-    /// Stops the server, which has to take a few seconds at most, also on a machine that is busy with other tests.
+    /// Stops the server, which must take only a few seconds even on a busy machine.
     private func stopInTime(_ server: RunningServer) async throws {
         let start = ContinuousClock.now
         try await server.stop()
@@ -68,7 +68,7 @@ struct StopTests {
 }
 
 extension RunningServer {
-    /// Posts one job; answers the id of its async task.
+    /// Posts one job, and returns the ID of its async task.
     func createJob(world: String = "") async throws -> String {
         let job = #"[{"projectId":123,"timezone":"UTC","spec":"@every 1h","executorId":456,"data":"x"}]"#
         let response = try await send("POST", "\(world)/api/v1/jobs", body: job)

@@ -160,7 +160,7 @@ struct TimeTests {
         }
     }
 
-    /// 32 are on the wire at once; the rest has not left and never does.
+    /// At most 32 webhooks are sent to one receiver at once, so the others are still queued at the reset.
     @Test func aResetBreaksOffWhatIsOnItsWay() async throws {
         try await withServer { server in
             let other = "/worlds/other"

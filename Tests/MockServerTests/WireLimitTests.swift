@@ -18,7 +18,7 @@ struct WireLimitTests {
             }, body)
     }
 
-    /// The refusal in the envelope, and then the end of the connection.
+    /// Expects an error response in the API's envelope, and then the end of the connection.
     private func expectError(_ connection: RawConnection, _ status: Int, _ words: String) async throws {
         let response = try await connection.response()
         #expect(response.status == status)
@@ -193,7 +193,7 @@ struct WireLimitTests {
         try await withServer({ $0.limits.connections = 2 }) { server in
             var connections: [RawConnection] = []
             for index in 1...4 {
-                // Whoever was needed a moment ago may be needed again.
+                // A connection that was used a moment ago is not closed, because its client may be about to reuse it.
                 if index == 3 { try await Task.sleep(for: .milliseconds(1_100)) }
                 connections.append(try await RawConnection.open(port: server.port))
                 try await connections.last?.send(request("GET", "/api/v1/healthcheck"))
@@ -205,7 +205,7 @@ struct WireLimitTests {
         }
     }
 
-    /// Whoever is told that a response is the last on its connection sends the next request over another one.
+    /// A client that gets `Connection: close` sends its next request on a new connection.
     @Test func inAFullHouseNoRequestIsLost() async throws {
         try await withServer({ $0.limits.connections = 2 }) { server async throws in
             try await withThrowingTaskGroup(of: Void.self) { group async throws in
@@ -228,7 +228,7 @@ struct WireLimitTests {
         try await withServer({ $0.limits.connections = 2 }) { server in
             try await server.slowDown(sink: "slow", by: "PT1S")
             var busy: [RawConnection] = []
-            // (The listener notices with the next one or two that all are busy.)
+            // The listener accepts one or two connections beyond the limit before it notices that all are busy.
             for _ in 1...5 {
                 busy.append(try await RawConnection.open(port: server.port))
                 try await busy.last?.send(request("POST", "/__sink/slow", body: "{}"))

@@ -33,7 +33,7 @@ struct WireTests {
         }
     }
 
-    /// Read in source: server-behaviour 13.2, rows 57 and 65: a handler breaks off, and so does the connection.
+    /// Read in source: server-behaviour 13.2, rows 57 and 65: the handler aborts, which closes the connection.
     @Test(arguments: [("PUT", "/api/v1/jobs/1", "null"), ("GET", "/api/v1/executions?limit=-1", "")])
     func theRealServerClosesTheConnectionWithoutAnAnswer(_ call: (String, String, String)) async throws {
         try await withServer({ $0.world.profile = .server }) { server in

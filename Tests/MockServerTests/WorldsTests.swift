@@ -44,7 +44,6 @@ struct WorldsTests {
         }
     }
 
-    /// Whoever waits in a world that is dropped hears that, and the server goes on.
     @Test func anAdvanceInADroppedWorldEnds() async throws {
         let hang: @Sendable (HTTPRequest) async -> HTTPResponse = { _ in
             var response = HTTPResponse(status: 200)
@@ -147,7 +146,7 @@ struct WorldsTests {
         }
     }
 
-    /// Documented: product decisions, Worlds. A sink's address makes none.
+    /// Documented: product decisions, Worlds.
     @Test func aWebhookForAWorldThatIsNotThereMakesNone() async throws {
         try await withServer { server in
             let lost = try await server.send("POST", "/worlds/tset_1/__sink/a", body: "{}")
@@ -186,7 +185,7 @@ struct WorldsTests {
         }
     }
 
-    /// A small seed is loaded where the call came in, a large one on another thread.
+    /// A small seed is loaded on the connection's thread, and a large one on another thread.
     @Test(arguments: [1, 500] as [Int64]) func twoFirstCallsGetTheSameWorld(projects: Int64) async throws {
         let seed: JSON = [
             "accounts": [["id": 123, "name": "ours"]],

@@ -1,7 +1,7 @@
 import CivilTime
 import MockCore
 
-/// Carries a webhook to its receiver and returns how that went.
+/// Sends a webhook to its receiver and returns the outcome.
 protocol DeliveryClient: Sendable {
     /// Never throws: a receiver that cannot be reached is an outcome.
     ///

@@ -1,7 +1,7 @@
 import MockCore
 
-/// The IDs of the delivery log. They follow the order in which the world launches its webhooks: the order in which
-/// receivers respond is chance.
+/// Assigns the IDs of the delivery log. They follow the order in which webhooks start, because the order in which
+/// receivers respond is not reproducible.
 struct DeliveryNumbers {
     private(set) var last: Int64
     private var launched: [Delivery.ID: Int64] = [:]
@@ -12,7 +12,7 @@ struct DeliveryNumbers {
     /// The lowest number whose delivery is still under way.
     var firstOpen: Int64? { open.min() }
 
-    /// For a webhook that is sent at once.
+    /// Returns a new number, which stays open until its delivery has ended.
     mutating func next() -> Int64 {
         last += 1
         open.insert(last)

@@ -8,7 +8,7 @@ enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
     case failed(reason: String)
     /// A fault or a sink has staged a timeout.
     case timedOut
-    /// Broken off because the server stops or the world is dropped: nothing is known of the receiver.
+    /// The server stopped, or the world was reset or deleted. The receiver may or may not have the webhook.
     case cancelled
 
     /// Read in source: server-behaviour 6.5 (below 400 is a success).
@@ -29,18 +29,18 @@ enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
     }
 }
 
-/// A delivery that has ended, and what it was answered.
+/// The outcome of a delivery, with the receiver's response.
 struct Delivered: Sendable {
     let outcome: DeliveryOutcome
     var headers: Headers = []
-    /// As much of it as came in time.
+    /// The part of the body that arrived within the limits on time and size.
     var body: [UInt8] = []
     /// The requests that followed redirects.
     var redirects: [(method: String, host: String)] = []
 }
 
 extension Delivered {
-    /// What came of it at a built-in sink, once its delay is over.
+    /// Makes the result of a delivery to a built-in sink. It first waits for the sink's delay, if that takes real time.
     init(_ handed: SinkResponse) async {
         do {
             let delay = min(handed.delay, Delivery.timeLimit)

@@ -1,15 +1,15 @@
 import MockCore
 import NIOCore
 
-/// The deliveries of one world that were launched and have not completed. Lives inside the world's actor.
+/// The deliveries of one world that were launched and have not completed. It lives inside the world's actor.
 ///
-/// Each receiver has a line and a share of its own, so that one that hangs costs nobody but its own jobs.
+/// Each receiver has its own queue and concurrency limit, so a receiver that hangs delays only its own jobs.
 struct DeliveryQueue {
-    /// Deliveries on the wire at once to one receiver, while there are few; more wait for one of these to complete.
+    /// The maximum number of concurrent deliveries to one receiver.
     private static let largestShare = 32
-    /// What all shares together come to when there are many receivers. Each has a share of one at least.
+    /// Many receivers divide this number of concurrent deliveries between them, but each gets at least one.
     private static let allShares = 1_024
-    /// In place of an address, for all webhooks to a handler in the test's process.
+    /// All webhooks to handlers in the test's process share this key, so that they are sent one at a time.
     private static let inProcess = "in process"
 
     private struct Receiver {
@@ -23,9 +23,9 @@ struct DeliveryQueue {
         let task: Task<Void, Never>
     }
 
-    /// By address: a server may hang at one path and be well at another.
+    /// The key is the whole URL, because a server may hang at one path and work at another.
     private var receivers: [String: Receiver] = [:]
-    /// To be started now, in the order of their launch.
+    /// The deliveries that can start now.
     private var ready = CircularBuffer<Delivery>()
     private var open: [Delivery.ID: Open] = [:]
     /// The world's generation when unwanted deliveries were last dropped.
@@ -62,7 +62,7 @@ struct DeliveryQueue {
     private mutating func callNext(at receiver: String) {
         let largest = receiver == Self.inProcess ? 1 : Self.largestShare
         let share = max(1, min(largest, Self.allShares / max(1, receivers.count)))
-        // More than one when the share has grown: others have no deliveries any more.
+        // Several can start at once, because the share grows when other receivers have finished.
         while receivers[receiver, default: Receiver()].underWay < share,
             let next = receivers[receiver]?.waiting.popFirst()
         {
@@ -71,7 +71,7 @@ struct DeliveryQueue {
         }
     }
 
-    /// Breaks off those that nobody waits for any more.
+    /// Removes unwanted deliveries from the queues, and cancels those that have started.
     mutating func drop(where isUnwanted: (Delivery.ID) -> Bool) {
         for receiver in receivers.keys { receivers[receiver]?.waiting.removeAll { isUnwanted($0.id) } }
         let dropped = ready.filter { isUnwanted($0.id) }
@@ -80,7 +80,6 @@ struct DeliveryQueue {
         for (id, open) in open where isUnwanted(id) { open.task.cancel() }
     }
 
-    /// Breaks everything off.
     mutating func cancel() {
         for open in open.values { open.task.cancel() }
         self = DeliveryQueue()

@@ -22,10 +22,10 @@ struct DeliveryRequest: Sendable {
     var headers: Headers
     var body: [UInt8]
 
-    /// The request to make after a response with `status`; nil when that answer is the last.
+    /// Returns the request that follows a redirect, or nil if the response is final.
     ///
-    /// 307 and 308 repeat the request; 301, 302 and 303 turn it into a GET without a body (a HEAD stays one). Headers
-    /// that carry a secret do not follow to another host. A redirect that names no place is a response like any other.
+    /// 307 and 308 repeat the request; 301, 302 and 303 turn it into a GET without a body (a HEAD stays one).
+    /// Authorization and cookies are not sent to another host. A redirect without a location is a final response.
     func following(status: Int, location: String?) throws(RequestError) -> DeliveryRequest? {
         guard [301, 302, 303, 307, 308].contains(status), let location, !location.isEmpty else { return nil }
         let resolved = URLParts(url).resolving(location)
@@ -52,7 +52,7 @@ struct DeliveryRequest: Sendable {
 }
 
 extension DeliveryRequest {
-    /// The headers, with the name and password that the URL holds, as Go's client sends them.
+    /// Adds basic authentication for a user name and password in the URL, as Go's client does.
     var headersOnTheWire: Headers {
         guard let login = HTTPAddress.basicAuthorization(in: url),
             headers["Authorization"] == nil

@@ -4,7 +4,8 @@ import WireJSON
 
 /// Sends the webhooks that a fault adds or moves forward. It lives inside the world's actor.
 final class ExtraWebhooks {
-    /// A correct handler may wait for a lock that the application holds until it has its response.
+    /// The longest that an API response waits for an early webhook. There is a limit because a correct handler may wait
+    /// for a lock that the application holds until it has that response.
     private static let longestHold = Duration.milliseconds(1_500)
 
     private let clock: WallClock
@@ -31,7 +32,7 @@ final class ExtraWebhooks {
         return delivered
     }
 
-    /// Returns when the receiver has responded, or has taken too long for a response to wait.
+    /// Returns when the receiver has responded, or after `longestHold`. The delivery then continues in the background.
     func sendEarly(_ due: Delivery, through world: isolated WorldActor) async {
         let delivery = due.twin.setting(Delivery.urgentHeader, to: "true")
         let (ends, end) = AsyncStream<Void>.makeStream()
@@ -105,7 +106,7 @@ extension Delivery {
         return copy
     }
 
-    /// The same with an ID of its own, so that a recording can tell it from the original while both are under way.
+    /// A copy with its own ID, so that a recording can tell it from the original while both are under way.
     fileprivate var twin: Delivery {
         var twin = self
         twin.id += 1 << 40

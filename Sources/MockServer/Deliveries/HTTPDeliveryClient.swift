@@ -9,18 +9,17 @@ import Sockets
 /// Read in source: server-behaviour 6.5.
 struct HTTPDeliveryClient: Sendable {
     static let redirectLimit = 10
-    /// The most that `HTTPClient` accepts, which is over eleven days.
+    /// Stands in for no timeout. It is the most that `HTTPClient` accepts, which is over eleven days.
     private static let longestWait = Duration.seconds(1_000_000)
     private static let bodyLimitBytes = 64 << 10
-    /// The status decides, as with Go's client: a body that is long, or late, is not waited for.
+    /// Only the status decides the outcome, as with Go's client, so a long or slow body is cut short.
     private static let reading = HTTPClient.Reading.beginning(limitBytes: bodyLimitBytes, within: .seconds(1))
 
     private let client: HTTPClient
 
-    /// - Parameter caFile: A PEM file with certificate authorities that receivers may be signed by, besides the system's.
+    /// - Parameter caFile: A PEM file with certificate authorities to trust in addition to the system's.
     init(trusting caFile: String?) { client = HTTPClient(Dialer(trusting: caFile), reusesConnections: false) }
 
-    /// Ends the connections that are kept for the next delivery.
     func close() { client.close() }
 
     func deliver(_ delivery: Delivery, timeout: Span? = Delivery.timeLimit) async -> Delivered {
@@ -44,7 +43,7 @@ struct HTTPDeliveryClient: Sendable {
         return (try? coding?.decode(answer.body, limitBytes: bodyLimitBytes)) ?? answer.body
     }
 
-    /// The last response.
+    /// Follows redirects and returns the final response. The time limit covers all requests together.
     private func follow(_ delivery: Delivery, within limit: Duration) async throws -> Delivered {
         let clock = WallClock()
         var request = DeliveryRequest(delivery), redirects: [(method: String, host: String)] = []

@@ -6,7 +6,7 @@ import WireJSON
 
 /// The webhooks of one world that were sent and have no response yet, for example because of a breakpoint.
 final class PendingDeliveries: WorldObserver {
-    /// Listeners hear only of webhooks that take this long, since most end within milliseconds.
+    /// A `pending` event is published only after this delay, since most webhooks end within milliseconds.
     private static let noticeDelay = Duration.seconds(1)
 
     private struct Entry {
@@ -15,7 +15,7 @@ final class PendingDeliveries: WorldObserver {
         let notice: Task<Void, any Error>?
     }
 
-    /// By the ID of their input.
+    /// The key is the ID of the webhook's `WorldInput`.
     private let entries = Mutex<[Int: Entry]>([:])
     private let clock: WallClock
     private let events: WorldEvents
@@ -25,7 +25,7 @@ final class PendingDeliveries: WorldObserver {
         self.events = events
     }
 
-    /// As the control API shows them, the oldest first.
+    /// The pending webhooks as the control API lists them, oldest first.
     var rows: [JSON] { entries.withLock { $0 }.sorted { $0.key < $1.key }.map { row($0.value) } }
 
     /// `GET /__admin/deliveries/pending`.

@@ -1,7 +1,7 @@
 import MockCore
 import WireJSON
 
-/// Turns differences into the rows of events, each after the request that met it.
+/// Makes the rows of `difference` events, and holds each back until the request that caused it has been logged.
 struct DifferenceNews {
     /// Whether a request is being handled and has not been logged yet.
     var awaitsRequest = false

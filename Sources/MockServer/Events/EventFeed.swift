@@ -2,8 +2,8 @@ import NIOCore
 import Synchronization
 import WireJSON
 
-/// What happens in one world, for whoever listens. Nobody who listens can hold the world up or fill the memory: the newest
-/// events are kept for all, each listener takes them at his own pace, and who is too slow hears that he has missed some.
+/// Buffers the newest events of one world for all listeners, who each read at their own pace. A slow listener can
+/// neither block the world nor fill the memory: it gets a `missed` event instead.
 final class EventFeed: Sendable {
     struct Event: Sendable {
         let id: Int64
@@ -14,7 +14,7 @@ final class EventFeed: Sendable {
     private struct Contents {
         var events = CircularBuffer<Event>()
         var lastID: Int64
-        /// Nothing is written down before the first listener.
+        /// No events are stored until the first listener connects.
         var hasBeenHeard = false
         var isClosed = false
         var bells: [Int: AsyncStream<Void>.Continuation] = [:]
@@ -25,8 +25,8 @@ final class EventFeed: Sendable {
     let firstID: Int64
     private let contents: Mutex<Contents>
 
-    /// - Parameter firstID: Ids count up from there; later than those of the server before, so that whoever goes on from
-    ///   one of them hears that he has missed something.
+    /// - Parameter firstID: IDs count up from here. It must exceed the IDs of an earlier server, so that a client that
+    ///   resumes from one of those gets a `missed` event.
     init(firstID: Int64) {
         self.firstID = firstID
         contents = Mutex(Contents(lastID: firstID))
@@ -48,7 +48,7 @@ final class EventFeed: Sendable {
         }
     }
 
-    /// Ends what listeners have; there is nothing more to hear.
+    /// Ends the stream of every listener, including any that connects later.
     func close() {
         contents.withLock { contents in
             contents.isClosed = true
@@ -71,10 +71,9 @@ final class EventFeed: Sendable {
 
     var lastID: Int64 { contents.withLock { $0.lastID } }
 
-    /// Listeners there are now.
     var listeners: Int { contents.withLock { $0.bells.count } }
 
-    /// Rings when something has happened, once however much it was.
+    /// Registers a listener. Its stream yields once for any number of new events.
     func bell() -> (id: Int, rings: AsyncStream<Void>, ring: AsyncStream<Void>.Continuation) {
         let (rings, ring) = AsyncStream<Void>.makeStream(bufferingPolicy: .bufferingNewest(1))
         let id = contents.withLock { contents in

@@ -3,12 +3,12 @@ import MockCore
 /// The events of a world as server-sent events, for one client.
 struct EventStream: Sendable {
     let feed: EventFeed
-    /// The last event the client has; nil when it begins.
+    /// The ID of the last event that the client has, or nil for a new client.
     let since: Int64?
 
-    /// Not more often, however much happens.
+    /// The shortest time between two writes, so that a burst of events is sent in batches.
     private static let pause = Duration.milliseconds(100)
-    /// A client that hears nothing for longer may take the connection for dead; so may a network in between.
+    /// A heartbeat is sent at this interval, because a client or a proxy may close a silent connection.
     private static let longestSilence = Duration.seconds(10)
 
     var response: HTTPResponse {

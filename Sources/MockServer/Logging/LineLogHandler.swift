@@ -3,9 +3,9 @@ import ContractReport
 public import Logging
 import WireJSON
 
-/// Logs one line an event to standard error, as text or as JSON.
+/// Writes each log event to standard error as one line of text or JSON.
 public struct LineLogHandler: LogHandler {
-    /// `--log-format`.
+    /// The values of `--log-format`.
     public enum Format: String, Sendable, CaseIterable {
         case text, json
     }

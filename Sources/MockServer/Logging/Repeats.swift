@@ -1,11 +1,11 @@
 import Synchronization
 
-/// Lets a line into the log when it is said for the first time, the tenth, the hundredth: what goes wrong may do so often.
+/// Keeps a recurring problem from flooding the log: a line is logged the 1st, 10th and 100th time, and so on.
 final class Repeats: Sendable {
     private static let mostLines = 1_000
     private let counts = Mutex<[String: Int]>([:])
 
-    /// The line as it is to be logged; nil when it is not its turn.
+    /// Counts `times` occurrences. Returns the line to log, or nil if it is suppressed.
     func line(_ text: String, times: Int = 1) -> String? {
         let count = counts.withLock { counts in
             if counts.count >= Self.mostLines, counts[text] == nil { counts = [:] }

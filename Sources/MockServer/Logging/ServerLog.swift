@@ -42,7 +42,7 @@ struct ServerLog: WorldObserver {
         }
     }
 
-    /// One line for each name, however many worlds and requests meet it.
+    /// Logs each difference once per server, however many worlds and requests meet it.
     func didMeet(_ differences: [Differences.Entry]) {
         for difference in statistics.add(differences) {
             logger.warning(

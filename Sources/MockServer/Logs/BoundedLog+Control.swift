@@ -1,9 +1,9 @@
 import MockCore
 import WireJSON
 
-/// What the control calls of both logs have in common.
+/// What the control operations of the request log and the delivery log have in common.
 extension BoundedLog {
-    /// One page of the rows that pass, under the field `name`; a wait if there are fewer than were asked for.
+    /// Returns a page of matching rows in the field `name`, or a wait if there are fewer than `atLeast` asks for.
     func list(
         as name: String, _ parameters: ControlValues, warning: String? = nil, where passes: (Row) -> Bool,
         _ summary: (Row) -> JSONObject

@@ -2,7 +2,7 @@ import CivilTime
 import MockCore
 
 extension BoundedLog where Row: SearchableRow {
-    /// After reading so many bytes, a search lets other work run and checks that its client is still there.
+    /// After reading this many bytes, a search lets other work run and checks that its client is still connected.
     private static var bytesBetweenPauses: Int { 256 << 10 }
 
     /// Responds to a control call that may have the parameter `search`. The search runs outside the world's actor.
@@ -40,7 +40,7 @@ extension BoundedLog where Row: SearchableRow {
         }
     }
 
-    /// Nil if the task was cancelled.
+    /// Returns nil if the task was cancelled.
     func ids(matching search: LogSearch, tasks: [String: String]) async -> Set<Int64>? {
         var (found, bytes) = (Set<Int64>(), 0)
         for row in all {

@@ -1,17 +1,16 @@
 import NIOCore
 import Synchronization
 
-/// A row of a log.
 protocol LogRow: Sendable {
-    /// Given by the log.
+    /// The log sets this when the row is appended.
     var id: Int64 { get set }
-    /// About how much memory the row holds beside itself.
+    /// An estimate of the memory that the row uses.
     var bytes: Int { get }
 }
 
-/// The newest requests, or webhooks, of one world, in memory. The oldest are evicted; ids rise and are never used twice.
+/// Keeps the newest requests or webhooks of one world in memory, and evicts the oldest. IDs are never reused.
 ///
-/// A row is written from wherever a response is ready, without a turn of the world's actor.
+/// The log has its own lock, so appending a row needs no turn of the world's actor.
 final class BoundedLog<Row: LogRow>: Clearable {
     static var mostBytes: Int { 32 << 20 }
 
@@ -20,9 +19,9 @@ final class BoundedLog<Row: LogRow>: Clearable {
         var bytes = 0
         var lastID: Int64 = 0
         var writeCount = 0
-        /// For the rows that have been searched, by ID.
+        /// Caches the masked text of the rows that have been searched, by row ID.
         var searchEntries: [Int64: SearchEntry] = [:]
-        /// Somebody has read the log, found too little, and wants to hear of the next row.
+        /// Whether a long poll has found too few rows and must be woken for the next one.
         var isAwaited = false
         /// The number of rows that were evicted since the log was last cleared, and the ID of the newest.
         var evicted: (count: Int, lastID: Int64) = (0, 0)
@@ -48,14 +47,14 @@ final class BoundedLog<Row: LogRow>: Clearable {
     }
 
     private let contents = Mutex(Contents())
-    /// Shared with the logs of all other worlds.
+    /// The logs of all worlds share this budget.
     private let budget: LogBudget
 
     init(in budget: LogBudget) { self.budget = budget }
 
     deinit { budget.left(ObjectIdentifier(self)) }
 
-    /// Writes a row; returns its ID, and whether somebody waits for it.
+    /// Returns the new row's ID, and whether a long poll is waiting for a row.
     ///
     /// - Parameter id: By default the next number. Rows stay in the order of their IDs.
     func append(_ row: @autoclosure () -> Row, id: Int64? = nil) -> (id: Int64, isAwaited: Bool) {
@@ -75,7 +74,7 @@ final class BoundedLog<Row: LogRow>: Clearable {
         return (number, isAwaited)
     }
 
-    /// Forgets all rows; ids go on.
+    /// Removes all rows, but does not restart the IDs.
     func clear() {
         contents.withLock { contents in
             contents.rows = CircularBuffer()
@@ -117,7 +116,8 @@ final class BoundedLog<Row: LogRow>: Clearable {
 
     func find(_ id: Int64) -> Row? { contents.withLock { $0.rows.first { $0.id == id } } }
 
-    /// The rows a list shows, oldest first, and how many match. Who finds fewer than `atLeast` hears of the next row.
+    /// Returns a page of rows, oldest first, and the number that match. If that is less than `atLeast`, the next
+    /// `append` reports that a long poll is waiting.
     func page(
         since: Int64?, limit: Int, atLeast: Int, where matches: (Row) -> Bool
     ) -> (total: Int, rows: [Row]) {

@@ -18,7 +18,7 @@ struct DeliveryLog: WorldObserver {
         }
     }
 
-    /// `near` chooses among the runs of one job; what was asked for then is that run, with all its attempts.
+    /// The parameter `near` selects the job's run that is closest to that instant, with all its attempts.
     private static func page(
         _ context: WorldCall, _ turn: WorldTurn, _ isFound: (CompletedDelivery) -> Bool
     ) throws -> HandlerResult {
@@ -26,7 +26,7 @@ struct DeliveryLog: WorldObserver {
         func passes(_ row: CompletedDelivery) -> Bool { isFound(row) && row.passes(filters) }
         guard let near = filters.instant("near") else {
             let hidden = context.world.sweep.addedDeliveries
-            // Whoever follows the log with `since` must not pass a delivery that is still under way.
+            // A client that follows the log with `since` must not skip a delivery that is still under way.
             let isFollowing =
                 filters.has("since") && ListQuery(filters).atLeast == 0
                 && !["job", "executor", "outcome", "search"].contains(where: filters.has)

@@ -1,9 +1,9 @@
 import Synchronization
 
-/// A log that can be asked to make room.
+/// A log or a recording that the `LogBudget` can empty.
 protocol Clearable: AnyObject, Sendable {
     func clear()
-    /// As `clear`, but nobody has asked for it.
+    /// Empties it to free memory. Unlike after `clear`, a log reports the rows as evicted.
     func evictAll()
 }
 
@@ -11,10 +11,10 @@ extension Clearable {
     func evictAll() { clear() }
 }
 
-/// The memory that the logs of all worlds share. When it is used up, those that were written to longest ago are emptied:
-/// the tests they belong to are over.
+/// Limits the memory of all worlds' logs and recordings together. Over the limit, the least recently written ones are
+/// emptied, because their tests have probably ended.
 final class LogBudget: Sendable {
-    /// In each log; with none at all nothing is written down.
+    /// The maximum number of rows in each log. Zero turns logs and recordings off.
     let mostRows: Int
     private static let mostBytes = 96 << 20
 
@@ -36,7 +36,7 @@ final class LogBudget: Sendable {
 
     init(mostRows: Int) { self.mostRows = mostRows }
 
-    /// To be called after a write; the log holds `bytes` now.
+    /// Call this after each write, with the log's new size. It may empty other logs.
     func note(_ record: some Clearable, bytes: Int) {
         let emptied = state.withLock { state -> [any Clearable] in
             let id = ObjectIdentifier(record)
@@ -46,7 +46,7 @@ final class LogBudget: Sendable {
             state.bytes += bytes
             guard state.bytes > Self.mostBytes else { return [] }
             var emptied: [any Clearable] = []
-            // An eighth at once: to look through all at each write would cost more than to write.
+            // An eighth of the budget is freed at once, so that the logs need not be sorted at every write.
             for (other, tenant) in state.tenants.sorted(by: { $0.value.lastWrite < $1.value.lastWrite })
             where other != id && state.bytes > Self.mostBytes / 8 * 7 {
                 state.remove(other)
@@ -57,6 +57,6 @@ final class LogBudget: Sendable {
         for record in emptied { record.evictAll() }
     }
 
-    /// The log is empty, or gone.
+    /// Stops counting a log that was emptied or deallocated.
     func left(_ record: ObjectIdentifier) { state.withLock { $0.remove(record) } }
 }

@@ -4,7 +4,7 @@ import MockCore
 struct LogSearch {
     private enum Term {
         case method(String)
-        /// The first digits.
+        /// Holds the leading digits of a status, such as `4` for `status:4xx`.
         case status(String)
         case job(String)
         case path(SearchText)

@@ -35,7 +35,7 @@ struct RequestLog: WorldObserver {
         return .response(ControlResponse.json(row.whole(turn.world.document.contract)))
     }
 
-    /// Masking a whole log takes long, so the world is served meanwhile.
+    /// Exports the log as HAR. Masking a whole log is slow, so it runs outside the world's actor.
     static func archive(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         await LongWork.run {
             let writer = HARWriter(creator: "scheduler0-mock", version: mockServerVersion)

@@ -7,9 +7,9 @@ import WireJSON
 /// A request to the API and its response.
 struct RequestRow: LogRow {
     var id: Int64 = 0
-    /// Without the world, as the API sees it.
+    /// The request as the API sees it: its path has no `/worlds/<name>` prefix.
     let call: HTTPRequest
-    /// 0 when no response was sent.
+    /// The status that was sent, or 0 if no response was.
     let status: Int
     /// The status of the response, whether or not it was sent.
     let intendedStatus: Int
@@ -18,11 +18,11 @@ struct RequestRow: LogRow {
     let operation: String?
     let notes: Notes
     let differences: [Difference]
-    /// Where the response breaks the document.
+    /// The response's violations of the OpenAPI document.
     let violations: [Violation]
     let took: Duration
 
-    /// `response` has been encoded.
+    /// Encode `response` first, or the row will have no response body.
     init(_ call: HTTPRequest, _ response: HTTPResponse, took: Duration) {
         self.call = call
         responseHeaders = response.headers
@@ -113,7 +113,8 @@ extension Violation {
 }
 
 extension JSON {
-    /// A message of the wire: secrets masked, a body that is JSON as JSON, any other as text, none as null.
+    /// A request or response as the logs show it, with secrets masked. The body is JSON if it parses, null if it is
+    /// empty, and otherwise a string.
     static func message(_ headers: some Sequence<(name: String, value: String)>, _ body: [UInt8]) -> JSON {
         var fields = JSONObject()
         for (name, value) in headers { fields.add(header: name, SecretMask.shown(value, of: name)) }

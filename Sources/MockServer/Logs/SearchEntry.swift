@@ -6,10 +6,10 @@ import WireJSON
 /// What a search reads of a row: only what the log shows, so never a masked secret.
 struct SearchEntry: Sendable {
     let method: String
-    /// Empty without a response.
+    /// The status is empty if there was no response.
     let status: String
     let url: SearchText
-    /// Everything, with the URL.
+    /// All searchable text: the method, status, URL, labels and bodies.
     let text: SearchText
 
     init(method: String, url: String, status: String, labels: [String?], bodies: [[UInt8]]) {

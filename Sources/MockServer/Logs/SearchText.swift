@@ -34,7 +34,7 @@ struct SearchText {
         }
     }
 
-    /// Also turns zero bytes into spaces, and says what else the bytes need.
+    /// Also replaces zero bytes with spaces. The result says whether the text needs the slower steps too.
     private static func lowercaseASCII(_ bytes: inout [UInt8]) -> (hasEscapes: Bool, isASCII: Bool) {
         bytes.withUnsafeMutableBufferPointer { buffer in
             var (hasEscapes, isASCII) = (false, true)
@@ -58,7 +58,7 @@ struct SearchText {
     private static func unescaped(_ bytes: [UInt8]) -> [UInt8] {
         let pieces = bytes.split(separator: backslash, omittingEmptySubsequences: false)
         var result = Array(pieces[0])
-        // A character may take two escapes.
+        // Code units are collected first, because a surrogate pair takes two escapes.
         var units: [UInt16] = []
         func flush() {
             result += String(decoding: units, as: UTF16.self).utf8

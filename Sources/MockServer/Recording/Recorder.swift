@@ -10,7 +10,7 @@ final class Recorder: Clearable, WorldObserver {
         var window: RecordingWindow
         /// The steps that have no response yet, by the ID of their input.
         var open: [Int: (step: Int, kind: WorldInput.Kind)] = [:]
-        /// What a sweep's variant has done so far is not part of a checkpoint.
+        /// No checkpoint is taken during a sweep's variant, because it cannot hold the variant's progress.
         var isInVariant = false
         /// Why the last checkpoint failed. No other is tried until the world's data is replaced.
         var failure: (reason: String, generation: Int)?
@@ -55,7 +55,7 @@ final class Recorder: Clearable, WorldObserver {
     var bytes: Int { contents.withLock(\.window.bytes) }
     private var isEnabled: Bool { budget.mostRows > 0 }
 
-    /// `GET /__admin/recording`. The file is made beside the world, which is served meanwhile.
+    /// Handles `GET /__admin/recording`. The file is built outside the actor, so that requests need not wait for it.
     static func export(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let recording = context.world.recorder.recording
         return await LongWork.run { ControlResponse.json(recording.json) }
@@ -70,7 +70,7 @@ final class Recorder: Clearable, WorldObserver {
             contents.withLock { $0.beforeReset = counters }
         }
         guard let action = Recording.Action(input.kind) else {
-            // A read that is left out still runs what has fallen due.
+            // A read that is not recorded still runs the jobs that are due, so the replay needs a tick in its place.
             if let due = turn.world.nextWakeUp, due <= turn.wall { append(.tick, in: turn) }
             return
         }
@@ -191,7 +191,7 @@ extension WorldInput.Kind {
 }
 
 extension HTTPResponse {
-    /// A streamed body can be read only once, by the client.
+    /// A streamed body is recorded as empty, because it can be read only once, by the client.
     var recordedBody: [UInt8] {
         if case .bytes(let bytes)? = encoded { return bytes }
         return if case .pieces = body { [] } else { bodyBytes() }

@@ -3,7 +3,7 @@ import OpenAPIContract
 import WireJSON
 
 extension Recording.Action {
-    /// Nil for an input that is not recorded.
+    /// Returns nil for an input that is not recorded.
     init?(_ input: WorldInput.Kind) {
         switch input {
         case .api(let request): self = .request(.api, request)

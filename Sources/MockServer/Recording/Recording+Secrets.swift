@@ -3,7 +3,7 @@ import UserInput
 import WireJSON
 
 extension Recording {
-    /// Fields of `start` that the mock has set. A secret that happens to occur in one is no secret there.
+    /// The mock sets these fields of `start`, so they stay as they are even if one happens to contain a secret's text.
     private static let ownFields = [
         "wall", "frozenAt", "address", "baseUrl", "randomSeed", "leaseTtl", "maxEvents", "lastDeliveryId",
         "omittedSteps",
@@ -50,7 +50,7 @@ extension Recording.Action {
 }
 
 extension Recording.Step {
-    /// With its seed as JSON. In YAML or UTF-16, or in a comment, a secret could not be replaced reliably.
+    /// The step with its seed converted to JSON. In YAML, UTF-16 or a comment, a secret could not be replaced reliably.
     fileprivate var withParsedSeed: Self {
         guard action.loadsSeed, case .request(_, var request) = action else { return self }
         let seed = try? request.body.withUnsafeBytes { try InputText.decoding($0, as: .seed) { try $0.json() } }

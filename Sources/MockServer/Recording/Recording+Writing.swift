@@ -85,12 +85,12 @@ extension Recording {
         return .object(object)
     }
 
-    /// A list, because a name may be repeated.
+    /// Writes a list and not an object, because a name may be repeated.
     private static func json(pairs: [(name: String, value: String)]) -> JSON {
         .array(pairs.map { [$0.name: .string($0.value)] })
     }
 
-    /// A string; if the bytes are not UTF-8, one character for each.
+    /// Writes UTF-8 as a string, and any other body as `{"latin1": …}` with one character for each byte.
     private static func json(body: [UInt8]) -> JSON {
         if let text = String(validating: body, as: UTF8.self) { return .string(text) }
         return ["latin1": .string(String(String.UnicodeScalarView(body.map { Unicode.Scalar($0) })))]

@@ -22,7 +22,7 @@ package struct Recording: Sendable {
         var order: Int
         let at: Instant
         let wall: Instant
-        /// Nil when there is none, or none yet.
+        /// The response is nil for a tick, a variant and a step that has not finished.
         var response: Response?
         /// Marks the rest of an advance that began before the recording. Its response counts the earlier runs too.
         var isContinued = false
@@ -38,19 +38,19 @@ package struct Recording: Sendable {
     /// Counts the releases that write recordings, from 0. Raise it once after each release.
     package static let revision = 2
 
-    /// Of the program that made the recording.
+    /// The revision of the program that made the recording.
     package internal(set) var revision = Recording.revision
     package let world: String
     var options: WorldOptions
     /// The wall clock when the recording began.
     var began: Instant
-    /// Whether it was made for a test, and loaded its seed after the first settings.
+    /// Whether the world was created for a test, and so loaded its seed only after its settings and clock were set.
     var awaitsSeed = false
     /// The delivery log's last ID before the start.
     var lastDeliveryID: Int64 = 0
-    /// Nil when the recording began with the world.
+    /// The state that the steps start from, or nil if the recording began when the world was created.
     var checkpoint: Checkpoint?
-    /// The number of steps before the first, which were dropped to make room.
+    /// The number of earlier steps that were evicted.
     var omittedSteps = 0
     var steps: [Step] = []
     /// Why steps are missing at the end.

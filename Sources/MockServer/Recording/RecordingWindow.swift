@@ -7,7 +7,7 @@ import MockCore
 /// it still holds a whole interval of steps right after a checkpoint was taken.
 struct RecordingWindow {
     private static let intervalBytes = 8 << 20
-    /// Reached only while no checkpoint can be taken.
+    /// The hard limit. The window reaches it only with very large steps, or while no checkpoint can be taken.
     private static let mostBytes = 32 << 20
 
     /// The newest checkpoint, and how far the window had come then.
@@ -29,7 +29,7 @@ struct RecordingWindow {
     var isIncomplete: Bool { held.incomplete != nil }
     var needsCheckpoint: Bool { isIncomplete || bytes - (mark?.bytes ?? 0) >= Self.intervalBytes }
 
-    /// With steps and responses numbered from 0, without gaps.
+    /// A copy of the window in which steps and responses are renumbered from 0, without gaps.
     var recording: Recording {
         let orders = (held.steps.map(\.order) + held.steps.compactMap(\.response?.order)).sorted()
         let places = Dictionary(uniqueKeysWithValues: zip(orders, orders.indices))

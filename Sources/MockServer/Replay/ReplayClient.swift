@@ -26,7 +26,7 @@ final class ReplayClient: DeliveryClient, WorldObserver {
 
     func body(ofWaiting id: Delivery.ID) -> [UInt8]? { state.withLock { $0.webhooks[id]?.body } }
 
-    /// False when no such webhook waits.
+    /// Gives a waiting webhook its outcome. Returns false if no webhook with this ID is waiting.
     func complete(_ id: Delivery.ID, with delivered: Delivered) -> Bool {
         state.withLock { state in
             guard let webhook = state.webhooks.removeValue(forKey: id) else { return false }

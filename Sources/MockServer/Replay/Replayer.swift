@@ -18,12 +18,12 @@ struct Replayer {
     private let router: Router
     private let world: ServedWorld
     private let client: ReplayClient
-    /// By the index of their step.
+    /// The key is the index of the request's step.
     private var requests: [Int: (pending: PendingRequest, task: Task<Void, Never>)] = [:]
     /// The webhooks whose step has begun, and whose response is yet to come.
     private var openWebhooks: Set<Delivery.ID> = []
 
-    /// Nil unless the server was started with a recording.
+    /// Returns nil unless the server was started with a recording.
     init?(_ recording: Recording, _ router: Router) {
         guard let world = router.worlds.find(.default), let client = world.replay else { return nil }
         self.recording = recording
@@ -105,7 +105,7 @@ struct Replayer {
             await wait(actor) { !client.isReturning }
             return nil
         case .request(let target, let call):
-            // A long poll had ended by now.
+            // In the recording a long poll had ended by now, so its replay must stop waiting too.
             if call.method == "GET" {
                 actor.setWall(recorded.wall)
                 requests[index]?.task.cancel()

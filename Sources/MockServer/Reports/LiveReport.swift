@@ -23,7 +23,7 @@ package final class LiveReport: Sendable {
         do { return try prepared.get() } catch { throw .ours(error) }
     }
 
-    /// Nil until it is started.
+    /// The report so far, or nil if it has not been started.
     package var report: Report? { state.withLock { $0 } }
 
     var isStarted: Bool { state.withLock { $0 != nil } }

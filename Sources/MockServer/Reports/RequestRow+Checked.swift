@@ -39,7 +39,7 @@ extension RequestRow {
 }
 
 extension IgnoredInput {
-    /// As the request log shows it.
+    /// The form that the request log shows.
     var json: JSON {
         [
             "name": .string(name), "pointer": .string(pointer), "suggestion": suggestion.map(JSON.string) ?? .null,

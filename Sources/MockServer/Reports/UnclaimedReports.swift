@@ -4,10 +4,10 @@ import Synchronization
 
 /// The findings of worlds that no test was set up in, kept until a test runner takes them.
 final class UnclaimedReports: Sendable {
-    /// By world; the key nil stands for all worlds that have no report of their own here.
+    /// The key nil stands for all worlds that have no report of their own here.
     private let reports = Mutex<[WorldName?: LiveReport]>([:])
 
-    /// Nil while nobody has asked for the findings of this world.
+    /// Returns nil until a test runner has asked for the findings of this world.
     func report(of world: WorldName) -> LiveReport? { reports.withLock { $0[world] ?? $0[nil] } }
 
     /// What has been found since the last call for these worlds, if anything. The first call starts to collect it.

@@ -3,11 +3,11 @@ import MockCore
 /// Who may use the control API.
 public enum AdminAccess: Sendable {
     case everyone
-    /// Whoever sends `Authorization: Bearer <token>`.
+    /// Requests must have the header `Authorization: Bearer <token>`.
     case token(String)
     case nobody
 
-    /// What keeps a call out; nil when it may pass.
+    /// Returns why the request's token is rejected, or nil if it is correct or none is needed.
     func problem(authorization: String?) -> AdminProblem? {
         guard case .token(let token) = self else { return nil }
         let scheme = "bearer "

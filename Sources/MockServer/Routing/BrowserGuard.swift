@@ -1,12 +1,12 @@
 import MockCore
 
-/// Keeps web pages away from what asks for no key: any page a developer has open could otherwise wipe the mock that runs
-/// beside the browser, or read it under a name that its owner lets point to this machine.
+/// Protects the routes that need no API key from other sites' web pages. Any page that a developer has open could
+/// otherwise reset the mock with a cross-site request, or read it through DNS rebinding.
 ///
-/// Browsers tell the page in `Origin` and the name in `Host`; programs send no `Origin`, and may use any name that no
-/// stranger can own.
+/// Browsers identify the page in `Origin` and the server in `Host`. Other clients send no `Origin`, and may use any
+/// host name that a third party cannot register.
 struct BrowserGuard: Sendable {
-    /// Names with a dot under which this server may be called.
+    /// Further host names to accept. IP addresses and names without a dot are always accepted.
     var allowedHosts: Set<String> = []
     /// Origins whose pages may call the Flask-APScheduler API.
     var allowedOrigins: Set<String> = []
@@ -25,7 +25,7 @@ struct BrowserGuard: Sendable {
         return headers
     }
 
-    /// What keeps a call out; nil when it may pass.
+    /// Returns why the request is rejected, or nil if it is allowed.
     func problem(host: String?, origin: String?) -> AdminProblem? {
         if let origin, (URLParts(origin).authority ?? origin).lowercased() != host?.lowercased() {
             return .foreignPage(origin: origin)
@@ -39,7 +39,7 @@ struct BrowserGuard: Sendable {
             || allowedHosts.contains(name)
     }
 
-    /// Without the port and the dot that may end a full name.
+    /// Returns a host name in lower case, without its port or trailing dot.
     private static func name(_ host: String) -> String {
         guard !host.hasPrefix("[") else { return host }
         let name = host.lowercased().prefix { $0 != ":" }

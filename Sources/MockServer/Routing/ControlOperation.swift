@@ -14,7 +14,7 @@ struct ControlOperation: Sendable {
         case turn(TurnHandler)
         /// Runs in the world's actor, and may suspend.
         case world(WorldHandler)
-        /// Needs no world, or finds its own. Observers do not hear of it.
+        /// Needs no world, or finds its own. Observers are not notified.
         case server(ServerHandler)
     }
 

@@ -1,20 +1,20 @@
 import OpenAPIContract
 
-/// Where a path leads, before anyone looks at what is asked for.
+/// The part of the server that handles a path.
 ///
-/// Which paths exist under `/api/v1` is the document's to say; only the prefixes are known here.
+/// Only prefixes are matched here. The OpenAPI document defines which paths exist under `/api/v1`.
 enum Destination: Equatable {
     /// `/api/v1/…`: the API of a world.
     case api(WorldName, path: Substring)
-    /// `/scheduler…`, or where it was moved to: the second API of a world; `path` begins with `/scheduler`.
+    /// `/scheduler…` or a custom prefix: a world's Flask-APScheduler API. `path` always begins with `/scheduler`.
     case flask(WorldName, path: String)
     /// `/__admin/…`: the control calls of a world; `path` is what follows `/__admin`.
     case admin(WorldName, path: Substring)
     /// `/__sink/<name>` and any path below it: a receiver of webhooks.
     case sink(WorldName, name: Substring)
-    /// `/`, `/worlds/<name>/` and the files beside them: the page of a world.
+    /// `/`, `/worlds/<name>/` and the files beside them: the web UI of a world.
     case page(WebUIFile)
-    /// `/worlds/<name>`, where the page has no files beside it.
+    /// `/worlds/<name>`, which is redirected because the web UI's relative URLs need the trailing slash.
     case pageWithoutSlash
     /// `/openapi.json`.
     case document
@@ -23,7 +23,7 @@ enum Destination: Equatable {
     /// None of these; `path` is what follows the world's prefix.
     case nowhere(WorldName, path: Substring)
 
-    /// - Parameter flaskPrefix: Where the second API is.
+    /// - Parameter flaskPrefix: The path prefix of the Flask-APScheduler API.
     init(path: Substring, flaskPrefix: String = "/scheduler") {
         guard let world = path.after("/worlds/") else {
             self = Self.within(.default, path, flaskPrefix)

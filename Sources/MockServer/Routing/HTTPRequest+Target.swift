@@ -7,7 +7,7 @@ extension HTTPRequest {
         self.target = target
     }
 
-    /// About how much memory its parts hold. The target is there twice: as sent, and as path and query.
+    /// An estimate of the request's memory. The target is stored twice: as sent, and as path and query.
     var memoryBytes: Int { 2 * target.utf8.count + headers.memoryBytes + body.count }
 
     /// The query as sent, with its question mark.

@@ -13,7 +13,7 @@ enum SeedControl {
             let reset = WorldCall(call: call, properties: context.properties, world: context.world)
             let response = await WorldControl.reset(reset, actor)
             guard response.status < 400 else { return response }
-            // A recording has one seed, and its replay reads no file.
+            // The recording has to start again, because it holds only one seed and a replay reads no file.
             context.world.recorder.startOver(in: actor.turn)
             return ControlResponse.json([
                 "seedFile": path.map(JSON.string) ?? .null, "reloaded": .bool(isReadable),

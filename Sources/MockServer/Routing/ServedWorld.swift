@@ -12,7 +12,7 @@ final class ServedWorld: Sendable {
     let recorder: Recorder
     let test = RunningTest()
     let sweep: WorldSweep
-    /// Of the default world, in a server that was started with a recording.
+    /// Only the default world has this, and only if the server was started with a recording.
     let replay: ReplayClient?
 
     /// - Parameter awaitsSeed: The world loads its seed after the settings and the clock that a test sets next.
@@ -83,6 +83,6 @@ final class ServedWorld: Sendable {
 package struct Instruments: Sendable {
     package var sweep: SweepSession?
     package var archive: RecordingArchive?
-    /// The default world is rebuilt from it, and no world sends webhooks.
+    /// The default world is rebuilt from this recording, and no world sends webhooks to outside addresses.
     package var replay: Recording?
 }

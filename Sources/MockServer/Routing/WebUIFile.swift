@@ -1,8 +1,8 @@
 import CScheduler0Document
 import MockCore
 
-/// What a browser is given to show a world: three files of the folder `Page`, compiled in. They speak the control API and
-/// nothing else, so they are there when that is.
+/// The web UI's three files, which are compiled in from the folder `Page`. The UI depends on the control API, so it is
+/// served only if that is enabled.
 enum WebUIFile: String, CaseIterable {
     case page = ""
     case script = "page.js"
@@ -18,7 +18,7 @@ enum WebUIFile: String, CaseIterable {
             ], encoded: .bytes(bytes))
     }
 
-    /// Scripts and styles of these files alone, calls to this server alone, inside of no other page.
+    /// The UI may load only this server's scripts and styles, connect only to this server, and not be framed.
     private static let policy = """
         default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; base-uri 'none'; \
         form-action 'none'; frame-ancestors 'none'

@@ -9,7 +9,7 @@ enum WorldControl {
             turn.world.control(call, loadsSeed: properties.loadsSeed, wall: turn.wall)
         }
         guard properties.movesClock else { return await actor.resolve(writes: call.operation.method != "GET", handler) }
-        // Set forward, the clock has passed runs: their webhooks complete before the response, as after an advance.
+        // Setting the clock forward may start runs. The response waits for their webhooks, as that of an advance does.
         return await actor.moveClock(thenAwaitingDeliveries: properties.effect == .setsClock, handler)
     }
 
@@ -22,7 +22,7 @@ enum WorldControl {
         return await runInCore(context, actor)
     }
 
-    /// The document is read beside the world, which is served meanwhile.
+    /// Parses the state document outside the actor, so that the world can serve requests meanwhile.
     static func loadState(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let world = actor.turn.world, generation = world.generation
         defer { actor.worldChanged() }

@@ -1,7 +1,7 @@
 import MockCore
 import WireJSON
 
-/// Why a call cannot have its world.
+/// Why the world of a request cannot be opened.
 enum WorldProblem: Error, Equatable {
     case tooMany(limit: Int)
     case cannotMake(WorldName, String)
@@ -41,7 +41,7 @@ enum WorldProblem: Error, Equatable {
             body: .json(["data": .string("\(error); \(hint)"), "success": false]))
     }
 
-    /// The problem as the control API tells it.
+    /// The problem in the control API's error format.
     var adminResponse: HTTPResponse {
         ControlError(status: status, error: error, hint: hint).response
     }

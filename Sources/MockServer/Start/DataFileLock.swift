@@ -6,10 +6,10 @@ import Sockets
     import Darwin
 #endif
 
-/// Keeps a second server from the same data file: each would run every job and know nothing of the other's writes.
+/// Stops a second server from opening the same database: each would run every job and miss the other's writes.
 ///
-/// The lock is on a file beside it, which stays when the server has gone. (Locking the data file itself would get in the
-/// way of SQLite's own locks; `sqlite3` can read it while it is served.)
+/// The lock is on a separate file, which remains after the server exits. Locking the database itself would interfere
+/// with SQLite's own locks, and `sqlite3` should be able to read it while the server runs.
 final class DataFileLock: Sendable {
     private let descriptor: CInt
 

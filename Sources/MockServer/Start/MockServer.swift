@@ -10,7 +10,7 @@ public enum MockServer {
         try await start(ServerOptions())
     }
 
-    /// Runs `test` with a server of its own. Calls prefer the overload that stays on the caller's actor.
+    /// Runs `test` with a server of its own. The compiler prefers the overload that stays on the caller's actor.
     @_disfavoredOverload
     public static func withServer<Result>(
         _ test: (RunningServer) async throws -> Result
@@ -39,8 +39,8 @@ public enum MockServer {
     public static func start(_ options: ServerOptions) async throws(StartError) -> RunningServer {
         var listeners: [Listener] = []
         do {
-            // The addresses come first, so that a second server on the same port leaves the data file alone; the world has
-            // to know the port besides.
+            // Binding comes first, so that a second server on the same port fails before it touches the database. The
+            // world also needs to know the port.
             for address in options.addresses {
                 listeners.append(try await .bind(address, connectionLimit: options.limits.connections))
             }
@@ -48,7 +48,7 @@ public enum MockServer {
             for listener in listeners { try await listener.serve(limits: options.limits, opened.router.respond) }
             return RunningServer(opened, listeners, stopLimit: options.stopLimit)
         } catch {
-            // Nobody is served yet.
+            // The start has failed, so there are no requests to wait for.
             for listener in listeners { try? await listener.close(within: .zero) }
             throw error as? StartError ?? StartError("\(error)")
         }
@@ -56,8 +56,8 @@ public enum MockServer {
 }
 
 extension MockServer {
-    /// Begins to read what every server needs, on other threads. A program that is going to start one may call this
-    /// first and do something else meanwhile.
+    /// Starts to parse the OpenAPI documents and prepare the database tables in the background. Call it early to
+    /// shorten a later start.
     public static func prepare() {
         Task.detached { _ = APIDocument.builtIn }
         Task.detached {

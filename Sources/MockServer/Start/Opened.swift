@@ -2,7 +2,7 @@ import Logging
 import MockCore
 import Sockets
 
-/// What a server answers from, made once its port is known: the default world, and the way to all worlds.
+/// The parts of a server that are created once its port is known, including the router and the default world.
 struct Opened {
     let baseURL: String
     let port: Int

@@ -2,9 +2,9 @@ public import Sockets
 
 /// A server that accepts connections.
 public final class RunningServer: Sendable {
-    /// Of the default world: `http://127.0.0.1:7070`.
+    /// The base URL of the default world, such as `http://127.0.0.1:7070`.
     public let baseURL: String
-    /// The port listened on, also when any free one was asked for.
+    /// The port that the server listens on. If the options asked for port 0, it is the one that the system chose.
     public let port: Int
     public let statistics: Statistics
 
@@ -19,7 +19,7 @@ public final class RunningServer: Sendable {
         router = opened.router
         worlds = opened.router.worlds
         running = Stoppable {
-            // The worlds first, so that what waits in them does not hold up the connections.
+            // The worlds stop first, so that their long polls and advances do not keep connections open.
             await opened.router.worlds.stop()
             try await withThrowingDiscardingTaskGroup { group in
                 for listener in listeners { group.addTask { try await listener.close(within: stopLimit) } }
@@ -31,9 +31,10 @@ public final class RunningServer: Sendable {
         }
     }
 
-    /// A world of this server, made now if there is none of that name yet; nil is the default one.
+    /// Returns the world with this name, and creates it if needed. Without a name it returns the default world.
     ///
-    /// - Throws: ``StartError`` when the name is no name of a world (1 to 200 characters, no `/`), or there are too many.
+    /// - Throws: ``StartError`` if the name is invalid (it needs 1 to 200 characters and no `/`), or if there are too
+    ///   many worlds.
     public func world(_ name: String? = nil) throws(StartError) -> WorldHandle {
         guard let name = name.map({ WorldName($0) }) ?? .default else {
             throw StartError(WorldName.rule)

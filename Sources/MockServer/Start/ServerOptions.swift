@@ -5,29 +5,30 @@ public import MockCore
 public struct ServerOptions: Sendable {
     /// The address to listen on: a name, an IPv4 or an IPv6 address.
     public var host = "127.0.0.1"
-    /// 0 is any free port.
+    /// The port to listen on. With 0 the system chooses a free one.
     public var port = 7070
     /// A Unix socket to listen on beside the port.
     public var unixSocketPath: String?
     /// The data file of the default world; nil keeps it in memory.
     public var databasePath: String?
-    /// What each world is made from. `address` and `baseURL` are set here once the port is known.
+    /// The options of every world. The server overwrites `address` and `baseURL` once the port is known.
     public var world: WorldOptions
     public var admin = AdminAccess.everyone
-    /// Names with a dot, in lower case, under which the control API may be called. (Others may be a stranger's page.)
+    /// Further host names, in lower case, that requests to the control API may use. Unknown names with a dot are
+    /// rejected to prevent DNS rebinding.
     public var allowedHosts: Set<String> = []
     /// Origins, such as `http://localhost:5173`, whose web pages may call the Flask-APScheduler API.
     public var allowedOrigins: Set<String> = []
-    /// Where each world answers as Flask-APScheduler.
+    /// The path prefix of each world's Flask-APScheduler API.
     public var flaskPrefix = "/scheduler"
-    /// A PEM file with certificate authorities that receivers of webhooks may be signed by, besides the system's.
+    /// A PEM file with certificate authorities to trust for webhooks, in addition to the system's.
     public var caFile: String?
     public var limits = WireLimits()
-    /// Worlds beside the default one. One that rests takes some 20 KiB.
+    /// The maximum number of worlds, not counting the default one. An idle world takes about 20 KiB.
     public var worldLimit = 50_000
-    /// Requests, and webhooks, that a world remembers; with 0 it keeps no log.
+    /// The maximum number of rows in each request log and delivery log. Zero turns logs and recordings off.
     public var recordLimit = 20_000
-    /// How long a stop may take before what is in flight is broken off.
+    /// How long a stop waits for requests in flight before it closes their connections.
     public var stopLimit = Duration.seconds(4)
     public var logger: Logger
     package var instruments = Instruments()

@@ -6,16 +6,16 @@ import Dispatch
     import Darwin
 #endif
 
-/// SIGINT and SIGTERM, for whoever has something to put in order before the end: they end the program no more.
+/// Catches SIGINT and SIGTERM, so that the program can clean up. They no longer end the process.
 package struct StopSignals: Sendable {
     /// Dispatch sources are thread-safe.
     private nonisolated(unsafe) let sources: [any DispatchSourceSignal]
 
-    /// Returns when the signals are heard: one that came before would be lost, and the program would never end.
+    /// Blocks until the handlers are registered. An earlier signal would be lost, and the program would never end.
     ///
     /// - Parameter handle: Called at each signal.
     package init(_ handle: @escaping @Sendable () -> Void) {
-        // A queue of its own has a thread of its own, also where all others wait, as this one does.
+        // A serial queue gets a thread even when all others are blocked, as this one is about to be.
         let queue = DispatchQueue(label: "signals")
         let isHeard = DispatchSemaphore(value: 0)
         sources = [SIGINT, SIGTERM].map { number in
@@ -29,6 +29,6 @@ package struct StopSignals: Sendable {
         for _ in sources { isHeard.wait() }
     }
 
-    /// Hears of no more signals; they stay ignored.
+    /// Stops calling the handler. The signals stay ignored.
     package func cancel() { for source in sources { source.cancel() } }
 }

@@ -3,7 +3,7 @@ public import MockCore
 import OpenAPIContract
 public import WireJSON
 
-/// A world of a server in this process, and what a test does to it: the control API as calls.
+/// Controls one world of a server in this process, by calling the control API without HTTP.
 ///
 /// Every method throws ``ControlError``, with the control API's status, message and hint.
 public struct WorldHandle: Sendable {
@@ -50,7 +50,7 @@ public struct WorldHandle: Sendable {
     /// The whole world as one document, in the form of a seed file.
     public func state() async throws(ControlError) -> JSON { try await call("GET", "state") }
 
-    /// Puts a seed or a state in place of all the world holds; a wrong one changes nothing.
+    /// Replaces the world's contents with a seed or a state document. An invalid one changes nothing.
     public func load(_ state: JSON) async throws(ControlError) { _ = try await call("PUT", "state", state) }
 
     /// The requests the built-in sink `name` has received, oldest first.

@@ -4,7 +4,7 @@ import MockCore
 import OpenAPIContract
 import WireJSON
 
-/// What happened in a world, for someone who looks at a failed test: what may explain it, and no more.
+/// A short account of what happened in a failed test's world, limited to what may explain the failure.
 ///
 /// It is built from the rows as the control API shows them, so their secrets are masked.
 struct FailureReport {
@@ -21,7 +21,7 @@ struct FailureReport {
     /// How to make the application follow the world's clock, in the test runner's terms.
     let clockAdvice: String?
 
-    /// Not escaped yet.
+    /// The lines contain users' text, so pass them through `TestSummary.printable` before printing.
     var lines: [String] {
         let rows = requests.map { JSON.object($0.summary) }
         let parts = [
@@ -117,7 +117,7 @@ struct FailureReport {
 
     // MARK: Webhooks and faults
 
-    /// Those that failed in the same way are one line, with the last response.
+    /// Webhooks that failed in the same way share one line, which shows the last response.
     private var webhooks: [String] {
         var arrived = Groups(), failed = Groups()
         for delivery in deliveries {
@@ -167,7 +167,7 @@ struct FailureReport {
 
     // MARK: Wording
 
-    /// Each distinct item once, under a heading; nothing if there are none.
+    /// Lists each distinct item once under the heading. A section without items is left out.
     private func section(_ heading: String, _ items: [[String]], limit: Int = FailureReport.longList) -> [String] {
         var seen: Set<[String]> = []
         let distinct = items.filter { seen.insert($0).inserted }

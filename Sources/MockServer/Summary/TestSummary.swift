@@ -30,7 +30,7 @@ enum TestSummary {
 
     static func printableList(_ lines: [String]) -> JSON { .array(lines.map { .string(printable([$0])) }) }
 
-    /// Users' text can neither start a line nor give a command to a terminal or a CI system.
+    /// Escapes the lines, so that users' text can neither start a line nor give a command to a terminal or a CI system.
     static func printable(_ lines: [String]) -> String {
         PlainText.printable(lines.map { $0.replacing("\n", with: " ") }.joined(separator: "\n"))
     }
@@ -48,7 +48,7 @@ struct WorldFacts: Sendable {
     let quotaNotice: String?
     let unsentWebhookNotices: [String]
     let metQuirks: [Quirk]
-    /// Those that are on, of the quirks that show in nearly every response.
+    /// The active quirks about unset dates. They affect nearly every response, so `metQuirks` does not track them.
     let dateQuirks: [Quirk]
 
     init(_ turn: WorldTurn) {

@@ -7,7 +7,7 @@ import WireJSON
 struct Destinations {
     /// The hosts of the passing run; nil allows all.
     var allowed: Hosts?
-    /// The same for a world that outlives the test. It holds only until the next trace.
+    /// Overrides `allowed` until the current run ends, for a world that outlives the test.
     var allowedInRun: Hosts?
 
     private var calledHosts: Set<String> = []
@@ -60,7 +60,7 @@ extension Hosts {
 }
 
 extension Delivery {
-    /// Nil for a webhook that the user has forwarded.
+    /// The host that the webhook goes to, or nil if the user has forwarded it.
     fileprivate var outsideHost: String? { isForwarded ? nil : URLParts(url).address }
 
     fileprivate var route: String {

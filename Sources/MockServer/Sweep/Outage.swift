@@ -1,8 +1,8 @@
 import CivilTime
 
-/// A 503 that the application's retries get too.
+/// Decides for how long an injected 503 also fails the application's retries.
 struct Outage {
-    /// Either limit ends it, so that a patient application neither fails nor makes the sweep slow.
+    /// The outage ends at either limit, so that an application that keeps retrying neither fails nor slows the sweep.
     private static let mostRetries = 7
     private static let longest = Span(milliseconds: 4_500)
 

@@ -74,7 +74,7 @@ enum SweepControl {
         }
     }
 
-    /// Traces can be long, so this is no work for a connection's thread.
+    /// Runs `work` off the connection's thread, because traces can be long.
     private static func compute(
         _ context: ServerCall, _ work: @Sendable (ControlValues) throws -> any Encodable
     ) async -> HTTPResponse {
@@ -90,7 +90,7 @@ enum SweepControl {
         return ControlResponse.json(try JSON.parse(Array(try encoder.encode(result))))
     }
 
-    /// What `work` throws is the caller's mistake.
+    /// Turns any error of `work` into a 400, because it comes from the client's input.
     private static func checked<Value>(_ work: () throws -> Value) throws(ControlError) -> Value {
         do { return try work() } catch {
             let hint = error is SweepError ? "see docs/sweep.md" : "send traces and results as the server returned them"

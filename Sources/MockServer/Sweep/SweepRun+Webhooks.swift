@@ -54,7 +54,7 @@ extension SweepRun {
         stage.variant?.requestEvent == Variant.webhookEarly && !delivery.cause.faults.isEmpty
     }
 
-    /// A handler that meets an injected failure is right to fail.
+    /// Marks the handler runs in progress, because a handler that meets an injected failure is right to fail.
     mutating func noteInjectedFailure() {
         for index in webhooks.pendingRuns { trace.handlerRuns[index].metInjectedFailure = true }
     }

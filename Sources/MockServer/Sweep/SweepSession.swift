@@ -17,7 +17,7 @@ package final class SweepSession: Sendable {
         self.selector = selector
     }
 
-    /// In the order of their first calls. Complete once the server has stopped.
+    /// The uses of worlds in the order in which they began. The list is complete once the server has stopped.
     package var uses: [WorldUse] { all.withLock { $0 } }
 
     func begin(_ use: WorldUse) -> (index: Int, variant: Variant?) {

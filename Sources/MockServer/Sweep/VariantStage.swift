@@ -5,7 +5,7 @@ import WireJSON
 
 /// Stages one variant: switches its fault on at its place, and off again.
 struct VariantStage {
-    /// A handler that creates a job for each webhook would otherwise double them without end.
+    /// Without this limit, a handler that creates a job for each webhook would double the jobs without end.
     private static let mostCopies = 10
 
     let variant: Variant?
@@ -38,7 +38,7 @@ struct VariantStage {
 
     // MARK: Requests
 
-    /// Marks the call if it is the variant's place. Returns whether a fault is in its way.
+    /// Marks the request if the variant targets it. Returns whether a fault was injected for this request.
     mutating func prepare(_ call: inout Trace.Request, in turn: WorldTurn) -> Bool {
         if case .realServer(_, let sparesTest)? = variant {
             turn.world.injectQuirks(sparesTest && call.isFromTest ? [] : quirks)
@@ -80,7 +80,7 @@ struct VariantStage {
         if world.hasAppliedInjection { isApplied = true }
         if world.hasAppliedInjection || endsWithRequest { world.endInjection() }
         endsWithRequest = false
-        // A reset or a change of settings has removed the quirks, and so has a call that is spared.
+        // The quirks are injected again, because a reset, new settings or a spared request may have removed them.
         if !quirks.isEmpty { world.injectQuirks(quirks) }
     }
 

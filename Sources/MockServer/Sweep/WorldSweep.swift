@@ -75,7 +75,7 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
 
     // MARK: Tests of a command
 
-    /// Hears of `PUT /__admin/test`. Nothing is traced until `endSetUp`. Returns the clock setting to use.
+    /// Called for `PUT /__admin/test`. Nothing is traced until `endSetUp`. Returns the clock setting to use.
     func beginSetUp(_ body: ControlValues, of world: ServedWorld) async -> JSON? {
         let setting = body.json["clock"]
         if let hosts = body.json["sweep"]?["hosts"] { destinations.withLock { $0.allowed = Hosts(hosts) } }
@@ -96,7 +96,7 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
 
     func endSetUp() { announcement.withLock { $0?.isSettingUp = false } }
 
-    /// Hears of `DELETE /__admin/test`.
+    /// Called for `DELETE /__admin/test`.
     func noteEnd(hasFailed: Bool?) { announcement.withLock { $0?.hasFailed = hasFailed } }
 
     /// Under `sweep -- command` a run begins with the first call of a new or reset world.
@@ -155,7 +155,8 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
 }
 
 extension WorldTurn {
-    /// The body of a control call that the core answers at once. No observer hears of it.
+    /// Sends a control request straight to the core, without notifying observers. Returns the response's JSON body, or
+    /// nil if there is no immediate one.
     func control(_ call: HTTPRequest) -> JSON? {
         guard let read = try? ControlDocument.builtIn.read(call),
             case .response(let response) = world.control(read, wall: wall), case .json(let json) = response.body

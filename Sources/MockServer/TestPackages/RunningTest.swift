@@ -17,7 +17,8 @@ final class RunningTest: Sendable {
         return setUp
     }
 
-    /// Leaves out what an earlier verdict has covered, so that each test of a shared world answers only for itself.
+    /// Leaves out what an earlier verdict has covered, so that a test in a shared world fails only for its own
+    /// findings.
     func takeNew(_ failures: [StrictMode.Failure]) -> [StrictMode.Failure] {
         let counts = Dictionary(failures.map { ($0.cause, $0.count) }, uniquingKeysWith: +)
         let before = judged.withLock { judged in

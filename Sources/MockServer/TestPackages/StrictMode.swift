@@ -47,7 +47,7 @@ struct StrictMode: Sendable {
         }
     }
 
-    /// What a test is told, not escaped yet.
+    /// Returns the lines of the test's failure message. The caller must escape them.
     static func lines(_ failures: [Failure]) -> [String] {
         Rule.allCases.flatMap { rule -> [String] in
             let lines = failures.filter { $0.rule == rule }.map(\.line)
@@ -57,7 +57,7 @@ struct StrictMode: Sendable {
 }
 
 extension StrictMode {
-    /// A test's own `strict` beats the run's, and accepted differences add up.
+    /// A test's own `strict` overrides the run's. The differences that either accepts are combined.
     init(options: JSON, _ environment: TestEnvironment) throws(ControlError) {
         self.init(acceptedDifferences: environment.acceptedDifferences + options.strings("acceptDifferences"))
         let isStrictRun = try environment.isOn(.strict)

@@ -13,7 +13,7 @@ struct TestSetUp: Sendable {
 
     let environment: TestEnvironment
     private(set) var strictMode: StrictMode
-    /// The settings that beat those of the test's seed.
+    /// The settings that override those of the test's seed.
     let settings: JSON
     /// The settings that the test's seed may change.
     private(set) var defaults: JSON
@@ -42,7 +42,7 @@ struct TestSetUp: Sendable {
 
         strictMode.acceptedDifferences += body.json.strings("acceptDifferences")
         if !body.flag("counted") { strictMode.rules = [] }
-        // A caller without `options` has worked out its own defaults.
+        // A client that sends no `options` chooses its own defaults.
         guard body.has("options") else { return }
         let level = environment.exec?["apiLevel"]?.stringValue ?? "1.2"
         defaults = SettingsLayers.resolve([["apiLevel": .string(level)], defaults])

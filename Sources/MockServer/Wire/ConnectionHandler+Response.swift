@@ -8,7 +8,7 @@ import NIOHTTP1
     import Darwin
 #endif
 
-/// The way out: a response, in the wire fault it is to leave.
+/// Writes responses, either intact or with their `WireFault`.
 extension ConnectionHandler {
     func finish(_ response: HTTPResponse) {
         guard case .answering = phase else { return }
@@ -38,7 +38,7 @@ extension ConnectionHandler {
         phase = .writing
         var response = response
         let body = response.encode()
-        // HTTP/1.0 knows no chunks: there a body of unknown length ends with the connection.
+        // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of a body of unknown length.
         if body.length == nil, version == .http1_0 { keepsConnection = false }
         let isLast = isLastResponse
         context.write(wrapOutboundOut(.head(head(of: response, isLast: isLast))), promise: nil)
@@ -84,10 +84,10 @@ extension ConnectionHandler {
         }
     }
 
-    /// Ends the connection as it is.
+    /// Closes the connection without completing the response.
     private func breakOff() { context?.close(promise: nil) }
 
-    // MARK: - A body in pieces
+    // MARK: - Streamed bodies
 
     /// Runs the producer on other threads than those that serve connections.
     private func start(_ produce: @escaping HTTPResponse.Producer, isLast: Bool) {
@@ -104,7 +104,7 @@ extension ConnectionHandler {
         }
     }
 
-    /// Fulfilled when the system has taken the piece: no faster than the client reads.
+    /// The future succeeds when the socket has taken the piece, so the producer cannot outrun the client.
     private func write(_ piece: [UInt8]) -> EventLoopFuture<Void> {
         guard case .writing = phase, let context else {
             return eventLoop.makeFailedFuture(ChannelError.ioOnClosedChannel)
@@ -115,21 +115,21 @@ extension ConnectionHandler {
         return written
     }
 
-    // MARK: - What is no response
+    // MARK: - Faults that send no HTTP response
 
-    /// In no character set, and with the end of a line for clients that wait for one.
+    /// These bytes are neither ASCII nor UTF-8. They end with a blank line, for clients that wait for one.
     private static let garbage: [UInt8] = Array(0x80...0xff) + [0, 13, 10, 13, 10]
 
     private func writeGarbage() {
         phase = .writing
-        // Past the encoder, which writes nothing but HTTP.
+        // The bytes have to bypass the encoder, which writes only HTTP.
         let encoder = try? context?.pipeline.syncOperations.context(handlerType: HTTPResponseEncoder.self)
         let bytes = IOData.byteBuffer(ByteBuffer(bytes: Self.garbage))
         encoder?.writeAndFlush(NIOAny(bytes)).assumeIsolated().whenComplete { _ in self.written(isLast: true) }
     }
 
     private func reset() {
-        // Closed with a linger time of zero, a connection ends with RST.
+        // A linger time of zero makes the close send a TCP reset.
         let option = linger(l_onoff: 1, l_linger: 0)
         _ = (context?.channel as? any SocketOptionProvider)?.setSoLinger(option)
         breakOff()

@@ -3,21 +3,20 @@ import NIOCore
 import NIOHTTP1
 import Sockets
 
-/// Serves one connection: requests are answered one after the other, in the order they came.
+/// Serves the requests of one connection, one at a time and in order.
 ///
-/// A request is handed on only when it is complete. While it is answered, what the client pipelines behind it waits in
-/// `waitingParts`, and nothing more is read than the one piece that held it: a client cannot fill the memory by sending
-/// faster than it is served.
+/// A request is passed on only when it is complete. Pipelined requests wait in `waitingParts`, and reading pauses while
+/// any are there, so a client cannot fill the memory by sending faster than it is served.
 final class ConnectionHandler: ChannelDuplexHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundIn = Never
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// Answers one request; cancelled when the client has gone.
+    /// Handles one request. Its task is cancelled when the client disconnects.
     typealias Respond = @Sendable (HTTPRequest) async -> HTTPResponse
 
     enum Phase {
-        /// Between two requests: no byte of the next one is here.
+        /// No byte of the next request has arrived.
         case idle
         /// Some bytes of a head are here.
         case head
@@ -27,7 +26,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         case answering
         /// The response is on its way out.
         case writing
-        /// The request is never answered, because a test wants it so.
+        /// A fault withholds the response for as long as the client waits.
         case stalled
         /// The last response is out; what still comes in is thrown away until the client closes.
         case lingering
@@ -54,19 +53,19 @@ final class ConnectionHandler: ChannelDuplexHandler {
     private var waitingError: WireError?
     private var isReadHeldBack = false
     private var sawPartInThisRead = false
-    /// The responder at work, or the producer of a response that comes in pieces.
+    /// The task that handles the current request, or produces its streamed response.
     var task: Task<Void, Never>?
-    /// Of the request in hand: what its response depends on.
+    /// The method and version of the current request decide how its response is framed.
     var method = HTTPMethod.GET
     var version = HTTPVersion.http1_1
     var keepsConnection = true
     /// The client has closed its sending side.
     private var isInputClosed = false
-    /// The server stops: what is here is answered, nothing more is awaited.
+    /// The server is stopping, so only the requests that have already arrived get a response.
     private var isWindingDown = false
-    /// The next byte of the client closes the connection, because a test wants it so.
+    /// A fault sets this to close the connection when the client sends its next byte.
     var closesWhenReused = false
-    /// What the system had not taken of the response when this was last looked at.
+    /// The bytes that were still buffered at the last check. A lower count means that the client is reading.
     var unsentBytes = 0
 
     init(
@@ -89,7 +88,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         decoderLimits.maxHeaderListSize = limits.headBytes
         decoderLimits.maxHeaderFieldCount = limits.headFields
         var encoding = HTTPResponseEncoder.Configuration()
-        // It frames the response to a HEAD as if a body followed.
+        // NIO's automatic framing treats the response to a HEAD as if a body followed.
         encoding.automaticallySetFramingHeaders = false
         let pipeline = channel.pipeline.syncOperations
         try pipeline.configureHTTPServerPipeline(
@@ -119,7 +118,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         context = nil
     }
 
-    // MARK: - What comes in
+    // MARK: - Reading requests
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         sawPartInThisRead = true
@@ -132,10 +131,10 @@ final class ConnectionHandler: ChannelDuplexHandler {
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
-        // Bytes came, yet no part came of them: the beginning of a head.
+        // Bytes that the parser has made no part of yet are the beginning of a head.
         if case .idle = phase, !sawPartInThisRead {
             phase = .head
-            // Not at once: NIO asserts if the channel closes while it handles the end of the input.
+            // The close is deferred, because NIO asserts if it happens while NIO handles the end of the input.
             if closesWhenReused { eventLoop.execute { [channel = context.channel] in channel.close(promise: nil) } }
         }
         sawPartInThisRead = false
@@ -152,7 +151,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
             context.close(promise: nil)
             return
         }
-        // The end of the stream within a request: nobody is left to read an error response, and `inputClosed` follows.
+        // The input ended inside a request. Nobody would read an error response, and `inputClosed` follows.
         if error == .invalidEOFState { return }
         switch phase {
         case .idle, .head:
@@ -169,8 +168,8 @@ final class ConnectionHandler: ChannelDuplexHandler {
             isInputClosed = true
             switch phase {
             case .idle, .head, .body, .stalled, .lingering: context.close(promise: nil)
-            // The client may be gone for good or only done with sending: a long poll ends, and its response is tried; a
-            // producer hears of it, and what it still gives is tried.
+            // The client may have left or only finished sending. Cancelling ends a long poll or a stream, and what they
+            // still return is written in case the client is reading.
             case .answering, .writing: task?.cancel()
             case .closed: break
             }
@@ -178,7 +177,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
             isWindingDown = true
             switch phase {
             case .idle, .head, .stalled, .lingering: context.close(promise: nil)
-            // What has no end by itself ends now.
+            // An event stream would never end by itself.
             case .writing: task?.cancel()
             case .body, .answering, .closed: break
             }
@@ -211,10 +210,10 @@ final class ConnectionHandler: ChannelDuplexHandler {
         phase = .answering
         keepsConnection = keepAlive
         let handler = NIOLoopBound(self, eventLoop: eventLoop)
-        // Each hop to another thread and back costs as much as a small request.
+        // The task stays on this event loop, because a hop to another thread costs as much as a small request.
         task = Task(executorPreference: executor) { [respond, eventLoop] in
             let response = await respond(request)
-            // A client that has gone need not be waited for.
+            // Cancellation cuts the delay short when the client disconnects.
             if response.delay.duration > .zero { try? await Task.sleep(for: response.delay.duration) }
             if eventLoop.inEventLoop { return handler.value.finish(response) }
             eventLoop.execute { handler.value.finish(response) }
@@ -238,7 +237,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         return !keepsConnection || nothingFollows
     }
 
-    /// To be called when a response is out.
+    /// Moves on to the next request, or ends the connection, after a response has been written.
     func written(isLast: Bool) {
         guard case .writing = phase else { return }
         defer { beginLimit() }
@@ -267,7 +266,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
     }
 
-    // MARK: - Time
+    // MARK: - Timeouts
 
     /// Begins the time limit of the phase, once for each phase.
     func beginLimit() {
@@ -283,7 +282,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         }
     }
 
-    /// The limit is for the client's next step, not for the whole of a response, which may be long or have no end.
+    /// Restarts the write timeout. It limits the time without progress, because a whole response may be endless.
     func awaitProgress() {
         unsentBytes = bufferedBytes
         if unsentBytes > 0 { timeout.begin(limits.write) } else { timeout.end() }

@@ -1,9 +1,9 @@
 import NIOCore
 
-/// The time limit of whatever a connection waits for. Lives on its event loop.
+/// The timeout of a connection's current phase. Use it only on the connection's event loop.
 ///
-/// Most waits are over long before their limit, so the timer is not taken down with them: when it rings it looks whether
-/// there still is a limit, and whether that has been moved. A connection that is idle costs nothing.
+/// Most waits end long before their deadline, so the timer is not rescheduled for each. When it fires, it checks
+/// whether the deadline has been removed or moved. An idle connection needs no polling.
 final class ConnectionTimeout {
     private let eventLoop: any EventLoop
     private let timeIsUp: () -> Void
@@ -22,7 +22,7 @@ final class ConnectionTimeout {
         if timer.map({ $0.at > deadline }) ?? true { setTimer(deadline) }
     }
 
-    /// What was waited for is here.
+    /// Removes the deadline, but leaves the timer for the next wait to reuse.
     func end() { deadline = nil }
 
     func cancel() {

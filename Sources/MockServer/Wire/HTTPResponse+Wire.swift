@@ -26,7 +26,7 @@ extension HTTPResponse {
 }
 
 extension HTTPResponse.Encoded {
-    /// In bytes; nil when nobody knows yet.
+    /// The length in bytes, or nil for a stream of unknown length.
     var length: Int? {
         switch self {
         case .bytes(let bytes): bytes.count
@@ -34,12 +34,12 @@ extension HTTPResponse.Encoded {
         }
     }
 
-    /// The same body in pieces of `count` bytes, with a pause before each. What is in pieces already stays as it is.
+    /// Returns the body in pieces of `count` bytes, with a pause before each. A streamed body is returned unchanged.
     func dripped(bytes count: Int, pause: Duration) -> Self {
         guard case .bytes(let bytes) = self else { return self }
         return .produced(length: bytes.count) { write in
             for start in stride(from: 0, to: bytes.count, by: max(1, count)) {
-                // A client that has gone need not be waited for.
+                // Cancellation skips the pauses when the client disconnects.
                 try? await Task.sleep(for: pause)
                 try await write(Array(bytes[start...].prefix(max(1, count))))
             }
@@ -48,7 +48,8 @@ extension HTTPResponse.Encoded {
 
     private struct Cut: Error {}
 
-    /// The first `count` bytes of the body, and then the end of the connection; nil when there is nothing to cut.
+    /// Returns a body that closes the connection after `count` bytes, and at the latest before its last byte. Returns
+    /// nil for an empty body, and a streamed body unchanged.
     func cut(after count: Int) -> Self? {
         guard case .bytes(let bytes) = self else { return self }
         return bytes.isEmpty

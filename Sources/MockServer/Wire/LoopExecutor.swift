@@ -2,10 +2,10 @@ import NIOCore
 
 /// Runs tasks on the thread of an event loop.
 ///
-/// What a job enqueues runs right after it. At the end of the loop's queue, a request would hold its world's actor
-/// without using it, and requests on other threads would wait.
+/// A job that another job enqueues runs right after it. If it went to the end of the loop's queue, its request would
+/// hold the world's actor without using it, and requests on other threads would wait.
 final class LoopExecutor: TaskExecutor {
-    /// After so many jobs in a row, other connections get their turn.
+    /// After this many jobs in a row, other connections get their turn.
     private static let longestRun = 8
 
     private let eventLoop: any EventLoop

@@ -2,12 +2,12 @@ import MockCore
 import NIOCore
 import NIOHTTP1
 
-/// Puts the parts of a request together: parts in, a decision out, no socket in sight.
+/// Assembles a request from the HTTP parser's parts, and enforces the limits on its body. It uses no socket.
 struct RequestAssembler {
     enum Decision {
         /// More parts are needed.
         case incomplete
-        /// More parts are needed, and the client waits for a word before it sends them.
+        /// The client waits for `100 Continue` before it sends the body.
         case awaitsContinue
         case complete(HTTPRequest, keepAlive: Bool)
         case refuse(WireError)
@@ -17,7 +17,7 @@ struct RequestAssembler {
     private let stateLimitBytes: Int
     private var head: HTTPRequestHead?
     private var body: [UInt8] = []
-    /// Where the body is once it is too long for memory.
+    /// Holds the body once it is longer than `bodyLimitBytes`.
     private var file: BodyFile?
     private var bodyBytes = 0
 
@@ -73,7 +73,7 @@ struct RequestAssembler {
         bodyBytes = 0
     }
 
-    /// What `GET /__admin/state` gives, PUT takes, whatever its size; everything else is short.
+    /// States and seeds have a higher limit, so that `PUT /__admin/state` accepts whatever its GET returns.
     private func limit(of head: HTTPRequestHead) -> Int {
         guard head.method == .PUT else { return bodyLimitBytes }
         let path = head.uri.prefix { $0 != "?" }
@@ -81,7 +81,7 @@ struct RequestAssembler {
         return loadsState ? stateLimitBytes : bodyLimitBytes
     }
 
-    /// What a head alone already decides.
+    /// Checks the head, so that a bad request is rejected before its body is read.
     private static func examine(_ head: HTTPRequestHead, bodyLimitBytes: Int) -> Decision {
         if head.version == .http1_1 {
             // RFC 9112, 3.2: a request with no Host or with several is answered 400.

@@ -2,12 +2,12 @@ import MockCore
 import NIOHTTP1
 import WireJSON
 
-/// Why a request is refused before anyone has read what it asks for.
+/// Why a request is rejected at the HTTP level, before it is routed.
 enum WireError: Error, Equatable {
     case malformed(String)
     case headTooLarge
     case bodyTooLarge(limitBytes: Int)
-    /// A body that was to be kept in a file could not be.
+    /// A long body could not be written to its temporary file.
     case noRoom(String)
     case headTooSlow(seconds: Double)
     case bodyTooSlow(seconds: Double)
@@ -42,8 +42,8 @@ enum WireError: Error, Equatable {
         }
     }
 
-    /// The error response in the API's envelope. What follows the refused part of the connection cannot be told apart from the
-    /// next request, so the connection ends.
+    /// The error response in the API's envelope. The connection closes after it, because the rest of the rejected
+    /// request cannot be told from the next one.
     var response: HTTPResponse {
         let body: JSON = ["data": .string(message), "success": false]
         return HTTPResponse(status: status, headers: [("Content-Type", "application/json")], body: .json(body))

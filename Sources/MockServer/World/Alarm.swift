@@ -1,16 +1,17 @@
 import CivilTime
 
-/// Wakes a world at the next moment at which it has something to do. Lives inside the world's actor.
+/// Wakes a world when its next work is due. It lives inside the world's actor.
 struct Alarm {
-    /// A sleep never lasts longer: the wall clock may be set, and the machine may sleep meanwhile.
+    /// Longer waits are split, because the wall clock may be changed or the machine suspended meanwhile.
     private static let longestSleep = Span.seconds(60)
-    /// The shortest sleep once an alarm has rung: a world that is due again at once cannot keep a core busy.
+    /// The shortest sleep after an alarm, so that a world that is always due cannot keep a CPU core busy.
     static let shortestRepeat = Span(milliseconds: 1)
 
     private(set) var due: Instant?
     private var task: Task<Void, any Error>?
 
-    /// `ring` runs in a task that is cancelled if the alarm is set again. It may come early, after a long sleep.
+    /// `ring` runs in a task that is cancelled if the alarm is set again. It runs early if `due` is further away than
+    /// `longestSleep`.
     mutating func set(
         to due: Instant?, now: Instant, atLeast shortest: Span, ring: @escaping @Sendable () async -> Void
     ) {

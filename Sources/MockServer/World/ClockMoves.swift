@@ -1,8 +1,8 @@
 import CivilTime
 import MockCore
 
-/// Lets the calls that move one world's clock follow each other, none before the pending deliveries have completed.
-/// Other calls are served meanwhile. Lives inside the world's actor.
+/// Runs the requests that move one world's clock one at a time. Under a frozen clock, each first waits for pending
+/// deliveries. Other requests are served meanwhile. It lives inside the world's actor.
 final class ClockMoves {
     typealias Ticket = Int
 
@@ -11,9 +11,9 @@ final class ClockMoves {
     private var current: Ticket?
     private var waiting: [CheckedContinuation<Void, Never>] = []
     private var awaitingDeliveries: CheckedContinuation<Void, Never>?
-    /// Moves that are to end where they stand.
+    /// The moves that were asked to stop at the instant that they have reached.
     private var ended: Set<Ticket> = []
-    /// Callers that have ended the current move, and wait to hear how far it came.
+    /// The callers of `endCurrent` that wait for the current move's response.
     private var enders: [CheckedContinuation<HTTPResponse, Never>] = []
     /// The response to every move once the world has stopped.
     private(set) var stopResponse: HTTPResponse?
@@ -45,8 +45,8 @@ final class ClockMoves {
         }
     }
 
-    /// Steps the advance that the world has begun: up to the next instant with deliveries, then these, and so on, until
-    /// the target is reached or the move is ended.
+    /// Runs the advance that the world has begun, until it reaches its target or is ended. At each instant with
+    /// deliveries it waits for them to complete.
     func advance(
         _ ticket: Ticket, isolation: isolated (any Actor)? = #isolation, afterStep: () -> Void
     ) async -> HTTPResponse {
@@ -84,7 +84,7 @@ final class ClockMoves {
         worldChanged()
     }
 
-    /// To be called when a delivery may have completed.
+    /// Call this whenever a delivery may have completed.
     func worldChanged() {
         awaitingDeliveries?.resume()
         awaitingDeliveries = nil

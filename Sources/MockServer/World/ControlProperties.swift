@@ -3,21 +3,21 @@ struct ControlProperties: Sendable {
     enum Effect: Sendable {
         case other
         case readsClock, setsClock, advancesClock, runsJob
-        /// The clock is among what is replaced.
+        /// Replaces the world's state, which may include its clock.
         case replacesState
         case resets
     }
 
     var effect = Effect.other
-    /// Whether a recording has it. Reads of the logs contain measured durations; other reads are long and change nothing.
+    /// Whether recordings include it. They omit reads that are long or contain measured durations.
     var isRecorded = true
     /// Whether a test's world that still awaits its seed loads it first.
     var loadsSeed = true
-    /// False for what tools ask on their own behalf. Observers do not hear of it.
+    /// Whether the middleware and observers are notified. It is false for requests that tools make for themselves.
     var isObserved = true
-    /// What listeners hear when it has succeeded.
+    /// The name of the event to publish when the operation succeeds.
     var event: String?
 
-    /// Such calls run one at a time, each after pending deliveries have completed.
+    /// Operations that move the clock go through `ClockMoves`, which runs them one at a time.
     var movesClock: Bool { [.setsClock, .advancesClock, .runsJob].contains(effect) }
 }

@@ -5,7 +5,7 @@ import Synchronization
 /// The requests of one world that wait for it to change.
 final class LongPolls: Sendable {
     private struct Poll {
-        /// The wait is over, whatever the world says: its time has passed, or the client has gone.
+        /// Whether the wait must end now: it has timed out, the client has disconnected, or the world has stopped.
         var isOver: Bool
         var sleeper: CheckedContinuation<Void, Never>?
 
@@ -57,7 +57,7 @@ final class LongPolls: Sendable {
         }
     }
 
-    /// Ends every wait, those to come included.
+    /// Ends every wait, including any that begins later.
     func stop() {
         state.withLock { state in
             state.isStopped = true

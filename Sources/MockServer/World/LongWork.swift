@@ -1,7 +1,7 @@
 import NIOPosix
 import Synchronization
 
-/// Threads for work that may take long: neither connections nor timers wait for it.
+/// Runs slow work on separate threads, so that it delays neither connections nor timers.
 final class LongWork: TaskExecutor {
     static let threads = LongWork(threads: 8)
 
@@ -15,8 +15,8 @@ final class LongWork: TaskExecutor {
         pool.start()
     }
 
-    /// One thread, for a world each of whose calls may take long. It takes one call at a time, and many threads that wait
-    /// for their turn with it would cost more than most calls.
+    /// Returns a single thread for the requests of a large world. Its actor handles one request at a time, and several
+    /// threads that contend for it would cost more than most requests.
     static func nextLane() -> LongWork { lanes[lanesTaken.add(1, ordering: .relaxed).oldValue % lanes.count] }
 
     func enqueue(_ job: consuming ExecutorJob) {
@@ -24,10 +24,9 @@ final class LongWork: TaskExecutor {
         begin { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
     }
 
-    /// Has the work done there, and does not wait for it.
+    /// Starts `work` on one of these threads, and does not wait for it.
     func begin(_ work: @escaping @Sendable () -> Void) { pool.submit { _ in work() } }
 
-    /// Does the work there.
     static func run<Value: Sendable>(
         on threads: LongWork = threads, _ work: @Sendable () async -> Value
     ) async -> Value {

@@ -9,7 +9,7 @@ import Synchronization
 actor WorldActor {
     private let world: World
     private let clock: WallClock
-    /// Without it the time moves only through ``setWall(_:)``, and no alarm rings.
+    /// If this is false, as in a replay, time moves only through ``setWall(_:)`` and no alarm rings.
     private let followsClock: Bool
     private let client: any DeliveryClient
     private var hooks: WorldHooks
@@ -42,7 +42,7 @@ actor WorldActor {
     var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: numbers) }
     var hasWaitingRequests: Bool { polls.hasWaiters }
     var openDeliveryCount: Int { deliveries.openCount }
-    /// The thread for its requests once the world is so large that one may take long; nil: where they came in.
+    /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
     nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
     private var isStopped: Bool { moves.stopResponse != nil }
 
@@ -108,7 +108,7 @@ actor WorldActor {
         case .response(let response): return response
         case .wait(let wait): return afterTimeout(wait)
         case .webhook(let webhook): return await complete(webhook)
-        // Begun out of turn, which no call does: see `moveClock`.
+        // No request gets here, because every advance goes through `moveClock`.
         case .advance: return world.endAdvance()
         }
     }
@@ -120,7 +120,7 @@ actor WorldActor {
 
     // MARK: Time
 
-    /// Runs a handler that moves the clock, or needs it to stand. The task is apart from the threads of connections.
+    /// Runs a handler that moves the clock or needs it to stand still, normally on a `LongWork` thread.
     func moveClock(
         thenAwaitingDeliveries: Bool, _ handler: @escaping @Sendable (WorldTurn) -> HandlerResult
     ) async -> HTTPResponse {
@@ -128,7 +128,7 @@ actor WorldActor {
         let move: @Sendable () async -> HTTPResponse = {
             await self.move(ticket, generation, thenAwaitingDeliveries, handler)
         }
-        // Whoever sets up a test has chosen a thread that suits its seed.
+        // A test's set-up has already chosen a thread that suits the size of its seed.
         let staysHere = world.awaitsSeed
         return await withTaskCancellationHandler {
             staysHere ? await move() : await Task(executorPreference: LongWork.threads) { await move() }.value
@@ -174,7 +174,7 @@ actor WorldActor {
 
     private func ring() {
         guard !Task.isCancelled else { return }
-        // A long sleep is slept in parts.
+        // The alarm rings early during a long wait, and then has to be set again.
         if let due = world.nextWakeUp, due > clock.now { return setAlarm(atLeast: Alarm.shortestRepeat) }
         _ = begin(.tick)
         world.tick(wall: wall)
@@ -194,9 +194,9 @@ actor WorldActor {
         return CompletedDelivery(id: 0, delivery: delivery, delivered: delivered, took: clock.uptime - start)
     }
 
-    /// One exchange with a receiver.
+    /// Sends one webhook to its receiver, without extra copies and without logging it.
     func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
-        // Under a frozen clock nothing about a sink depends on the outside.
+        // Under a frozen clock a sink is deterministic, so its response is no input that a recording needs.
         if let sinkResponse, !sinkResponse.takesRealTime { return await Delivered(sinkResponse) }
         let input = begin(.webhook(delivery))
         let delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
@@ -205,7 +205,7 @@ actor WorldActor {
         return delivered
     }
 
-    /// Passes a delivery that has ended to the observers. Without a number it gets the next.
+    /// Passes a delivery that has ended to the observers. By default it gets the next ID of the delivery log.
     @discardableResult
     func report(_ delivery: Delivery, _ delivered: Delivered, since start: Duration, number: Int64? = nil)
         -> CompletedDelivery
@@ -250,9 +250,9 @@ actor WorldActor {
     private func settle(_ delivery: Delivery, _ delivered: Delivered, since start: Duration) {
         deliveries.deliveryCompleted(delivery)
         let number = numbers.finish(delivery.id)
-        // What was cancelled has no outcome: a database remembers it, and the next start delivers it again.
+        // A cancelled delivery gets no outcome, so it stays in the database and is sent again at the next start.
         guard !isStopped else { return }
-        // A reset has forgotten the job, and the log is that of the new world.
+        // A delivery from before a reset must not appear in the new log.
         guard world.awaits(delivery.id) else { return startDeliveries() }
         report(delivery, delivered, since: start, number: number)
         world.settle(delivery.id, succeeded: delivered.outcome.succeeded, wall: wall)
@@ -261,19 +261,19 @@ actor WorldActor {
 
     // MARK: After a call
 
-    /// To be called after whatever may have changed the world, and at its start for work left from before a restart.
+    /// Call this after anything that may have changed the world, and at the start to resume work from before a restart.
     func worldChanged() {
         polls.worldChanged()
         moves.worldChanged()
         worldRead()
     }
 
-    /// To be called after every call: time may have moved even where nothing was asked to change.
+    /// Runs after reads too, because time may have moved and jobs may have run.
     private func worldRead() {
         startDeliveries()
         if followsClock, !isStopped, world.nextWakeUp != alarm.due {
             setAlarm(atLeast: .zero)
-            // A call may have run what the old alarm stood for, and whoever waits for that has to hear of it.
+            // The request may have run the work that the old alarm was set for, so long polls must check again.
             polls.worldChanged()
         }
         let differences = world.takeDifferences()

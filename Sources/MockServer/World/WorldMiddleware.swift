@@ -11,7 +11,8 @@ protocol WorldMiddleware: Sendable {
     func stop(in turn: WorldTurn)
 }
 
-/// Calls a world's middleware, and then its observers: what the first changes, a recording has to have in that order.
+/// Calls a world's middleware before its observers, so that a recording has the middleware's changes before the input
+/// that they affect.
 struct WorldHooks {
     let middleware: any WorldMiddleware
     let observers: [any WorldObserver]
@@ -32,7 +33,7 @@ struct WorldHooks {
 
     func finish(_ input: WorldInput, _ response: consuming HTTPResponse, in turn: WorldTurn) -> HTTPResponse {
         middleware.conclude(input, response, in: turn)
-        // The recording, the request log and the socket then share the bytes.
+        // Encoding here lets the recording, the request log and the socket share the bytes.
         if case .api = input.kind { response.encode() }
         for each in observers { each.didHandle(input, response, in: turn) }
         return response

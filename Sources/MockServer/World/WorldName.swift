@@ -1,7 +1,7 @@
 import OpenAPIContract
 
-/// The name of a world: any that a test can have, 1 to 200 characters, but no `/` and no control characters. URLs have it
-/// percent-encoded. (`.` and `..` are none: no path keeps them.)
+/// The name of a world. So that test names fit, it may be any 1 to 200 characters except `/` and control characters,
+/// and URLs percent-encode it. `.` and `..` are invalid, because cleaning a path removes them.
 ///
 /// `/worlds/default/…` and `/…` are the same world.
 struct WorldName: Hashable, Sendable, Comparable, CustomStringConvertible {
@@ -18,7 +18,7 @@ struct WorldName: Hashable, Sendable, Comparable, CustomStringConvertible {
         self.text = String(text)
     }
 
-    /// As it stands in a URL.
+    /// Reads a name from a percent-encoded path segment.
     init?(segment: Substring) {
         let text = PercentEncoding.decoded(segment)
         // Decoding turns invalid UTF-8 into U+FFFD, which would make different URLs name one world.
@@ -29,13 +29,13 @@ struct WorldName: Hashable, Sendable, Comparable, CustomStringConvertible {
 
     private init(unchecked text: String) { self.text = text }
 
-    /// What stands before `/api/v1` in this world's URLs.
+    /// The prefix before `/api/v1` in this world's URLs.
     var basePath: String { self == .default ? "" : "/worlds/\(PercentEncoding.segment(text))" }
 
     /// The folder of this world's files. A long name is cut, since no file system takes more than 255 bytes.
     var folder: String { basePath.utf8.count <= 200 ? basePath : "\(basePath.prefix(180))-\(number)" }
 
-    /// The same for the same name, in every run; another for every other name. (FNV-1a.)
+    /// The name's FNV-1a hash. Unlike `hashValue`, it is the same in every process.
     var number: UInt64 { text.utf8.reduce(0xcbf2_9ce4_8422_2325) { ($0 ^ UInt64($1)) &* 0x100_0000_01b3 } }
 
     var description: String { text }

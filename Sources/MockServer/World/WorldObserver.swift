@@ -1,7 +1,7 @@
 import CivilTime
 import MockCore
 
-/// Hears what happens in one world. Each method is called synchronously, in a turn of the world's actor.
+/// Observes what happens in one world. Each method is called synchronously, in a turn of the world's actor.
 protocol WorldObserver: Sendable {
     func willHandle(_ input: WorldInput, in turn: WorldTurn)
     func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn)
@@ -53,12 +53,12 @@ struct WorldInput: Sendable {
         case tick
     }
 
-    /// Unique in its world: inputs overlap, and this pairs the end of one with its beginning.
+    /// The ID is unique in its world. Inputs overlap, so observers use it to pair an input's end with its beginning.
     let id: Int
     let kind: Kind
 }
 
-/// A webhook that was sent, and how that went.
+/// A webhook that was sent, with its outcome and duration.
 struct CompletedDelivery: Sendable {
     /// Its number in the delivery log.
     var id: Int64

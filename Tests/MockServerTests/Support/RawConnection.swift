@@ -8,7 +8,7 @@ import Synchronization
     import Darwin
 #endif
 
-/// A connection that sends what it is told, byte for byte, and shows what came back.
+/// A client connection that sends exact bytes and exposes the bytes that it receives.
 final class RawConnection: Sendable {
     struct TimedOut: Error { let waitingFor: String }
 
@@ -18,7 +18,7 @@ final class RawConnection: Sendable {
         var isReset = false
     }
 
-    /// Gathers what arrives. A test reads it by looking again and again, so that no thread is blocked.
+    /// Collects the received bytes. Tests poll it, so that no thread is blocked.
     private final class Collector: ChannelInboundHandler, Sendable {
         typealias InboundIn = ByteBuffer
 
@@ -80,15 +80,15 @@ final class RawConnection: Sendable {
 
     var isClosedByServer: Bool { collector.received.withLock { $0.isClosed } }
 
-    /// Whether the server has ended the connection with a reset rather than in order.
+    /// Whether the server has ended the connection with a TCP reset.
     var isResetByServer: Bool { collector.received.withLock { $0.isReset } }
 
-    /// Whether what arrives is taken at all.
+    /// Pauses or resumes reading from the socket.
     func setReading(_ isReading: Bool) async throws { try await channel.setOption(.autoRead, value: isReading).get() }
 
     /// Takes the next whole response.
     ///
-    /// - Parameter hasBody: False after a HEAD, whose response tells a length and sends nothing.
+    /// - Parameter hasBody: Pass false after a HEAD, whose response has a length but no body.
     func response(hasBody: Bool = true, within limit: Duration = .seconds(10)) async throws -> RawResponse {
         try await eventually("an answer; so far: \(text.prefix(200))", within: limit) {
             collector.received.withLock { received in
@@ -105,7 +105,7 @@ final class RawConnection: Sendable {
     }
 }
 
-/// Looks for a value until it is there.
+/// Polls `look` until it returns a value, and throws after `limit`.
 func eventually<Value>(
     _ what: @autoclosure () -> String, within limit: Duration = .seconds(10), _ look: () async throws -> Value?
 ) async throws -> Value {

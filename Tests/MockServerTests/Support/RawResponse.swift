@@ -20,7 +20,7 @@ struct RawResponse: Equatable {
 
     var json: JSON? { try? JSON.parse(body) }
 
-    /// Nil while the response is not complete; else the response and the number of its bytes.
+    /// Returns the first response and its length in bytes, or nil if it is incomplete.
     static func parse(_ bytes: [UInt8], hasBody: Bool) -> (RawResponse, length: Int)? {
         guard let end = bytes.firstRange(of: Array("\r\n\r\n".utf8)) else { return nil }
         let head = String(decoding: bytes[..<end.lowerBound], as: UTF8.self)
@@ -37,7 +37,7 @@ struct RawResponse: Equatable {
         return (response, end.upperBound + length)
     }
 
-    /// A body in chunks, and where it ends; nil while it is not complete.
+    /// Decodes a chunked body and finds its end. Returns nil if it is incomplete.
     private static func unchunked(_ bytes: [UInt8], from start: Int) -> (body: [UInt8], end: Int)? {
         var body: [UInt8] = []
         var place = start

@@ -3,7 +3,7 @@ import Sockets
 
 @testable import MockServer
 
-/// Answers on real sockets, given by a responder of the test's own.
+/// Runs `body` against a real listener whose responses come from `respond`.
 func withResponder(
     _ respond: @escaping @Sendable (HTTPRequest) async -> HTTPResponse, limits: WireLimits = WireLimits(),
     _ body: (_ port: Int) async throws -> Void

@@ -2,8 +2,7 @@ import NIOCore
 import NIOPosix
 import Synchronization
 
-/// A receiver of webhooks that answers with prepared bytes: the first request with the first, and so on; the last
-/// repeats. An empty answer hangs up.
+/// A webhook receiver that sends prepared responses in order, and repeats the last. An empty one closes the connection.
 final class ScriptedReceiver: Sendable {
     private struct Log {
         var requests: [String] = []

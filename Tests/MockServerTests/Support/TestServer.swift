@@ -15,7 +15,7 @@ func withServer<Value>(
     do {
         let value = try await body(server)
         try await server.stop()
-        // Every response is held against its document while it is served.
+        // The server validates every response against its OpenAPI document.
         #expect(server.statistics.contractViolations == 0)
         return value
     } catch {
@@ -46,7 +46,7 @@ extension RunningServer {
         return response
     }
 
-    /// Makes the sink `name` answer after `delay`, an ISO 8601 duration.
+    /// Makes the sink `name` respond after `delay`, an ISO 8601 duration.
     func slowDown(sink name: String, by delay: String) async throws {
         let body = #"{"answers":[{"status":200,"delay":"\#(delay)"}]}"#
         let response = try await send("PUT", "/__admin/sinks/\(name)", body: body)
