@@ -1,11 +1,11 @@
 import CivilTime
 
-/// Hands out the sequence numbers that order what falls due at the same instant, and remembers what is due first of
-/// each kind, so that the store is asked only after something of that kind was moved.
+/// Issues the sequence numbers that order events due at the same instant. It also caches the earliest event of each
+/// kind, so that the store is queried only after an event of that kind has moved.
 package struct Agenda {
     private struct Entry {
         let kind: Due.Kind
-        /// What is due first of this kind: nil inside when nothing is, nil when the store has to be asked.
+        /// The earliest event of this kind. It is `.some(nil)` if there is none, and `.none` if it is not cached.
         var first: Due??
     }
 
@@ -14,7 +14,7 @@ package struct Agenda {
 
     mutating func add(_ kind: Due.Kind) { entries.append(Entry(kind: kind)) }
 
-    /// Counts on from what the store holds.
+    /// Clears the cache and continues from the highest sequence number in the store.
     package mutating func reload(_ db: Database) throws {
         forgetAll()
         lastSequence = try db.count(
@@ -24,26 +24,26 @@ package struct Agenda {
             """)
     }
 
-    /// The place of something planned next.
+    /// Returns the sequence number for a newly planned event.
     package mutating func next() -> Int64 {
         lastSequence += 1
         return lastSequence
     }
 
-    /// Something of this kind that was planned before has moved or gone.
+    /// Clears the cache for one kind. Call it after an event of that kind was moved or removed.
     mutating func forget(_ kind: Due.Kind) {
         for index in entries.indices where entries[index].kind == kind { entries[index].first = .none }
     }
 
     package mutating func forgetAll() { for index in entries.indices { entries[index].first = .none } }
 
-    /// What was planned since that place was handed out has been undone.
+    /// Returns to an earlier sequence number after a transaction was rolled back.
     mutating func goBack(to sequence: Int64) {
         lastSequence = sequence
         forgetAll()
     }
 
-    /// Something new was planned; what was there before stays where it was.
+    /// Updates the cache for a new event. If an existing event has moved, call `forget` instead.
     mutating func add(_ due: Due, _ kind: Due.Kind) {
         guard let index = entries.firstIndex(where: { $0.kind == kind }), let first = entries[index].first else {
             return
@@ -51,10 +51,10 @@ package struct Agenda {
         if first.map({ due < $0 }) ?? true { entries[index].first = .some(due) }
     }
 
-    /// What is due first of all, nil inside when nothing is; nil when the store has to be asked.
+    /// The earliest event of any kind. It is `.some(nil)` if there is none, and `.none` if it is not cached.
     var firstKnown: Due?? { entries.allSatisfy { $0.first != .none } ? .some(earliest { _, _ in true }) : .none }
 
-    /// What is due first of all.
+    /// Returns the earliest event of any kind, and fills the cache from the store.
     package mutating func first(_ db: Database) throws -> Due? {
         for index in entries.indices where entries[index].first == .none {
             entries[index].first = .some(try Due.first(entries[index].kind, db))
@@ -62,14 +62,14 @@ package struct Agenda {
         return earliest { _, _ in true }
     }
 
-    /// The first run of a job; housekeeping does not count.
+    /// Returns the earliest run of a job, ignoring timers.
     package mutating func firstRun(_ db: Database) throws -> Due? {
         _ = try first(db)
         return earliest { kind, _ in kind != .timer }
     }
 
-    /// The place of the first thing of another kind due at the same instant, which parts what comes before it from what
-    /// comes after. To be asked right after `first`.
+    /// The sequence number of the first event of another kind at the same instant, where a batch of runs must end. It
+    /// reads only the cache, so call it right after `first`.
     func boundary(of due: Due, _ kind: Due.Kind) -> Int64 {
         earliest { $0 != kind && $1.at == due.at }?.sequence ?? .max
     }

@@ -1,6 +1,6 @@
 package import CivilTime
 
-/// Something that falls due: its instant, its place among equals, and what it is.
+/// A planned event. Its sequence number orders it among the events of the same instant.
 package struct Due: Hashable, Comparable {
     enum Kind: Hashable {
         case runs(source: Int64)
@@ -8,7 +8,7 @@ package struct Due: Hashable, Comparable {
     }
 
     enum Subject: Hashable {
-        /// Jobs of one API to run or to settle; all of this instant up to what is of another kind are taken together.
+        /// Runs of one API begin or end. Those of one instant form a batch, up to the next event of another kind.
         case runs(source: Int64)
         case timer(name: String, subject: Int64)
     }

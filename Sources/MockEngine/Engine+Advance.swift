@@ -1,11 +1,11 @@
 package import CivilTime
 package import WireJSON
 
-/// A frozen clock on its way.
+/// A move of a frozen clock that is in progress.
 package struct Advance {
     package let from: Instant
     package let target: Instant
-    /// Steps in a row that the store has refused.
+    /// The number of consecutive steps that failed with a database error.
     package var failures = 0
     /// A backup was restored meanwhile, so the advance ends where the restored clock stands.
     var isSuperseded = false
@@ -17,7 +17,7 @@ package struct Advance {
 struct StoppedJob: Hashable {
     let source: Int64
     let id: Int64
-    /// By which people know it; it may be gone by now.
+    /// The job's ID in its API. It is kept here because the job may be deleted before the advance ends.
     let name: JSON
 }
 
@@ -25,13 +25,13 @@ extension Engine {
     package enum Step {
         /// More is due; step again.
         case more
-        /// Deliveries are on their way: carry them out, settle them, step again.
+        /// Deliveries are pending. Send and settle them, then step again.
         case deliveries
         case finished
     }
 
-    /// Runs up to `atMost` events of the advance under way; `progress` counts them. When the store fails, the clock stands
-    /// at the last instant that was completed.
+    /// Runs the next batch of about `atMost` events of an advance. If the store fails, the clock stays at the last
+    /// instant that was committed.
     package func step(_ advance: Advance, atMost: Int) throws -> Step {
         try recordCompleted()
         let ran = try runDue(upTo: advance.target, atMost: atMost)
@@ -47,7 +47,7 @@ extension Engine {
         return .finished
     }
 
-    /// The jobs that have no next run since the advance began, with the reasons; the first thousand of them.
+    /// The first thousand jobs that lost their next run during the advance, each with the reason.
     package func stoppedJobs() throws -> [(job: JSON, reason: String)] {
         try store.access { db in
             var seen: Set<StoppedJob> = []
@@ -57,7 +57,8 @@ extension Engine {
         }
     }
 
-    /// How many runs the jobs now planned have up to `target`, counted no further than just beyond `enough`.
+    /// Counts the planned runs up to `target`, and stops once there are more than `enough`. A result of at most
+    /// `enough` may be only an upper bound.
     package func countRuns(until target: Instant, enough: Int) throws -> Int {
         try store.access { db in
             var count = 0

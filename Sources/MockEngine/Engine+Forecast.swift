@@ -1,17 +1,17 @@
 package import CivilTime
 package import WireJSON
 
-/// The runs of one job that are to come.
+/// The future runs of one job.
 package struct Upcoming {
-    /// The id by which people know the job.
+    /// The job's ID in its API.
     package let job: JSON
     package let plan: JobPlan
     package var instants: [Instant]
 }
 
 extension Engine {
-    /// What will run up to `limit` as the jobs stand now, of each job at most `most` runs. That an account has no runs left
-    /// is seen; what runs may bring about, a retry or another job, is not.
+    /// Forecasts the runs up to `limit`, at most `most` for each job. The forecast respects execution quotas, but
+    /// includes neither retries nor jobs that a webhook's receiver may create.
     package func upcoming(until limit: Instant, each most: Int = .max) throws -> [Upcoming] {
         try store.access { db in
             try sources.keys.sorted().flatMap { number in
@@ -47,7 +47,7 @@ extension Engine {
         return jobs.filter { !$0.instants.isEmpty }
     }
 
-    /// Leaves only the runs that jobs with one quota can pay for.
+    /// Removes the runs that would exceed the quota that these jobs share.
     private static func spend(_ budget: any RunBudget, on indices: [Int], _ jobs: inout [Upcoming]) {
         var budget = budget
         guard indices.reduce(0, { $0 + Int64(jobs[$1].instants.count) }) > budget.left else { return }

@@ -1,18 +1,18 @@
 import CivilTime
 
-/// A run beside the plan of its job: one attempt, no retry, paid for as any run; the plan stays.
+/// A manual run makes one attempt and counts against the quota. It leaves the job's schedule unchanged.
 extension Engine {
     package enum SingleRun {
-        /// Without a call.
+        /// The run ended without a webhook.
         case ended(Outcome)
-        /// The call to make; how it went is for `endSingle`.
+        /// The caller must send this webhook and pass its outcome to `endSingle`.
         case calls(Delivery)
         case unpaid
-        /// Who carries the job out asks for it by himself.
+        /// The job's executor pulls its own work, so the engine cannot run it.
         case handedOver
     }
 
-    /// nil when there is no such job.
+    /// Returns nil if there is no such job.
     package func runSingle(_ job: Int64, of number: Int64) throws -> SingleRun? {
         try store.access { db in
             try transaction(db) { try sources[number].flatMap { try runSingle(job, of: $0(db), db) } }
@@ -38,7 +38,7 @@ extension Engine {
         return result
     }
 
-    /// Writes down how the call went. The job may have gone meanwhile.
+    /// Stores the outcome of a manual run's webhook, unless the job no longer exists.
     package func endSingle(_ job: Int64, of number: Int64, _ outcome: Outcome) throws {
         try store.access { db in
             try transaction(db) {

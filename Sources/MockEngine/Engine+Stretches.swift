@@ -1,11 +1,11 @@
 package import CivilTime
 package import WireJSON
 
-/// Runs of one job that follow each other closely, as one.
+/// Closely spaced runs of one job, merged into one interval for the timeline.
 package struct Stretch: Hashable {
     package let from: Instant
     package fileprivate(set) var until: Instant
-    /// nil where they were too many to look at each.
+    /// The number of runs, or nil if there were too many to count.
     package fileprivate(set) var runs: Int?
 }
 
@@ -49,7 +49,7 @@ extension Engine {
     private func plan<Source: JobSource>(
         _ run: Run<Source.Job>, _ source: Source, _ window: ClosedRange<Instant>, _ gap: Span, steps: Int, most: Int
     ) -> PlannedRuns {
-        // What has begun is no longer to come.
+        // A run that has begun is no longer a planned run.
         var next = run.hasBegun ? source.following(run.runAt, of: run.job, now: clock.latest) : run.dueAt
         var (steps, result) = (steps, PlannedRuns())
         while let first = next, first <= window.upperBound {
@@ -69,7 +69,7 @@ extension Engine {
         return result
     }
 
-    /// Lets the stretch grow as far as it goes; answers the run after it.
+    /// Extends the stretch as far as possible, and returns the first run after it.
     private func extend<Source: JobSource>(
         _ stretch: inout Stretch, by job: Source.Job, of source: Source, until limit: Instant, gap: Span,
         steps: inout Int
@@ -83,7 +83,7 @@ extension Engine {
             stretch.runs = stretch.runs.map { $0 + 1 }
             seen += 1
             guard seen > 8, pause * 8 < gap else { continue }
-            // Between here and a run that is no further than `gap` there is no pause that is longer.
+            // Dense runs can be skipped: if a later run is within `gap`, no pause before it can exceed `gap`.
             var leap = gap - pause
             while leap > pause * 2 {
                 if let far = source.following(next, of: job, now: next + leap), far <= limit, far - next <= gap {

@@ -1,7 +1,7 @@
 package import CivilTime
 
-/// What ran since the counters were last set to zero. Runs, not attempts: a run that succeeds at its third attempt has
-/// fired once and succeeded once.
+/// Counts the runs since an advance began.
+/// Attempts do not count: a run that succeeds at its third attempt has fired once and succeeded once.
 package struct Progress: Hashable {
     package var fired = 0
     package var succeeded = 0
@@ -16,12 +16,12 @@ package struct Progress: Hashable {
 }
 
 extension Engine {
-    /// Wall instant of the next thing due, or of the next attempt when the store has failed; nil when nothing is due, or the
-    /// clock is frozen.
+    /// The wall-clock time of the next event, or of the next retry while the store is failing. Otherwise it is nil if
+    /// nothing is planned or the clock is frozen.
     package var nextWakeUp: Instant? {
         if backoff == nil, !clock.isFrozen {
             do {
-                // Most often it is known without the store.
+                // The cache usually saves borrowing a connection.
                 let first = try agenda.firstKnown ?? store.access { db in try agenda.first(db) }
                 return first.flatMap { clock.wall(at: $0.at) }
             } catch {
@@ -31,8 +31,8 @@ extension Engine {
         return backoff?.retryAt
     }
 
-    /// Runs everything due up to now, in the order (instant, sequence). What a failing store keeps from being done is done
-    /// when it works again.
+    /// Runs every event that is due, ordered by instant and sequence number.
+    /// If the store fails, the remaining events run when it works again.
     package func catchUp() {
         if let backoff, !clock.isFrozen, clock.wall < backoff.retryAt { return }
         do {
@@ -44,7 +44,7 @@ extension Engine {
         } catch { failed(error) }
     }
 
-    /// One line in the log, however often it fails.
+    /// Delays the next retry. Only the first failure of a series is logged.
     private func failed(_ error: any Error) {
         if backoff == nil {
             failures.append("database error; due runs are delayed: \(error)")
@@ -54,7 +54,7 @@ extension Engine {
         }
     }
 
-    /// Runs at most `atMost` events due up to `limit` (more only where one instant has more); answers how many ran.
+    /// Runs the events due up to `limit` and returns their number. It stops after the batch that reaches `atMost`.
     func runDue(upTo limit: Instant, atMost: Int) throws -> Int {
         defer { clock.stand(at: nil) }
         if let first = agenda.firstKnown, first.map({ $0.at > limit }) ?? true { return 0 }
@@ -67,8 +67,7 @@ extension Engine {
         }
     }
 
-    /// What is due next, if it may begin: with a frozen clock no instant begins before all deliveries of the one before
-    /// have ended.
+    /// Returns the next event if it may begin. A frozen clock does not move on until all deliveries have completed.
     private func next(upTo limit: Instant, _ db: Database) throws -> Due? {
         guard let due = try agenda.first(db), due.at <= limit else { return nil }
         // Only an advance goes past the clock. A restored backup may have set it back since `limit` was chosen.
@@ -76,7 +75,7 @@ extension Engine {
         return clock.isFrozen && due.at > clock.latest && !deliveries.isEmpty ? nil : due
     }
 
-    /// The clock comes to the instant of what is carried out next.
+    /// Moves the clock to the instant of the event that is about to run.
     private func reach(_ due: Due) {
         if clock.isFrozen, due.at > clock.latest { clock.set(.frozen(due.at)) }
         clock.stand(at: due.at)
@@ -103,8 +102,8 @@ extension Engine {
         }
     }
 
-    /// Runs one instant after the other in one transaction, up to the first timer. Many instants touch the same pages of
-    /// the store, which are then written once.
+    /// Fires consecutive instants in one transaction, up to the first timer. They mostly change the same database
+    /// pages, which are then written only once.
     private func fire(from first: Due, upTo limit: Instant, atMost: Int, _ db: Database) throws -> Int {
         try transaction(db) {
             var count = 0
@@ -119,7 +118,7 @@ extension Engine {
         }
     }
 
-    /// The runs of one instant that come before anything else of that instant.
+    /// Fires a batch of one API's runs, up to the next event of another kind at that instant.
     private func fire<Source: JobSource>(_ due: Due, _ source: Source, _ db: Database) throws -> Int {
         let kind = Due.Kind.runs(source: Source.number)
         let boundary = agenda.boundary(of: due, kind)

@@ -1,9 +1,9 @@
 package import CivilTime
 
-/// What fires jobs: a store, a clock, and the order in which things fall due.
+/// Fires jobs, using a store, a clock and an agenda of planned events.
 ///
-/// It knows no API. Each API in front of it tells it of its jobs through a `JobSource`, and of whatever else has to happen
-/// later through a timer. Synchronous and deterministic; not `Sendable`: it lives with its world inside one actor.
+/// The engine knows no API. Each API supplies its jobs through a `JobSource`, and sets timers for other delayed work.
+/// The engine is synchronous and deterministic. It is not `Sendable`, because it stays inside its world's actor.
 package final class Engine {
     package let store: Store
     package var clock: WorldClock
@@ -14,24 +14,24 @@ package final class Engine {
     package var advance: Advance?
     /// Increases with each reset, restore and state load. Work begun in an earlier generation must not touch the world.
     package var generation = 0
-    /// Set while the store fails.
+    /// The retry schedule while the store is failing, and nil otherwise.
     var backoff: StoreBackoff?
-    /// Jobs that have lost their next run during the advance under way, and whose they are.
+    /// The jobs that have lost their next run during the current advance.
     private(set) var stopped: [StoppedJob] = []
     /// When the world was made, by its own clock.
     package var createdAt: Instant
-    /// Where this world is reached, `http://127.0.0.1:7070/worlds/a`; known once the server listens.
+    /// This world's URL, such as `http://127.0.0.1:7070/worlds/a`. It is final only once the server listens.
     package var baseURL: String
-    /// Failures that are ours (a failing statement), for the log; the caller empties it.
+    /// Internal errors, such as a failed SQL statement. The server logs and removes them.
     package var failures: [String] = []
 
-    /// What to do when a timer of that name rings; the handler sets it anew or clears it.
+    /// Handles a timer that is due. It must set the timer again or clear it, or the timer stays due.
     package typealias TimerHandler = (_ subject: Int64, _ db: Database) throws -> Void
 
     private(set) var sources: [Int64: (Database) -> any JobSource] = [:]
     package private(set) var timers: [String: TimerHandler] = [:]
 
-    /// - Parameter seed: What chance follows from.
+    /// - Parameter seed: The random seed for faults.
     package init(store: Store, wall: Instant, baseURL: String, seed: UInt64) {
         self.store = store
         faults = Faults(seed: seed)
@@ -40,7 +40,7 @@ package final class Engine {
         self.baseURL = baseURL
     }
 
-    /// From now on the jobs that `open` tells of are fired. A source is opened for each batch of runs.
+    /// Registers an API's jobs for firing. The engine calls `open` for each batch of runs.
     package func add<Source: JobSource>(_ open: @escaping (Database) -> Source) {
         sources[Source.number] = open
         agenda.add(.runs(source: Source.number))
@@ -48,8 +48,8 @@ package final class Engine {
 
     package func onTimer(_ name: String, _ handler: @escaping TimerHandler) { timers[name] = handler }
 
-    /// One transaction: kept when `body` returns; undone when it throws, with what the engine remembers of it. A webhook
-    /// leaves only when the transaction that decided it has been committed.
+    /// Runs `body` in a transaction. If it throws, the clock, the agenda and new deliveries are rolled back with the
+    /// database. Webhooks are sent only after the outermost transaction commits.
     package func transaction<T>(_ db: Database, _ body: () throws -> T) throws -> T {
         let isOutermost = !db.isInsideTransaction
         let before = (
@@ -70,7 +70,7 @@ package final class Engine {
         }
     }
 
-    /// To be called when a job has no next run any more; an advance tells of it.
+    /// Records that a job has lost its next run, so that the current advance can report it.
     package func noteStopped<Source: JobSource>(_ job: Int64, of source: Source) throws {
         guard advance != nil, stopped.count < 1000 else { return }
         stopped.append(StoppedJob(source: Source.number, id: job, name: try source.name(of: job)))
@@ -82,7 +82,7 @@ package final class Engine {
         stopped = []
     }
 
-    /// A webhook address that is only a path means this world: `/__sink/orders`.
+    /// Resolves a webhook URL that is only a path, such as `/__sink/orders`, against this world's URL.
     package func absolute(_ url: String) -> String { url.hasPrefix("/") ? baseURL + url : url }
 
     // MARK: Single values of the store
@@ -110,8 +110,8 @@ package final class Engine {
         try saveClock(db)
     }
 
-    /// The instant of a frozen clock is part of the world; a real clock leaves nothing behind. One that ticks goes on from
-    /// here when the world is opened again. (`clock_rate` is deleted where the mode is set.)
+    /// Stores the time of a frozen or ticking clock, so that it continues from there when the world is reopened. A real
+    /// clock stores nothing. An old `clock_rate` is deleted by `setClock`, not here.
     package func saveClock(_ db: Database) throws {
         switch clock.mode {
         case .frozen(let instant): try keep("frozen_at", instant.milliseconds, db)
@@ -122,8 +122,9 @@ package final class Engine {
         }
     }
 
-    /// Reloads cached state from the database. What was in flight when it was written is delivered again: who would have told how
-    /// it went belongs to another past. Documented: product decisions, Deliveries.
+    /// Reloads cached state from the database. Webhooks that were in flight when it was written are sent again, because
+    /// their outcomes can no longer arrive.
+    /// Documented: product decisions, Deliveries.
     package func reload(_ db: Database) throws {
         try db.run("UPDATE schedules SET in_flight = 0, due_at = attempt_at WHERE in_flight = 1")
         createdAt = Instant(milliseconds: try db.count("SELECT value FROM world WHERE name = 'created_at'"))

@@ -1,8 +1,8 @@
 import CivilTime
 import WireJSON
 
-/// Carries out the runs of one API: begins what is due, settles what is decided at once, sends the rest on its way, and
-/// writes down how it ended and what follows: a retry, the next run, or nothing.
+/// Executes the runs of one API.
+/// It begins those that are due, creates their webhooks, stores their outcomes, and plans a retry or the next run.
 struct Firing<Source: JobSource> {
     let engine: Engine
     let db: Database
@@ -12,7 +12,7 @@ struct Firing<Source: JobSource> {
 
     // MARK: Beginning
 
-    /// Runs what is due at `instant` with a place before `sequence`; answers how many events ran.
+    /// Fires a batch of the runs due at `instant` whose sequence number is below `sequence`, and returns its size.
     func fire(at instant: Instant, before sequence: Int64) throws -> Int {
         let runs = try source.due(at: instant, before: sequence, limit: 1000)
         var calls: [(shared: Int64?, runs: [Run<Source.Job>])] = []
@@ -38,7 +38,7 @@ struct Firing<Source: JobSource> {
         return runs.count
     }
 
-    /// Whether an attempt is to be made now.
+    /// Begins or resumes a run. Returns false if the run ends or is postponed without a new attempt.
     private func isTried(_ run: inout Run<Source.Job>) throws -> Bool {
         if let outcome = run.pending {
             try end([run], outcome)
@@ -46,7 +46,7 @@ struct Firing<Source: JobSource> {
         }
         if run.hasBegun {
             if run.wasBrokenOff || source.goesOn(run) { return true }
-            // No further attempt is made: the failure before stands.
+            // The job may no longer run, so the failure of its last attempt is final.
             try finish(run, .failure, next: following(run))
             return false
         }
@@ -67,11 +67,11 @@ struct Firing<Source: JobSource> {
         for run in awaited { try schedules.fly(job: run.jobID, attemptAt: run.attemptAt) }
         try send(runs, for: awaited.map(\.jobID))
         for run in runs where run.fault?.effect == .unrecorded { try finish(run, nil, next: following(run)) }
-        // Who wins is a race on the wire; the run ends as the first call does.
+        // The two webhooks race, so only the original decides the run's outcome.
         if runs.contains(where: { $0.fault?.effect == .repeated }) { try send(runs, for: []) }
     }
 
-    /// `jobs` wait for how it ends.
+    /// - Parameter jobs: The jobs that wait for the delivery's outcome.
     private func send(_ runs: [Run<Source.Job>], for jobs: [Int64]) throws {
         var delivery = try source.delivery(engine.deliveries.nextID(), of: runs)
         delivery.cause.at = engine.clock.now
@@ -85,9 +85,9 @@ struct Firing<Source: JobSource> {
 
     // MARK: Faults
 
-    /// Whether a fault keeps the run from beginning now; else the run knows what will go wrong with it.
+    /// Sets the run's fault, if one applies. Returns true if a fault has skipped or postponed the run.
     private func isKept(_ run: inout Run<Source.Job>) throws -> Bool {
-        // One that comes late has met its fault.
+        // A postponed run has had its fault already.
         guard run.dueAt == run.runAt else { return false }
         let subject: FaultSubject = [
             .job: [try source.name(of: run.jobID)],
@@ -96,7 +96,7 @@ struct Firing<Source: JobSource> {
         run.fault = engine.meet(RunFault.self, subject)
         switch run.fault?.effect {
         case .missed: try finish(run, nil, next: following(run))
-        // Postponed by nothing, the run would meet the fault again without end.
+        // If the run were postponed by zero, the fault would apply to it again for ever.
         case .late(let delay) where delay == .zero: return false
         case .late(let delay): try schedules.postpone(job: run.jobID, until: run.dueAt + delay)
         case .repeated, .unrecorded: return false
@@ -123,7 +123,7 @@ struct Firing<Source: JobSource> {
 
     // MARK: Ending
 
-    /// All runs of one delivery end alike.
+    /// Ends the current attempt of runs that shared a delivery, and so share its outcome.
     func end(_ runs: [Run<Source.Job>], _ outcome: Outcome) throws {
         for run in runs {
             let next = following(run)
@@ -137,12 +137,12 @@ struct Firing<Source: JobSource> {
         }
     }
 
-    /// The run after this one, later than now: ticks missed meanwhile are skipped.
+    /// The job's next run after the current time. Runs that were missed meanwhile are skipped.
     private func following(_ run: Run<Source.Job>) -> Instant? {
         source.following(run.runAt, of: run.job, now: engine.clock.latest)
     }
 
-    /// The run is over: the next one is planned, a job without one is retired. Without an outcome it leaves no trace.
+    /// Plans the next run, or retires a job that has none. Without an outcome, the job's last run stays unchanged.
     private func finish(_ run: Run<Source.Job>, _ outcome: Outcome?, next: Instant?) throws {
         if let outcome { engine.progress.count(outcome) }
         let planned = source.goesOn(run) ? next : nil
@@ -154,7 +154,7 @@ struct Firing<Source: JobSource> {
         if next == nil { try source.retire(run) }
     }
 
-    /// Who carries the run out will report it: nothing is known of it here.
+    /// Plans the next run without recording an outcome, because the executor reports this run itself.
     private func handOver(_ run: Run<Source.Job>) throws {
         let next = following(run)
         try schedules.end(run, next: next, lastRun: run.lastRun, lastOutcome: run.lastOutcome)

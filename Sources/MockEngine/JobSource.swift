@@ -1,67 +1,66 @@
 package import CivilTime
 package import WireJSON
 
-/// The jobs of one API, as the engine sees them: it asks which are due, what a run costs, how it is carried out and when
-/// the next one is. Order, attempts, retries and deliveries are the engine's own.
+/// Supplies the jobs of one API to the engine. The source says which jobs are due, how they run and when they run next.
+/// The engine handles ordering, retries and deliveries.
 ///
-/// Opened for one batch of runs, within its transaction.
+/// An instance serves one batch of runs, inside that batch's transaction.
 package protocol JobSource: AnyObject {
-    /// What the API knows of a job that is due.
+    /// The API's own data about a job.
     associatedtype Job
 
-    /// Stands in `schedules.source`.
+    /// Identifies this API in the column `schedules.source`.
     static var number: Int64 { get }
-    /// No job of this API runs more often.
+    /// An upper bound for one job, which lets most advances skip counting their runs.
     static var mostRunsASecond: Int64 { get }
 
-    /// The id by which people know a job; the engine has a number of its own.
+    /// Converts the engine's number for a job to the job's ID in its API.
     func name(of job: Int64) throws -> JSON
 
-    /// The runs due at `instant` whose place is before `sequence`, in their order.
+    /// The runs due at `instant` whose sequence number is below `sequence`, in firing order.
     func due(at instant: Instant, before sequence: Int64, limit: Int) throws -> [Run<Job>]
-    /// The run of a job that has a schedule.
+    /// The job's current or next run, or nil if the job has no row in `schedules`.
     func find(_ job: Int64) throws -> Run<Job>?
-    /// Every run planned up to `limit`, of each job the next.
+    /// The next run of each job that is due by `limit`.
     func planned(until limit: Instant) throws -> [Run<Job>]
 
-    /// Pays for a run that begins; false when the job does not run.
+    /// Counts a new run against the quota. Returns false if the job may not run.
     func begins(_ run: Run<Job>) throws -> Bool
-    /// Whether the job may run on: another attempt, another run.
+    /// Whether the job may have another attempt or another run.
     func goesOn(_ run: Run<Job>) -> Bool
     func attempt(_ run: Run<Job>) throws -> Attempt
-    /// The webhook of runs that are carried out together.
+    /// Builds the one webhook that these runs share.
     func delivery(_ id: Delivery.ID, of runs: [Run<Job>]) throws -> Delivery
-    /// What runs of this job are paid from; nil when nobody counts.
+    /// The quota that this job's runs count against, or nil if there is none.
     func budget(of job: Job) throws -> (any RunBudget)?
-    /// How long after the failed attempt of `run` the next one follows; nil when there is none. `runs` went together.
+    /// The delay before a failed run is retried, or nil for no retry. `runs` are all runs of the same delivery.
     func pause(after run: Run<Job>, of runs: [Run<Job>]) throws -> Span?
 
     func plan(of job: Job) -> JobPlan
     /// Why the job has no next run: `inactive`, `ended`, `completed`, `quota`, `impossible`, `no_lease`; nil when it has one.
     func reason(_ job: Int64) throws -> String?
 
-    /// The run after the one at `run`, later than `now`.
+    /// The first run that follows the one at `run` and is later than `now`.
     func following(_ run: Instant, of job: Job, now: Instant) -> Instant?
 
-    /// Equal for jobs that run at the same instants once their next run is the same; nil when that is not known.
+    /// A cache key, or nil if there is none. Jobs with the same key and the same next run have the same later runs.
     func rhythm(of job: Job) -> String?
 
-    /// An attempt has ended; `next` is the run after this one.
+    /// Records the outcome of an attempt. `next` is the time of the following run.
     func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws
-    /// The next run is planned.
+    /// Tells the source that the engine has planned the job's next run.
     func planned(_ next: Instant, after run: Run<Job>) throws
-    /// The job has no further run.
+    /// Tells the source that the job has no further run.
     func retire(_ run: Run<Job>) throws
-    /// Writes down what the batch has cost.
+    /// Stores what the batch has accumulated, such as its use of quotas.
     func close() throws
 }
 
 extension JobSource {
-    /// The id by which people know a job.
     package func name(of job: Int64) throws -> JSON { .int(job) }
 }
 
-/// What was worked out for one job holds for all that run alike: worlds have many jobs and few plans.
+/// Caches a value for all jobs with the same schedule, because worlds have many jobs but few distinct schedules.
 struct Alike<Value> {
     private var known: [String: Value] = [:]
 
@@ -77,7 +76,7 @@ struct Alike<Value> {
     }
 }
 
-/// How a job is planned, for people.
+/// The details of a job that forecasts show and faults match on.
 package struct JobPlan {
     package let spec: String
     package let executorID: Int64?
@@ -93,11 +92,11 @@ package struct JobPlan {
 
 /// How an attempt is carried out.
 package enum Attempt {
-    /// Without a call: it ends so, `after` that long on the world's clock.
+    /// The attempt sends no webhook, and ends with this outcome after a delay on the world's clock.
     case ends(Outcome, after: Span)
-    /// Somebody else carries it out and reports.
+    /// A local executor runs the job and reports the outcome itself.
     case handedOver
-    /// By webhook. Runs of one instant with the same `shared` number travel in one delivery.
+    /// The attempt sends a webhook. Runs of one instant with the same non-nil `shared` number share one delivery.
     case calls(shared: Int64?)
 }
 

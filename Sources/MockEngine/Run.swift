@@ -6,33 +6,32 @@ package enum Outcome: Int64 {
     case failure = 2
 }
 
-/// A run that is due or under way: what the engine knows of it, and what its API knows of the job.
+/// A run that is due or in progress. It joins the engine's row in `schedules` with the API's data about the job.
 package struct Run<Job> {
     package let jobID: Int64
     package let dueAt: Instant
-    /// The instant the run is for; retries keep it.
+    /// The scheduled time of the run, which its retries share.
     package var runAt: Instant
     /// The instant of this attempt.
     package var attemptAt: Instant
-    /// Attempts made before this one.
+    /// The number of attempts before this one.
     package var attempt: Int64
-    /// Whether an attempt was made before: the run is paid for.
+    /// Whether an attempt has been made, in which case the run is already counted against the quota.
     package let hasBegun: Bool
-    /// Whether the attempt was under way when the server stopped: it is made again.
+    /// Whether the server stopped during this attempt, which must therefore be made again.
     let wasBrokenOff: Bool
-    /// Counts the runs of the job; retries share one.
+    /// The number of this run among the job's runs. Retries have the same number.
     package let version: Int64
     package let lastRun: Instant?
     package let lastOutcome: Outcome?
-    /// The outcome this attempt waits for.
+    /// The outcome of a delayed attempt, which takes effect at `dueAt`.
     package let pending: Outcome?
-    /// What goes wrong with it.
     package var fault: MetFault<RunFault>?
     /// Whether it was started by hand. Such a run is never retried.
     package internal(set) var isManual = false
     package let job: Job
 
-    /// What a query selects first, before the columns of its own.
+    /// The columns that `init` reads. A query must select them before its own.
     package static var columns: String {
         "job_id, due_at, run_at, attempt_at, attempt, version, last_run, last_state, pending_state"
     }

@@ -1,6 +1,6 @@
 package import CivilTime
 
-/// The rows of `schedules` of one API's jobs: what each of them runs next.
+/// Reads and writes one API's rows in `schedules`, which hold the next run of each job.
 package struct Schedules {
     let engine: Engine
     let db: Database
@@ -18,11 +18,11 @@ package struct Schedules {
         package let hasBegun: Bool
         package let lastRun: Instant?
         package let lastOutcome: Outcome?
-        /// Of the run that has begun.
+        /// The number of failed attempts of the current run.
         package let failedAttempts: Int64
     }
 
-    /// A run that has not begun.
+    /// The SQL condition for a run that has not begun.
     static let notBegun = "attempt = 0 AND attempt_at IS NULL"
 
     package func find(job: Int64) throws -> Entry? {
@@ -40,7 +40,7 @@ package struct Schedules {
 
     // MARK: Planning
 
-    /// The first run of a new job, or none.
+    /// Adds a new job. `next` is its first run, or nil if it has none.
     package func add(job: Int64, next: Instant?) throws {
         let sequence = try write(job: job, next: next, version: 1)
         if let next {
@@ -48,13 +48,13 @@ package struct Schedules {
         }
     }
 
-    /// Puts `next` in place of what was planned.
+    /// Replaces the job's planned run. `version` is used only if the job has no row yet.
     package func change(job: Int64, next: Instant?, version: Int64) throws {
         _ = try write(job: job, next: next, version: version)
         moved()
     }
 
-    /// Answers the run's place among those of its instant.
+    /// Returns the run's sequence number.
     private func write(job: Int64, next: Instant?, version: Int64) throws -> Int64 {
         let sequence = engine.agenda.next()
         try db.run(
@@ -67,7 +67,7 @@ package struct Schedules {
         return sequence
     }
 
-    /// Takes back what is planned; a run that has begun goes on to its end.
+    /// Cancels the job's next run, unless that run has begun.
     package func unplan(job: Int64) throws {
         try db.run(
             "UPDATE schedules SET due_at = NULL WHERE source = ? AND job_id = ? AND \(Self.notBegun)", [source, job])
@@ -106,7 +106,6 @@ package struct Schedules {
         "LEFT JOIN schedules ON source = \(source) AND job_id = \(column)"
     }
 
-    /// Forgets a job that is gone.
     package func remove(job: Int64) throws {
         try db.run("DELETE FROM schedules WHERE source = ? AND job_id = ?", [source, job])
         moved()
@@ -114,9 +113,9 @@ package struct Schedules {
 
     package func moved() { engine.agenda.forget(.runs(source: source)) }
 
-    // MARK: A run on its way
+    // MARK: Runs in progress
 
-    /// The outcome is known and comes later.
+    /// Stores an attempt's outcome, which takes effect at `due`.
     package func wait(job: Int64, attemptAt: Instant, outcome: Outcome, until due: Instant) throws {
         try db.run(
             """
@@ -126,7 +125,7 @@ package struct Schedules {
         moved()
     }
 
-    /// The run comes later than its time.
+    /// Delays a run without changing its scheduled time, `run_at`.
     func postpone(job: Int64, until due: Instant) throws {
         try db.run(
             "UPDATE schedules SET due_at = ?, sequence = ? WHERE source = ? AND job_id = ?",
@@ -150,7 +149,7 @@ package struct Schedules {
         moved()
     }
 
-    /// The run is over, and the version counts up.
+    /// Ends a run and plans the next one, which gets the next version.
     package func end<Job>(_ run: Run<Job>, next: Instant?, lastRun: Instant?, lastOutcome: Outcome?) throws {
         try db.run(
             """

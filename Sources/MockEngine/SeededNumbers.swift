@@ -3,7 +3,7 @@ package struct SeededNumbers: RandomNumberGenerator {
     private var state: UInt64
 
     package init(seed: UInt64, purpose: String, _ number: Int64 = 0) {
-        // Scrambled after every step, so that no two of these begin within each other's numbers.
+        // Scrambling after every step keeps similar arguments from producing overlapping sequences.
         state = purpose.utf8.reduce(Self.scrambled(seed)) { Self.scrambled($0 ^ UInt64($1)) }
         state = Self.scrambled(state ^ UInt64(bitPattern: number))
     }

@@ -1,7 +1,7 @@
 import CivilTime
 
-/// A store that fails is asked again after a pause that grows from 100 ms to 10 s, so that a full disk or a locked file
-/// costs neither the processor nor the log. Instants are those of the wall clock.
+/// The retry schedule for a failing store, in wall-clock time. The delay grows from 100 ms to 10 s, so that a full disk
+/// or a locked file does not cause a busy loop.
 struct StoreBackoff {
     let since: Instant
     private(set) var retryAt: Instant

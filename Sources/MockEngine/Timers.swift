@@ -1,6 +1,6 @@
 package import CivilTime
 
-/// What is to happen later on the world's clock and is no run of a job: the world's timers, one for each name and subject.
+/// Schedules events other than job runs on the world's clock. There is at most one timer for each name and subject.
 package struct Timers {
     let engine: Engine
     let db: Database
@@ -31,7 +31,7 @@ package struct Timers {
         engine.agenda.forget(.timer)
     }
 
-    /// Without a subject: for any.
+    /// If `subject` is nil, any timer of that name counts.
     package func isSet(_ name: String, subject: Int64? = nil) throws -> Bool {
         try db.count("SELECT COUNT(*) FROM timers WHERE name = ?1 AND (?2 IS NULL OR subject = ?2)", [name, subject])
             > 0

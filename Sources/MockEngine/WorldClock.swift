@@ -1,11 +1,11 @@
 package import CivilTime
 
-/// The only clock of a world. Whoever calls a world says what the wall clock shows; nothing below reads it.
+/// The only clock of a world. Callers pass in the wall-clock time, so the engine never reads the system clock.
 package struct WorldClock {
     package enum Mode: Equatable {
         case real
         case frozen(Instant)
-        /// It showed `from` when the wall clock showed `since`, and runs `rate` times as fast.
+        /// The clock showed `from` when the wall clock showed `since`, and runs `rate` times as fast.
         case ticking(from: Instant, since: Instant, rate: Int64)
     }
 
@@ -17,15 +17,15 @@ package struct WorldClock {
         self.wall = wall
     }
 
-    /// While something due is carried out: the instant it was due.
+    /// The due time of the event that is running, which `now` returns instead of the current time.
     private var standingAt: Instant?
 
-    /// The latest a clock may show: RFC 3339 writes no later year than 9999.
+    /// The latest time that a clock may show, because RFC 3339 has no year after 9999.
     package static let end = Instant(seconds: 253_402_300_799)
 
     package var now: Instant { standingAt ?? latest }
 
-    /// What the clock shows, also while something overdue is carried out.
+    /// The current time. Unlike `now`, it does not go back while an overdue event runs.
     package var latest: Instant {
         switch mode {
         case .real: wall
@@ -34,7 +34,7 @@ package struct WorldClock {
         }
     }
 
-    /// What the wall clock shows when this one comes to `instant`; nil when it stands.
+    /// The wall-clock time at which this clock reaches `instant`, or nil if it is frozen.
     package func wall(at instant: Instant) -> Instant? {
         switch mode {
         case .real: instant
@@ -46,11 +46,11 @@ package struct WorldClock {
 
     package var isFrozen: Bool { if case .frozen = mode { true } else { false } }
 
-    /// Takes note of the wall clock; it never runs backwards for the world.
+    /// Updates the wall-clock time. An earlier time is ignored, so that the world's time never runs backwards.
     package mutating func observe(_ instant: Instant) { wall = max(wall, instant) }
 
     package mutating func set(_ mode: Mode) { self.mode = mode }
 
-    /// Lets `now` be the instant of what is carried out; nil ends that.
+    /// Pins `now` to the due time of the event that is running. Pass nil to release it.
     package mutating func stand(at instant: Instant?) { standingAt = instant }
 }

@@ -2,7 +2,7 @@ import CivilTime
 import WireJSON
 
 extension Engine {
-    /// The fault of this kind that applies here and now; the subject is only made when any fault is on.
+    /// Returns and counts the first fault of this kind that applies now. `subject` is evaluated only if a fault is on.
     package func meet<Effect: FaultEffect>(
         _ kind: Effect.Type, _ subject: @autoclosure () throws -> FaultSubject,
         where concerns: (Effect) -> Bool = { _ in true }
@@ -11,7 +11,7 @@ extension Engine {
         return faults.meet(kind, at: clock.now, try subject(), where: concerns)
     }
 
-    /// The webhook as it leaves: with what a test has put in its way.
+    /// Returns the delivery with the matching webhook faults applied.
     package func withFaults(_ delivery: Delivery) -> Delivery {
         guard !faults.isEmpty else { return delivery }
         var delivery = delivery
@@ -32,7 +32,7 @@ extension Engine {
         return delivery
     }
 
-    /// Writes down which faults are on and how often they have applied, when that has changed.
+    /// Stores the active faults and their counters.
     package func keepFaults(_ db: Database) throws {
         try keep("faults", faults.json(at: clock.latest).text, db)
         faults.noteKept()

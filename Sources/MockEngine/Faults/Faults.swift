@@ -1,31 +1,31 @@
 package import CivilTime
 package import WireJSON
 
-/// What a fault does. Every place that can go wrong has a type of effects of its own and asks for faults of that type:
-/// so no place hears of another's, and one mechanism decides for all.
+/// What a fault does. Each place that can fail has its own effect type and asks only for faults of that type, so one
+/// matching mechanism serves all places.
 package protocol FaultEffect: Sendable {
-    /// What such a fault can be narrowed down by.
+    /// The conditions that `where` may use for a fault with this effect.
     static var conditions: [FaultCondition] { get }
 }
 
-/// What `where` may name.
+/// A field of a fault's `where` filter.
 public enum FaultCondition: String, CaseIterable, Sendable {
     case method, path, operation, job, executor, task
 }
 
-/// What a fault is asked for about: the values of each condition that the place knows.
+/// The properties of a request, run or task that a fault's `where` filter is matched against.
 package typealias FaultSubject = [FaultCondition: [JSON]]
 
 /// How often a fault applies, and to what. Documented: product decisions, section 8.
 package struct FaultRule: Sendable {
-    /// nil: without end.
+    /// The most times that the fault applies, or nil for no limit.
     package var times: Int64?
-    /// So many matches pass first.
+    /// The number of matches to skip before the fault applies.
     package var after: Int64 = 0
-    /// Of those that follow, each n-th is hit.
+    /// After the skipped matches, the fault applies to every n-th one.
     package var every: Int64 = 1
     package var chance = 1.0
-    /// On the world's clock.
+    /// How long the fault lasts on the world's clock, or nil for no limit.
     package var lasts: Span?
     package var place: [FaultCondition: JSON] = [:]
 
@@ -48,9 +48,9 @@ package struct ActiveFault: Sendable {
     package let name: String
     package let effect: any FaultEffect
     package let rule: FaultRule
-    /// `fault`, its parameters and conditions, as they were asked for.
+    /// The fault's catalogue name, parameters and conditions, as the control API lists them.
     package let setting: JSONObject
-    /// By the world's clock.
+    /// When the fault was switched on, on the world's clock.
     package var since: Instant
     package var matched: Int64 = 0
     package var applied: Int64 = 0
@@ -63,7 +63,7 @@ package struct ActiveFault: Sendable {
         self.since = since
     }
 
-    /// How often it may still apply; nil: without end.
+    /// How many more times the fault may apply, or nil for no limit.
     package func left(at now: Instant) -> Int64? {
         if let lasts = rule.lasts, now >= since + lasts { return 0 }
         return rule.times.map { max(0, $0 - applied) }
@@ -80,24 +80,25 @@ package struct ActiveFault: Sendable {
     }
 }
 
-/// A fault that applies here and now.
+/// One application of a fault to a request, run, task or webhook.
 package struct MetFault<Effect> {
     package let name: String
     package let effect: Effect
-    /// Counts how often it has applied, from 1.
+    /// How many times the fault has applied, including this time.
     package let number: Int64
-    /// From 0 up to 1, for effects that vary.
+    /// A seeded random number in `0..<1`, for effects that vary, such as jitter.
     package let chance: Double
 }
 
-/// The faults of a world: which are on, and whether one applies.
+/// Holds a world's active faults and decides when one applies.
 ///
-/// Chance follows from the world's seed, the fault's name and the count of its matches: the same run has the same faults.
+/// Random choices depend only on the random seed, the fault's name and its match count, so a repeated test gets the
+/// same faults.
 package struct Faults {
     package private(set) var active: [ActiveFault] = []
-    /// Something has changed since they were last stored.
+    /// Whether the faults or their counters have changed since they were last stored.
     package private(set) var hasNews = false
-    /// The names of those met since `forgetMet`.
+    /// The names of the faults that have applied since `forgetMet`.
     package private(set) var met: [String] = []
     private let seed: UInt64
 
@@ -128,10 +129,10 @@ package struct Faults {
         active = []
     }
 
-    /// Reloads cached state from the database.
+    /// Replaces the active faults with ones that are already stored.
     package mutating func load(_ faults: [ActiveFault]) { (active, hasNews) = (faults, false) }
 
-    /// The clock has been put where it never was: what lasts some time lasts from here.
+    /// Restarts each fault's duration at `now`, because the world's clock has been set to another date.
     package mutating func restart(at now: Instant) {
         for index in active.indices { active[index].since = now }
         hasNews = !active.isEmpty
@@ -143,7 +144,8 @@ package struct Faults {
 
     // MARK: Deciding
 
-    /// The first fault of this kind that applies to the subject; `concerns` leaves out those that would change nothing.
+    /// Returns and counts the first fault of this kind that applies to the subject. `concerns` excludes faults that
+    /// would have no effect, so that they are not used up.
     package mutating func meet<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject, where concerns: (Effect) -> Bool = { _ in true }
     ) -> MetFault<Effect>? {
@@ -153,14 +155,14 @@ package struct Faults {
         return nil
     }
 
-    /// All of this kind that apply, in the order in which they were switched on.
+    /// Returns and counts all faults of this kind that apply, in the order in which they were switched on.
     package mutating func meetAll<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject
     ) -> [MetFault<Effect>] {
         active.indices.compactMap { meet($0, kind, at: now, subject) { _ in true } }
     }
 
-    /// The first of this kind that is on, whatever it is narrowed down to; not counted.
+    /// The effect of the first fault of this kind that has not ended. This ignores `where` and counts no match.
     package func current<Effect: FaultEffect>(_ kind: Effect.Type, at now: Instant) -> Effect? {
         active.lazy.filter { $0.left(at: now) != 0 }.compactMap { $0.effect as? Effect }.first
     }
@@ -185,7 +187,7 @@ package struct Faults {
     }
 }
 
-/// A path as a condition has it: `/jobs/7`, `/jobs/{id}` (any id), `/jobs*` (whatever follows).
+/// The path of a `where` filter: `/jobs/7`, `/jobs/{id}` for any ID, or `/jobs*` for any suffix.
 package struct PathPattern {
     private let segments: [Substring.UTF8View]
     private let isOpen: Bool
@@ -195,7 +197,7 @@ package struct PathPattern {
         segments = Self.segments(isOpen ? text.dropLast() : text[...])
     }
 
-    /// Whether it may mean this path, or a path of this template.
+    /// Whether the pattern matches a path or, given a path template, could match one of its paths.
     package func meets(_ path: String) -> Bool {
         let found = Self.segments(path[...])
         guard isOpen ? segments.count <= found.count : segments.count == found.count else { return false }

@@ -1,25 +1,24 @@
 public import CivilTime
 import WireJSON
 
-/// What can go wrong with a run when its time comes.
+/// A fault that affects a run when it falls due.
 package enum RunFault: FaultEffect, Hashable {
     package static let conditions: [FaultCondition] = [.job, .executor]
 
-    /// Nothing runs; the job goes on.
+    /// The run is skipped, and later runs continue.
     case missed
-    /// It runs that much later.
     case late(by: Span)
-    /// It is carried out twice; nothing marks the repeat.
+    /// The executor is called twice, and nothing marks the repeat.
     case repeated
-    /// It is carried out, and nobody learns how it went.
+    /// The executor is called, but the outcome is not logged.
     case unrecorded
 }
 
-/// What can go wrong with a webhook. A pause takes real time, unless the clock is frozen.
+/// A fault that delays a webhook or ends it unsent. The pause takes real time, and is skipped if the clock is frozen.
 public struct WebhookFault: FaultEffect {
     package static let conditions: [FaultCondition] = [.job, .executor]
 
-    /// How it ends without a call.
+    /// The simulated result of a webhook that is not sent.
     public enum End: Sendable {
         case answered(status: Int)
         case refused
@@ -27,7 +26,7 @@ public struct WebhookFault: FaultEffect {
     }
 
     public internal(set) var pause = Span.zero
-    /// nil: the receiver is called after the pause.
+    /// If this is nil, the webhook is sent after the pause.
     public var end: End?
 
     package init(pause: Span = .zero, end: End? = nil) {
@@ -47,11 +46,11 @@ package struct WebhookChange: FaultEffect {
 
 /// The copies that the server sends beside a webhook.
 package enum WebhookCopies: Sendable {
-    /// One copy, after the receiver has accepted the webhook.
+    /// One copy is sent after the receiver has accepted the webhook.
     case repeated
-    /// One copy, at the same moment.
+    /// One copy is sent at the same moment as the webhook.
     case overlapping
-    /// One with a wrong secret and, if that is refused, one without any. They come first.
+    /// A copy with a wrong secret is sent first. If the receiver rejects it, a copy without a secret follows.
     case forged
 }
 

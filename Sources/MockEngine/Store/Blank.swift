@@ -1,11 +1,11 @@
-/// The tables of a world with nothing in them, made once for all stores.
+/// An empty database with a world's tables. It is built once, and every store in memory begins as a copy of it.
 package final class Blank: Sendable {
     package let schema: Schema
     let pages: Pages
     let connections = Connections()
-    /// What empties each table, those first that point to others.
+    /// The statements that empty the tables, in an order that satisfies the foreign keys.
     private let deletions: [String]
-    /// Tables, indexes and triggers.
+    /// The number of tables, indexes and triggers.
     private let objects: Int64
 
     package init(_ schema: Schema) throws {
@@ -24,14 +24,14 @@ package final class Blank: Sendable {
 
     private static let countObjects = "SELECT COUNT(*) FROM sqlite_master"
 
-    /// Leaves a data file that has these tables with nothing in them.
+    /// Empties a database file that has this schema.
     package func clear(_ file: Database) throws {
         guard try isSmall(file) else { return try Database(pages).copy(to: file) }
         try file.transaction { for deletion in deletions { try file.run(deletion) } }
     }
 
-    /// Whether to empty it is faster than to copy the blank, and leaves nothing behind: neither room nor an index of a list
-    /// that somebody has asked for.
+    /// Whether deleting the rows is enough. A large file is faster to overwrite, which also frees its space. A file
+    /// with extra list indexes must be overwritten to remove them.
     private func isSmall(_ file: Database) throws -> Bool {
         try file.count("PRAGMA page_count") < 1_000 && file.count(Self.countObjects) == objects
     }

@@ -1,11 +1,11 @@
 import Synchronization
 
-/// The connections that stores in memory share: a store has one for as long as an access lasts.
+/// A pool of connections for stores in memory. A store borrows one for each access.
 ///
-/// A connection takes 300 KiB, and more than a millisecond to read the definitions and prepare its statements. Here there
-/// are as many as work at the same time. A store with indexes of its own can use no other's connection, so it keeps one.
+/// A connection takes 300 KiB, and more than a millisecond to read the schema and prepare its statements, so worlds
+/// share them. A store with indexes of its own has a different schema, and reserves a connection instead.
 final class Connections: Sendable {
-    /// A connection that any thread may take, and what it remembers of the pages that it had last.
+    /// A connection that any thread may take, with the stamps of the pages that it used last.
     fileprivate struct Idle: Sendable {
         nonisolated(unsafe) let db: Database
         let contents: Pages.Stamp
@@ -23,23 +23,24 @@ final class Connections: Sendable {
         deinit { connections.reservations.subtract(1, ordering: .relaxed) }
     }
 
-    /// Beyond these, the one that was used longest ago is closed.
+    /// Above this limit, the least recently used connection is closed.
     static let mostIdle = 32
     /// Further stores with indexes of their own take turns with the idle connections.
     static let mostReservations = 1_024
 
-    /// In the order of their last use.
+    /// The most recently used connection is last.
     private let idle = Mutex<[Idle]>([])
     private let reservations = Atomic(0)
 
-    /// Nil when there are too many.
+    /// Returns nil if `mostReservations` is reached.
     func reserve() -> Reservation? {
         let count = reservations.add(1, ordering: .relaxed).newValue
         let reservation = Reservation(self)
         return count <= Self.mostReservations ? reservation : nil
     }
 
-    /// A connection to `pages`. They are moved there, not copied, so that a write costs the same however many they are.
+    /// Returns a connection to `pages`.
+    /// They are moved rather than copied, so that the cost of a write does not depend on their number.
     func lend(_ pages: inout Pages, from reservation: Reservation? = nil) throws -> Database {
         let own = reservation?.idle.take().flatMap { $0.definitions === pages.definitions ? $0 : nil }
         let found =
@@ -55,13 +56,13 @@ final class Connections: Sendable {
             pages = Pages()
             return db
         }
-        // SQLite forgets the pages that it has cached when it finds a count of commits that it has not seen.
+        // SQLite drops its page cache when the file's change counter differs from the one it saw last.
         if found.contents !== pages.contents { pages.changeCounter = found.changeCounter &+ 1 }
         swap(&file.pages, &pages)
         return found.db
     }
 
-    /// Moves the pages back to where they came from.
+    /// Moves the connection's pages back into `pages`, and keeps the connection for reuse.
     func takeBack(_ db: Database, _ pages: inout Pages, into reservation: Reservation? = nil) {
         guard let file = db.memory else { return }
         if db.isInsideTransaction { try? db.script("ROLLBACK") }
@@ -70,7 +71,7 @@ final class Connections: Sendable {
         let entry = Idle(
             db: db, contents: pages.contents, definitions: pages.definitions, changeCounter: pages.changeCounter)
         if let reservation { return reservation.idle = entry }
-        // Closed outside the lock.
+        // The evicted connection is returned so that it closes outside the lock.
         _ = idle.withLock { idle -> Idle? in
             idle.append(entry)
             return idle.count > Self.mostIdle ? idle.removeFirst() : nil

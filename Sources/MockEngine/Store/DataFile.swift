@@ -8,7 +8,7 @@
     import Glibc
 #endif
 
-/// The file behind `--database`, and backups: looked at before anything is written or taken over.
+/// Checks a `--database` file or a backup before it is written to or restored.
 package enum DataFile {
     package enum Fault: Error, CustomStringConvertible {
         case noDatabase, anotherProgram, newerVersion
@@ -22,16 +22,16 @@ package enum DataFile {
         }
     }
 
-    /// Secrets stand in these files: only their owner may read them. SQLite gives its log the mode of the file.
+    /// Only the owner may read the file, because it holds secrets. SQLite gives the write-ahead log the same mode.
     package static func createIfMissing(path: String) {
         guard !FileManager.default.fileExists(atPath: path) else { return }
-        // What cannot be made is for SQLite to tell.
+        // If the file cannot be created, SQLite reports the error when it opens it.
         _ = FileManager.default.createFile(atPath: path, contents: nil, attributes: [.posixPermissions: 0o600])
     }
 
-    /// Refuses a file that is neither empty nor a database. (SQLite itself would take a short one for new.)
+    /// Rejects a file that is neither empty nor a database. SQLite itself would treat a very short file as new.
     package static func check(path: String) throws {
-        // What cannot be read at all is for SQLite to tell.
+        // If the file cannot be read, SQLite reports the error when it opens it.
         guard let file = fopen(path, "r") else { return }
         defer { fclose(file) }
         var head = [UInt8](repeating: 0, count: 16)
@@ -42,7 +42,7 @@ package enum DataFile {
     /// Refuses a database that is neither empty nor ours, or that a later version has changed.
     package static func check(_ db: Database, _ schema: Schema) throws {
         let tables = Set(try db.all("SELECT name FROM sqlite_master WHERE type = 'table'") { $0[0] as String })
-        // The list of migrations may stand alone: a crash before the first of them was done.
+        // A crash during the first migration leaves only the table of migrations.
         guard tables.isSubset(of: [Schema.marks]) || tables.isSuperset(of: ["world", "schedules"]) else {
             throw Fault.anotherProgram
         }

@@ -6,13 +6,13 @@ import CScheduler0SQLite
     import Darwin
 #endif
 
-/// The write-ahead log of a data file: long where that makes writes fast, short where it would fill the disk.
+/// Manages a file's write-ahead log. A long log makes writes fast, but it is kept short when the disk is nearly full.
 extension Database {
-    /// In pages. A busy world touches some thousand an instant.
+    /// The number of pages that triggers a checkpoint. A busy world changes thousands of pages at one instant.
     private static let longestLog = 16_000
 
-    /// From now on writes go to the log, which is copied to the file when it is long; on a disk that has no room for a
-    /// long one and its copy, after each commit.
+    /// Switches the write-ahead log on. It is checkpointed when it is long, or after every commit if the disk has no
+    /// room for a long log and its copy.
     func useLog() throws {
         try script("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL")
         sqlite3_wal_hook(
@@ -23,17 +23,17 @@ extension Database {
                 } else if pages >= Database.longestLog {
                     sqlite3_wal_checkpoint(connection, "main")
                 }
-                // The commit stands, whatever has become of the copy.
+                // The commit has succeeded even if the checkpoint failed.
                 return SQLITE_OK
             }, nil)
     }
 
-    /// Gives the room of the log back to the disk, also that which a write took that has failed.
+    /// Frees the log's disk space, including the space that a failed write took.
     func emptyLog() { Self.emptyLog(connection) }
 
     private static func emptyLog(_ connection: OpaquePointer?) {
         var (pages, copied): (CInt, CInt) = (0, 0)
-        // To truncate at once would be to wait for whoever still reads the log.
+        // A passive checkpoint comes first, because a truncating one would wait for the log's readers.
         let code = sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_PASSIVE, &pages, &copied)
         guard code == SQLITE_OK, copied == pages else { return }
         sqlite3_wal_checkpoint_v2(connection, "main", SQLITE_CHECKPOINT_TRUNCATE, nil, nil)
@@ -41,7 +41,7 @@ extension Database {
 
     private static func isShortOfRoom(_ connection: OpaquePointer?) -> Bool {
         var disk = statvfs()
-        // Some file systems tell no size.
+        // Some file systems report no size.
         guard statvfs(sqlite3_db_filename(connection, "main"), &disk) == 0, disk.f_blocks > 0 else { return false }
         return Double(disk.f_bavail) * Double(disk.f_frsize) < Double(2 * longestLog * Pages.size)
     }

@@ -1,15 +1,13 @@
 import CScheduler0SQLite
 
-/// How everything in this module speaks to SQLite: cached statements, arguments bound and rows read by position.
+/// Runs SQL with cached statements. Arguments are bound, and columns are read, by position.
 extension Database {
-    /// The first row of a query.
     package func first<T>(_ sql: String, _ arguments: SQLArguments = [], _ decode: (Row) throws -> T) throws -> T? {
         try execute(sql, arguments) { statement in
             try step(statement) ? try decode(Row(statement)) : nil
         }
     }
 
-    /// All rows of a query.
     package func all<T>(_ sql: String, _ arguments: SQLArguments = [], _ decode: (Row) throws -> T) throws -> [T] {
         try execute(sql, arguments) { statement in
             var result: [T] = []
@@ -18,38 +16,38 @@ extension Database {
         }
     }
 
-    /// The rows of a query one by one, for who cannot hold all of them; nil is the end. Nobody else may run the same query
-    /// meanwhile.
+    /// Returns an iterator over a result that is too large for memory. The statement is shared, so the same query must
+    /// not run again until the iterator has returned nil.
     package func rows(_ sql: String) throws -> () throws -> Row? {
         let statement = try statement(sql)
         return { try self.step(statement) ? Row(statement) : nil }
     }
 
-    /// The single number a query answers; 0 when it answers none.
+    /// Returns the number that a query selects, or 0 if it selects no row or null.
     package func count(_ sql: String, _ arguments: SQLArguments = []) throws -> Int64 {
         try first(sql, arguments) { $0[0] as Int64? ?? 0 } ?? 0
     }
 
-    /// Runs one statement; answers how many rows it changed.
+    /// Runs one statement and returns the number of rows it changed.
     @discardableResult
     package func run(_ sql: String, _ arguments: SQLArguments = []) throws -> Int {
         try execute(sql, arguments) { statement in while try step(statement) {} }
         return Int(sqlite3_changes(connection))
     }
 
-    /// Runs one INSERT; answers the id of the new row.
+    /// Runs one INSERT and returns the ID of the new row.
     package func insert(_ sql: String, _ arguments: SQLArguments) throws -> Int64 {
         try run(sql, arguments)
         return sqlite3_last_insert_rowid(connection)
     }
 
-    /// Logs are windows, not archives: lets the oldest rows go, a thousand at a time.
+    /// Keeps a log table bounded by deleting its oldest rows at every thousandth ID.
     package func prune(_ table: String, newest id: Int64, keeping most: Int64, where condition: String = "1") throws {
         guard id > most, id.isMultiple(of: 1000) else { return }
         try run("DELETE FROM \(table) WHERE id <= ? AND \(condition)", [id - most])
     }
 
-    /// One transaction, or a part of the one under way: kept when `body` returns, undone when it throws.
+    /// Runs `body` in a transaction, or in a savepoint if one is open already. It rolls back if `body` throws.
     package func transaction<T>(_ body: () throws -> T) throws -> T {
         let isPart = isInsideTransaction
         try run(isPart ? "SAVEPOINT part" : "BEGIN IMMEDIATE")
@@ -92,7 +90,7 @@ extension Database {
         return try body(statement)
     }
 
-    /// Whether the statement stands on a row now; false when it is through.
+    /// Moves to the next row. Returns false when there are no more.
     private func step(_ statement: OpaquePointer) throws -> Bool {
         switch sqlite3_step(statement) {
         case SQLITE_ROW: return true

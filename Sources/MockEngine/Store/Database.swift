@@ -1,20 +1,20 @@
 import CScheduler0SQLite
 
-/// One connection to SQLite. `Database+Statements.swift` is how everything in this module speaks to it.
+/// One connection to SQLite. Its query methods are in `Database+Statements.swift`.
 ///
-/// Not `Sendable`: a connection serves one world at a time.
+/// It is not `Sendable`, because a connection serves one world at a time.
 package final class Database {
     package enum Access { case readOnly, readWrite }
 
     private static let library = sqlite3_do_not_count_memory()
 
     let connection: OpaquePointer
-    /// Nil for a file on a disk.
+    /// The in-memory file, or nil for a database on disk.
     let memory: MemoryFile?
     private var statements: [String: OpaquePointer] = [:]
     var refusesWrites = false
 
-    /// Opens the file at `path`, which is made when it is not there.
+    /// Opens the file at `path`. With write access, a missing file is created.
     package convenience init(path: String, _ access: Access = .readWrite) throws {
         try self.init(path, access, pages: nil)
     }
@@ -50,7 +50,7 @@ package final class Database {
         sqlite3_close_v2(connection)
     }
 
-    /// The prepared statement of that text; it is kept, since texts are few and preparing costs more than running.
+    /// Returns a cached prepared statement. There are few distinct ones, and preparing costs more than running.
     func statement(_ sql: String) throws -> OpaquePointer {
         if let kept = statements[sql] {
             guard sqlite3_stmt_busy(kept) == 0 else {
@@ -65,7 +65,7 @@ package final class Database {
         return statement
     }
 
-    /// Runs statements whose responses do not matter, one after the other.
+    /// Runs one or more statements without caching them, and discards their results.
     package func script(_ sql: String) throws {
         let code = sqlite3_exec(connection, sql, nil, nil, nil)
         guard code == SQLITE_OK else { throw failure(code, sql) }
@@ -83,7 +83,7 @@ package final class Database {
         target.memory?.pages.forgetLog()
     }
 
-    /// How long a statement waits for another process that holds the file.
+    /// Sets how long a statement waits while another process has locked the file.
     package func wait(milliseconds: CInt) { sqlite3_busy_timeout(connection, milliseconds) }
 
     /// How many rows were written since the connection was opened.
@@ -93,29 +93,28 @@ package final class Database {
 
     var isInsideTransaction: Bool { sqlite3_get_autocommit(connection) == 0 }
 
-    /// The last call's failure, in SQLite's words.
+    /// Builds an error with SQLite's message for the last call.
     package func failure(_ code: CInt, _ sql: String?) -> DatabaseError {
         DatabaseError(code: code, message: String(cString: sqlite3_errmsg(connection)), sql: sql)
     }
 }
 
-/// What SQLite refused and why.
 package struct DatabaseError: Error, CustomStringConvertible {
     /// SQLite's extended result code.
     package let code: CInt
     package let message: String
     package var sql: String?
 
-    /// Another process holds the file.
+    /// Whether another connection has locked the file.
     package var isBusy: Bool { code & 0xff == SQLITE_BUSY }
 
     package enum Cause { case missingReference, notUnique, other }
 
-    /// What was wrong with the data, where it was the data.
+    /// The kind of constraint that was violated, or `.other` for any other error.
     package var cause: Cause {
         switch (code & 0xff, code >> 8) {
         case (SQLITE_CONSTRAINT, 3): .missingReference
-        // By a primary key, by an index, by the number of the row.
+        // These are SQLITE_CONSTRAINT_PRIMARYKEY, SQLITE_CONSTRAINT_UNIQUE and SQLITE_CONSTRAINT_ROWID.
         case (SQLITE_CONSTRAINT, 6), (SQLITE_CONSTRAINT, 8), (SQLITE_CONSTRAINT, 10): .notUnique
         default: .other
         }

@@ -1,17 +1,17 @@
 import CScheduler0SQLite
 
-/// What SQLite takes for the file of a connection in memory. Its pages can be exchanged between two transactions, which
-/// to SQLite looks as if another process had written to the file.
+/// The virtual file behind an in-memory connection. Its pages can be swapped between transactions, which looks to
+/// SQLite as if another process had written to the file.
 ///
-/// SQLite's own `:memory:` cannot do that: whoever puts other contents there has all statements prepared anew.
+/// SQLite's own `:memory:` is not used, because replacing its contents makes SQLite prepare all statements again.
 final class MemoryFile {
     var pages = Pages()
 
-    /// The name under which SQLite knows these files (a VFS). It has no others: journals have to stay in memory.
+    /// The name of the SQLite VFS for these files. It opens only main databases, so journals must stay in memory.
     static let system: String = {
         let name: StaticString = "pages"
         let system = UnsafeMutablePointer<sqlite3_vfs>.allocate(capacity: 1)
-        // Time, sleep and chance stay those of the machine.
+        // The functions for time, sleep and randomness come from the default VFS.
         system.initialize(to: sqlite3_vfs_find(nil).pointee)
         system.pointee.zName = UnsafeRawPointer(name.utf8Start).assumingMemoryBound(to: CChar.self)
         system.pointee.szOsFile = CInt(MemoryLayout<sqlite3_owned_file>.size)
@@ -47,7 +47,7 @@ final class MemoryFile {
         Unmanaged.fromOpaque(sqlite3_as_owned_file(handle).pointee.owner).takeUnretainedValue()
     }
 
-    /// Never written to once they are made.
+    /// Threads can share this table because it is never changed.
     private nonisolated(unsafe) static let methods: UnsafePointer<sqlite3_io_methods> = {
         var methods = sqlite3_io_methods()
         methods.iVersion = 1
@@ -72,7 +72,7 @@ final class MemoryFile {
             count?.pointee = sqlite3_int64(MemoryFile.of(handle).pages.byteCount)
             return SQLITE_OK
         }
-        // One connection has the file, and there is no disk: nothing to lock, nothing to wait for.
+        // Locking and syncing do nothing, because only one connection uses the file and there is no disk.
         methods.xLock = { _, _ in SQLITE_OK }
         methods.xUnlock = { _, _ in SQLITE_OK }
         methods.xSync = { _, _ in SQLITE_OK }

@@ -1,23 +1,23 @@
-/// The bytes of a database in memory, as a value: a copy shares each page until one of the two writes to it.
+/// The bytes of an in-memory database, as a value whose pages are copied on write.
 ///
-/// So a new world, a reset, a snapshot and the view that a state document is read from copy no contents, and a world takes
-/// the room of the pages that it has written.
+/// Creating, resetting, snapshotting or exporting a world therefore copies no data, and a world uses memory only for
+/// the pages that it has written.
 struct Pages: Sendable {
-    /// In bytes. A request touches some thirty pages, each of which is kept whole in case it is undone: small ones are
-    /// cheaper. With half of this, though, SQLite goes through its whole cache at nearly every commit.
+    /// The page size in bytes. A request changes about thirty pages and each is journalled whole, so small pages are
+    /// cheaper. At half this size, however, SQLite scans its whole cache at nearly every commit.
     static let size = 2048
 
-    /// Says by its identity that something is as it was.
+    /// A version token that is compared by identity. It is replaced when the data that it stands for changes.
     final class Stamp: Sendable {}
 
     private var pages: [Page] = []
     private(set) var byteCount = 0
-    /// The same for those that hold the same rows: each commit writes the header.
+    /// Copies with the same stamp have the same rows. Each commit writes the header, which replaces the stamp.
     private(set) var contents = Stamp()
-    /// The same for those that have the same tables, indexes and triggers.
+    /// Copies with the same stamp have the same tables, indexes and triggers.
     private(set) var definitions = Stamp()
 
-    /// What lies beyond the end reads as zeros.
+    /// Bytes beyond the end of the file read as zeros.
     func read(into bytes: UnsafeMutableRawBufferPointer, at offset: Int) {
         Self.eachPage(of: offset..<offset + bytes.count) { number, inPage, inBytes, room in
             let page = number < pages.count ? pages[number] : Page()
@@ -49,7 +49,8 @@ struct Pages: Sendable {
         pages.removeLast(pages.count - (byteCount + Self.size - 1) / Self.size)
     }
 
-    /// For each page that has some of `bytes`: its number, where they are in it, which of them these are, and room for it.
+    /// Calls `body` for each page that `bytes` overlaps. It passes the page number, the overlap as a range of the page
+    /// and as a range of the caller's buffer, and a scratch buffer of one page.
     private static func eachPage(
         of bytes: Range<Int>, _ body: (Int, Range<Int>, Range<Int>, UnsafeMutableRawBufferPointer) -> Void
     ) {
@@ -66,22 +67,22 @@ struct Pages: Sendable {
 
     // MARK: The header
 
-    /// Offsets in bytes, as SQLite's file format has them.
+    /// Byte offsets in the header of SQLite's file format.
     private enum Header {
         static let size = 100
-        /// Two bytes: both 2 for a file with a write-ahead log, else 1.
+        /// The two bytes here are both 2 for a file with a write-ahead log, and 1 otherwise.
         static let logVersions = 18
         static let changeCounter = 24
         static let schemaCookie = 40
     }
 
-    /// What a connection looks at to learn whether somebody else has written since it last read.
+    /// SQLite reads this counter to detect that another connection has written to the file.
     var changeCounter: UInt32 {
         get { self[Header.changeCounter] }
         set { withUnsafeBytes(of: newValue.bigEndian) { write($0, at: Header.changeCounter) } }
     }
 
-    /// A copy of a data file says that it has a log beside it, which none in memory can have.
+    /// Clears the write-ahead log mode that a copy of a file inherits, because an in-memory database has no log.
     mutating func forgetLog() {
         [UInt8](repeating: 1, count: 2).withUnsafeBytes { write($0, at: Header.logVersions) }
         changeCounter &+= 1
@@ -94,15 +95,16 @@ struct Pages: Sendable {
     }
 }
 
-/// A page less its longest run of zeros. SQLite fills a page from both ends, and those of a test's world are hardly filled.
+/// A page stored without its longest run of zeros.
+/// SQLite fills a page from both ends, and most pages of a test's world are nearly empty.
 private struct Page {
     private typealias Block = SIMD8<UInt64>
 
     private var bytes: [UInt8] = []
-    /// How many of the bytes stand before the zeros.
+    /// The number of bytes before the omitted zeros.
     private var head = 0
 
-    /// Nothing but zeros.
+    /// Creates a page of zeros.
     init() {}
 
     init(packing page: UnsafeRawBufferPointer) {

@@ -1,12 +1,12 @@
 import CScheduler0SQLite
 
-/// The row a statement stands on, read by position straight from SQLite.
+/// The current row of a statement. It reads directly from SQLite, so it is valid only until the next step.
 package struct Row {
     private let statement: OpaquePointer
 
     package init(_ statement: OpaquePointer) { self.statement = statement }
 
-    /// The tables say which columns may be null; a query that reads such a column as one that may not is wrong.
+    /// Reads a column. A nullable column must be read as an optional, or a null traps.
     package subscript<Value: StoredValue>(index: Int) -> Value {
         precondition(
             Value.mayBeNull || sqlite3_column_type(statement, CInt(index)) != SQLITE_NULL,
@@ -25,7 +25,7 @@ package struct SQLArguments: ExpressibleByArrayLiteral {
 
     package mutating func append(_ value: any StoredValue) { values.append(value) }
 
-    /// Binds all of them; answers SQLite's code of the first that fails, 0 when none does.
+    /// Returns SQLite's code for the first value that fails to bind, or 0 on success.
     package func bind(to statement: OpaquePointer) -> CInt {
         for (index, value) in values.enumerated() {
             let code = value.bind(to: statement, at: CInt(index + 1))

@@ -1,7 +1,7 @@
-/// The tables of a world, the engine's and those of the APIs in front of it, and the mark by which a file is known to
-/// have them.
+/// The migrations that create a world's tables, for the engine and for the APIs. A database records the mark of each
+/// migration that was applied to it.
 package final class Schema: Sendable {
-    /// The history of the tables. What has been released is never edited; a change is a new migration.
+    /// Never edit a released migration: add a new one.
     private let migrations: [Migration]
 
     package struct Migration {
@@ -13,7 +13,7 @@ package final class Schema: Sendable {
 
     package init(_ migrations: [Migration]) { self.migrations = migrations }
 
-    /// Does what the database has not seen yet.
+    /// Applies the migrations that the database lacks.
     package func migrate(_ db: Database) throws {
         try db.script("CREATE TABLE IF NOT EXISTS \(Self.marks) (identifier TEXT NOT NULL PRIMARY KEY)")
         let seen = try Self.seen(by: db)
@@ -33,7 +33,7 @@ package final class Schema: Sendable {
         try !Self.seen(by: db).subtracting(Self.format1).isSubset(of: migrations.map(\.mark))
     }
 
-    /// The table in which a file says which migrations it has seen; the name is that of the first files.
+    /// The table of applied migrations. It keeps the name that the first release's files use.
     package static let marks = "grdb_migrations"
 
     package static func seen(by db: Database) throws -> Set<String> {
@@ -41,7 +41,7 @@ package final class Schema: Sendable {
         return Set(try db.all("SELECT identifier FROM \(marks)") { $0[0] as String })
     }
 
-    /// What the names of indexes begin with that a world may have or not, and those of no others.
+    /// The name prefix that is reserved for indexes that are created on demand.
     package static let optionalIndexes = "list_"
 
     /// The migrations of the first release. Its files are converted to `initial` before a store opens them.
@@ -49,6 +49,6 @@ package final class Schema: Sendable {
 
     package static func isFormat1(_ db: Database) throws -> Bool { try !seen(by: db).isDisjoint(with: format1) }
 
-    /// Only the first migration.
+    /// The schema with only its first migration.
     package var initial: Schema { Schema(Array(migrations.prefix(1))) }
 }

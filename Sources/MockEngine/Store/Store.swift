@@ -8,15 +8,15 @@ package final class Store {
     private let path: String?
     package var isInMemory: Bool { path == nil }
     private let blank: Blank
-    /// That of the file, or the borrowed one during an access.
+    /// The file's connection, or the one that a store in memory has borrowed during an access.
     private var connection: Database?
-    /// What a store in memory holds; during an access its connection has them.
+    /// The data of a store in memory. During an access it is moved into the connection.
     private var pages: Pages
-    /// Set while its indexes differ from the blank's.
+    /// A store reserves a connection while its indexes differ from those of the empty database.
     private var reservation: Connections.Reservation?
-    /// When the contents were opened or taken over.
+    /// The number of pages when the file was opened or the contents were copied from another store.
     private var pageCount: Int64 = 0
-    /// What the connection's count of writes lacks to be that of this store.
+    /// The offset from the connection's change count to this store's, because a connection may serve many stores.
     private var otherChanges: Int64 = 0
 
     /// Opens the file at `path`, or a database in memory, and brings its tables up to date.
@@ -31,12 +31,12 @@ package final class Store {
         connection = db
         try DataFile.check(db, blank.schema)
         try db.useLog()
-        // A busy world touches some thousand pages an instant: keep them.
+        // The cache is large because a busy world changes thousands of pages at one instant.
         try db.script("PRAGMA cache_size = -32000")
         try blank.schema.migrate(db)
         try countPages()
-        // Who opens a file waits for it; later a thread that serves others does not stand still for it: the call is made
-        // again.
+        // Opening may wait long for a lock. Later waits would block a thread that serves other worlds, so statements
+        // fail quickly and the request is retried.
         db.wait(milliseconds: 20)
     }
 
@@ -45,17 +45,17 @@ package final class Store {
 
     package var schema: Schema { blank.schema }
 
-    /// How many rows were written to what it holds, since that was empty.
+    /// The number of rows written since the store was opened or cleared.
     package var totalChanges: Int64 { otherChanges + (connection?.totalChanges ?? 0) }
 
-    /// Whether a statement may take long: after so many writes, or when there were so many pages from the start.
+    /// Whether the store has had so many writes, or began with so many pages, that a statement may be slow.
     package var isLarge: Bool { totalChanges > 100_000 || pageCount > 20_000 }
 
     private func countPages() throws {
         pageCount = try connection?.count("PRAGMA page_count") ?? Int64(pages.byteCount / Pages.size)
     }
 
-    /// Runs `body` with the connection, outside a transaction. It must not keep the connection.
+    /// Runs `body` with the connection, which it must not keep. This does not begin a transaction.
     package func access<T>(_ body: (Database) throws -> T) throws -> T {
         if let connection { return try body(connection) }
         guard isInMemory else { throw DatabaseError(code: SQLITE_MISUSE, message: "the database is closed") }
@@ -72,7 +72,7 @@ package final class Store {
         return try body(db)
     }
 
-    // MARK: The whole of it
+    // MARK: Closing, clearing and copying
 
     /// Checkpoints and closes a file. Throws if another process or a full disk keeps data in the log.
     package func close() throws {
@@ -83,7 +83,7 @@ package final class Store {
         guard code == SQLITE_OK else { throw db.failure(code, nil) }
     }
 
-    /// Back to empty tables.
+    /// Empties all tables.
     package func clear() throws {
         if let connection { try blank.clear(connection) } else { pages = blank.pages }
         otherChanges -= totalChanges
@@ -97,7 +97,7 @@ package final class Store {
         return copy
     }
 
-    /// Holds from now on what another store holds now. When that fails, everything is as before.
+    /// Replaces the contents with a copy of another store's. If the copy fails, nothing changes.
     package func take(from other: Store) throws {
         if connection == nil, other.connection == nil {
             (pages, otherChanges) = (other.pages, other.otherChanges)
@@ -115,10 +115,10 @@ package final class Store {
         package var byteCount: Int { pages.byteCount }
     }
 
-    /// Nil for a file, and during an access.
+    /// The current contents, or nil for a file and during an access.
     package var contents: Contents? { connection == nil ? Contents(pages: pages, changes: otherChanges) : nil }
 
-    /// For a store in memory, outside an access.
+    /// Replaces the contents. Call it only on a store in memory, and not during an access.
     package func take(_ contents: Contents) { (pages, otherChanges) = (contents.pages, contents.changes) }
 
     /// A copy of the contents, after `change` was applied to that copy.
@@ -135,14 +135,14 @@ package final class Store {
         return store
     }
 
-    /// The room that its rows take. A file does not shrink when rows are deleted.
+    /// The size of the pages in use. The file's size would be wrong, because it does not shrink when rows are deleted.
     package func byteCount() throws -> Int {
         try access { db in
             try Int((db.count("PRAGMA page_count") - db.count("PRAGMA freelist_count")) * db.count("PRAGMA page_size"))
         }
     }
 
-    /// The contents as they are now, for who reads them slowly: no later write changes them.
+    /// Opens a snapshot for a slow reader. Later writes do not affect it.
     package func view() throws -> Database {
         guard let path else { return try Database(copied().pages) }
         let view = try Database(path: path, .readOnly)

@@ -1,9 +1,9 @@
 import CScheduler0SQLite
 package import CivilTime
 
-/// What a column can hold and a `?` in a statement can stand for.
+/// A value that can be bound to a statement's parameter and read from a column.
 package protocol StoredValue {
-    /// Answers SQLite's result code.
+    /// Returns SQLite's result code.
     func bind(to statement: OpaquePointer, at position: CInt) -> CInt
     /// The value of a column, which is null only where `mayBeNull` is true.
     init(_ statement: OpaquePointer, column: CInt)
