@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// `/clock`. How an advance goes on is in `World+Advance.swift`.
+/// Handles `/clock`. The steps of an advance are in `World+Advance.swift`.
 enum ClockControl {
     static let handlers: [String: ControlHandler] = [
         "getClock": { ControlResponse.json(try overview($0.engine)) }, "setClock": set,
@@ -20,8 +20,8 @@ enum ClockControl {
         return .object(clock)
     }
 
-    /// What has run stays run: its next run lies after its last, whatever the clock shows. In a world where nothing has
-    /// happened yet the seed is loaded anew, so that its dates are of that time and not from the future.
+    /// Sets the clock. Setting it back repeats no run, because a job's next run is always after its last. An untouched
+    /// world loads its seed again, so that the seed's dates are relative to the new time.
     private static func set(_ request: ControlRequest) throws -> HTTPResponse {
         let engine = request.engine
         if !request.body.has("now") { try request.world.loadAwaitedSeed() }

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Every edge case by name: `/faults`. Documented: product decisions, section 8.
+/// Handles `/faults`, which lists faults and switches them on and off. Documented: product decisions, section 8.
 enum FaultControl {
     static let handlers: [String: ControlHandler] = [
         "listFaults": { request in
@@ -30,7 +30,7 @@ enum FaultControl {
         },
     ]
 
-    /// A world in which nothing else has happened stays one: its clock may still be set with its seed.
+    /// Changes and stores the faults. An untouched world stays untouched, so setting its clock still reloads the seed.
     static func change(_ request: ControlRequest, _ change: (inout Faults) -> Void) throws {
         let isUntouched = request.world.isUntouched
         let before = request.engine.faults

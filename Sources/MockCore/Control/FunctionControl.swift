@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// How the functions of Flask-APScheduler's jobs behave, and their calls: `/functions`.
+/// Handles `/functions`, which stubs the functions of Flask-APScheduler's jobs and lists their calls.
 enum FunctionControl {
     static let handlers: [String: ControlHandler] = [
         "listFunctionCalls": { request in

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// What jobs will do, and who runs them: `/jobs/<id>/schedule`, `/local-executors`.
+/// Handles the operations that list planned runs, run a job manually and list local executors.
 enum JobControl {
     static let handlers: [String: ControlHandler] = [
         "explainJob": explain, "listSchedule": schedule, "runJob": run,
@@ -10,7 +10,7 @@ enum JobControl {
         },
     ]
 
-    /// The next runs of all jobs, the first first.
+    /// Lists the next runs of all jobs, earliest first.
     private static func schedule(_ request: ControlRequest) throws -> HTTPResponse {
         let now = request.engine.clock.latest
         let end = min(now + (request.parameters.span("for") ?? .days(1)), WorldClock.end)

@@ -18,7 +18,7 @@ enum OutcomeControl {
         },
     ]
 
-    /// Answers the script after `change`, and how many of its outcomes were used.
+    /// Applies `change`, and returns the script with the number of outcomes that have been used.
     private static func scripted(_ request: ControlRequest, _ change: (Database) throws -> Void) throws -> HTTPResponse
     {
         try request.access { db in

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Scripted answers of the AI calls: `/prompts`.
+/// Handles `/prompts`, which scripts the responses of the AI endpoints.
 enum PromptControl {
     static let handlers: [String: ControlHandler] = [
         "getPrompts": { ControlResponse.json($0.scheduler0.prompts.json) },

@@ -2,7 +2,7 @@ import CivilTime
 import ScheduleLanguage
 import WireJSON
 
-/// How the grammar reads a sentence: `/sentence`.
+/// Handles `/sentence`, which shows how the schedule grammar reads a sentence.
 enum SentenceControl {
     static let handlers: [String: ControlHandler] = ["readSentence": read]
 
@@ -30,7 +30,7 @@ enum SentenceControl {
         }
     }
 
-    /// Who can write a cron need not say it in words.
+    /// Builds the response for input that is already a cron spec.
     private static func answer(spec: String, timezone: String, _ zone: Zone, _ now: Instant, _ api: Scheduler0)
         -> HTTPResponse
     {

@@ -1,7 +1,6 @@
 import WireJSON
 
-/// What of a world's options can be changed while it runs: `/__admin/settings`.
-/// Documented: product decisions, section 5.
+/// Handles `/settings`, the options that can change while a world runs. Documented: product decisions, section 5.
 struct SettingsControl {
     static let handlers: [String: ControlHandler] = [
         "getSettings": { ControlResponse.json(SettingsControl(world: $0.world).json) },
@@ -27,7 +26,7 @@ struct SettingsControl {
 
     private var json: JSON { api.options.settingsJSON }
 
-    /// What is left out stays. Jobs stay as they are; their specs are read anew, so every one of them must be one.
+    /// Changes only the given settings. It fails if a stored job's spec would be invalid under the new quirks.
     private func change(_ change: ControlValues) throws {
         let before = api.options, isUntouched = world.isUntouched
         try world.use(before.changed(by: change))
@@ -45,7 +44,7 @@ struct SettingsControl {
             throw error
         }
         world.engine.agenda.forgetAll()
-        // Its clock may still be set with its seed.
+        // An untouched world stays untouched, so setting its clock still reloads the seed.
         if isUntouched { world.noteSeeded() }
     }
 }

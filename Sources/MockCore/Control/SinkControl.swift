@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// What the built-in receivers got, and what they answer: `/sinks/<name>`.
+/// Handles `/sinks/<name>`, which lists a sink's requests and scripts its responses.
 enum SinkControl {
     static let handlers: [String: ControlHandler] = [
         "getSink": { request in try request.access { db in try overview(request, db) } },

@@ -1,11 +1,11 @@
 import WireJSON
 
-/// The whole world: `/reset` and `/state`.
+/// Handles the operations on a whole world, such as `/reset` and `/state`.
 enum StateControl {
     static let handlers: [String: ControlHandler] = [
         "resetWorld": reset, "listDifferences": { ControlResponse.json($0.world.shared.differences.json) },
         "getState": get,
-        // The server reads a document beside the world; here one comes after the other.
+        // This loads the document synchronously. The server instead reads it outside the world's actor.
         "setState": { request in
             let wall = request.engine.clock.wall
             return try request.world.take(
@@ -19,12 +19,12 @@ enum StateControl {
     ]
 
     private static func get(_ request: ControlRequest) throws -> HTTPResponse {
-        // Asked for one piece after the other, by one reader.
+        // This is safe because a single reader asks for one piece at a time.
         nonisolated(unsafe) let stream = try StateStream(request.world)
         return HTTPResponse(status: 200, headers: ControlResponse.headers, body: .pieces { try stream.next() })
     }
 
-    /// Back to the seed: tables and clock. Snapshots stay.
+    /// Resets the tables and the clock to the seed. Snapshots are kept.
     private static func reset(_ request: ControlRequest) throws -> HTTPResponse {
         try request.world.mustNotAdvance()
         try request.world.resetToSeed()

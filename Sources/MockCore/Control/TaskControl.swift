@@ -1,7 +1,7 @@
 import Scheduler0API
 import WireJSON
 
-/// How async tasks move, and moving one by hand: `/tasks`.
+/// Handles `/tasks`, which sets the pace of async tasks and changes a task's state manually.
 enum TaskControl {
     static let handlers: [String: ControlHandler] = [
         "getTasks": { request in try request.access { db in try overview(request.scheduler0, db) } },
@@ -22,7 +22,7 @@ enum TaskControl {
         return ControlResponse.json(.object(overview))
     }
 
-    /// `{"state": 1}`, `{"state": 2}`, or `{"state": 3, "output": "…"}`.
+    /// The body is `{"state": 1}`, `{"state": 2}`, or `{"state": 3, "output": "…"}`.
     private static func move(_ request: ControlRequest, _ db: Database) throws -> JSON {
         let requestID = request.parameters.text("requestId") ?? ""
         guard let task = try StoredTask.find(requestID, db) else {

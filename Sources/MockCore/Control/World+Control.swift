@@ -2,7 +2,7 @@ package import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// Carries out one control call, whose parameters and body have been validated.
+/// Handles one control request, whose parameters and body have been validated.
 typealias ControlHandler = @Sendable (ControlRequest) throws -> any HandlerReturn
 
 /// The handlers of the control operations that need only a world, by operation ID. The server's `ControlTable` lists all
@@ -18,7 +18,7 @@ package enum ControlHandlers {
     ].reduce(into: [:]) { all, some in all.merge(some) { _, last in last } }
 }
 
-/// What a control handler works with.
+/// A validated control request together with its world.
 struct ControlRequest {
     let world: World
     let parameters: ControlValues
@@ -28,12 +28,12 @@ struct ControlRequest {
     var engine: Engine { world.engine }
     var scheduler0: Scheduler0 { world.scheduler0 }
 
-    /// The parameter `id` of the path, which is always there.
+    /// The path parameter `id`. Use it only in operations whose path has one.
     var id: Int64 { parameters.number("id") ?? 0 }
-    /// The parameter `name` of the path, which is always there.
+    /// The path parameter `name`. Use it only in operations whose path has one.
     var name: String { parameters.text("name") ?? "" }
 
-    /// Works with the store, outside a transaction.
+    /// Runs `body` with the store's connection, without beginning a transaction.
     func access<T>(_ body: (Database) throws -> T) throws -> T { try engine.store.access(body) }
 
     func transaction<T>(_ body: (Database) throws -> T) throws -> T {
@@ -56,7 +56,7 @@ struct ControlRequest {
 }
 
 extension World {
-    /// What stands before `/api/v1` and `/__admin`: `/worlds/a`, or nothing.
+    /// The world's path prefix, such as `/worlds/a`. It is empty for the default world.
     private var basePath: String { URLParts(baseURL).path }
 
     private static func controlError(_ error: any Error) -> ControlError {
@@ -64,7 +64,7 @@ extension World {
         return ControlError(status: 409, error: "\(error)", hint: "the seed must be valid with this world's settings")
     }
 
-    /// Carries out a control call.
+    /// Handles a control request.
     ///
     /// - Parameter loadsSeed: A world that still awaits its seed loads it first.
     package func control(_ call: ControlCall, loadsSeed: Bool = true, wall: Instant) -> HandlerResult {
@@ -83,7 +83,7 @@ extension World {
             return answer
         } catch {
             var error = error as? ControlError ?? Self.controlError(error)
-            // Whoever pastes the hint means this world.
+            // Paths in the hint get this world's prefix, so that they work when pasted.
             error.hint = error.hint.replacing("/__admin/", with: "\(basePath)/__admin/")
             if error.status == 500 { engine.failures.append(error.error) }
             return .response(error.response)

@@ -1,22 +1,22 @@
 import CivilTime
 public import WireJSON
 
-/// What those who listen to a world want to know of it.
+/// The state that the server's event stream reports.
 extension World {
-    /// What the clock and the plans of a world were at one moment.
+    /// A cheap fingerprint of a world's clock and planned runs, for detecting changes.
     public struct Summary: Hashable, Sendable {
         fileprivate let clock: String
         fileprivate let plans: Int64
 
-        /// Somebody has set the clock, or moved it.
+        /// Whether the clock was set or advanced between the two summaries.
         public func showsOtherTime(than other: Summary) -> Bool { clock != other.clock }
-        /// A job was planned anew: it was made or changed, or has run.
+        /// Whether anything was planned between the two summaries, as when a job is created, changed or run.
         public func plansOtherwise(than other: Summary) -> Bool { plans != other.plans }
     }
 
     public var summary: Summary { Summary(clock: "\(engine.clock.mode)", plans: engine.agenda.lastSequence) }
 
-    /// As `GET clock` answers it.
+    /// The body that `GET /__admin/clock` returns.
     public var clockOverview: JSON { (try? ClockControl.overview(engine)) ?? .null }
 
     /// How far the advance under way has come; nil when there is none.

@@ -1,11 +1,11 @@
 public import OpenAPIContract
 import WireJSON
 
-/// The last step of the pipeline: validates a response against the OpenAPI document. It needs nothing of the world, so it is taken
-/// when the next request of the world may run already.
+/// Validates a response against the OpenAPI document. It uses no state of the world, so it can run while the world
+/// handles its next request.
 public struct ContractCheck: Sendable {
     private let document: OpenAPIDocument
-    /// A response that breaks the document becomes a 500.
+    /// Whether a response with a contract violation is replaced by a 500.
     private let isStrict: Bool
 
     public init(_ document: OpenAPIDocument, isStrict: Bool) {
@@ -13,11 +13,11 @@ public struct ContractCheck: Sendable {
         self.isStrict = isStrict
     }
 
-    /// The response with its violations; paths that are not in the document are none of its business.
+    /// Returns the response with its contract violations. Paths that the OpenAPI document lacks are not validated.
     public func callAsFunction(_ response: HTTPResponse, to call: HTTPRequest, for known: Operation? = nil)
         -> HTTPResponse
     {
-        // What comes in pieces is too long to be looked at whole.
+        // A streamed body is too large to validate.
         if case .pieces = response.body { return response }
         guard !response.notes.isBeyondTheDocument,
             let operation = known ?? response.operation ?? document.operation(of: call)

@@ -2,11 +2,10 @@ public import OpenAPIContract
 import UserInput
 package import WireJSON
 
-/// The document of the control API, `Control/control.json`: its routes, parameters and bodies stand there and nowhere
-/// else. Adding a control call means to describe it there and to write its handler in `Control/`; what a call may not say
-/// is refused from the document alone, and its responses are validated against it.
+/// The control API's OpenAPI document, `Control/control.json`, which defines its routes, parameters and bodies.
+/// Requests are validated against it before they reach a handler.
 public struct ControlDocument: Sendable {
-    /// The text, byte for byte as in `control.json`.
+    /// The exact contents of `control.json`.
     public var bytes: [UInt8] { Embedded.control }
     public let contract: OpenAPIDocument
     private let reader: ValueReader
@@ -24,7 +23,7 @@ public struct ControlDocument: Sendable {
         reader = ValueReader(document: json)
     }
 
-    /// Finds the operation and reads what it is called with; `call.path` is what follows `/__admin`.
+    /// Finds the operation and validates its parameters and body. `call.path` is the part after `/__admin`.
     public func read(_ call: HTTPRequest) throws(ControlError) -> ControlCall {
         switch contract.match(method: call.method, path: call.path, form: .withoutServerPrefix) {
         case .unknownPath: throw unknownPath(call)
@@ -37,7 +36,7 @@ public struct ControlDocument: Sendable {
         }
     }
 
-    /// A call without parameters whose body has already been read as part of another call.
+    /// Builds a request without parameters, from a body that was already validated as part of another request.
     package func call(_ method: String, _ path: String, validBody body: JSON?) throws(ControlError) -> ControlCall {
         guard case .operation(let operation, _) = contract.match(method: method, path: path, form: .withoutServerPrefix)
         else { throw unknownPath(HTTPRequest(method: method, path: path)) }
@@ -46,12 +45,12 @@ public struct ControlDocument: Sendable {
             rawBody: .bytes(body?.serialized() ?? []))
     }
 
-    /// A value that has to be as the schema `name` says; `place` stands in messages.
+    /// Validates a value against the schema `name`. Error messages call the value `place`.
     func read(_ json: JSON, as name: String, at place: String = "") throws(ControlError) -> ControlValues {
         ControlValues(try reader.read(json, ["$ref": .string("#/components/schemas/\(name)")], at: place))
     }
 
-    // MARK: Parts of a call
+    // MARK: Parts of a request
 
     private func parameters(
         of operation: OpenAPIContract.Operation, _ texts: [String: String], _ call: HTTPRequest
@@ -81,7 +80,7 @@ public struct ControlDocument: Sendable {
     private func body(of operation: OpenAPIContract.Operation, _ call: HTTPRequest) throws(ControlError)
         -> ControlValues
     {
-        // Whoever answers reads it by parts.
+        // The handler parses a long body itself, in parts.
         if operation.extensions["x-long-body"] == true, !call.body.isEmpty || call.file != nil {
             return ControlValues(.null)
         }
@@ -113,12 +112,12 @@ public struct ControlDocument: Sendable {
     }
 }
 
-/// A control call that is as its document wants it.
+/// A control request that has been validated against the control API's OpenAPI document.
 public struct ControlCall: Sendable {
     public let operation: OpenAPIContract.Operation
-    /// Of the path and the query; what was left out has the document's default.
+    /// The path and query parameters, with defaults for those that were omitted.
     public let parameters: ControlValues
     public let body: ControlValues
-    /// As it was sent, for calls whose body may be longer than memory should hold (`x-long-body`).
+    /// The unparsed body, for operations whose body may be too large for memory (`x-long-body`).
     public let rawBody: LongBody
 }

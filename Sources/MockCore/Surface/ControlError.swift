@@ -1,11 +1,11 @@
 public import WireJSON
 
-/// Why a call of the control API is refused: what is wrong and what to do.
+/// An error response of the control API. `error` says what is wrong, and `hint` says what to do.
 public struct ControlError: Error, Hashable, Sendable {
     public let status: Int
     public let error: String
     public internal(set) var hint: String
-    /// The methods that would be right, for the header `Allow`.
+    /// The methods for the `Allow` header of a 405.
     private var allowed: [String] = []
 
     public init(status: Int, error: String, hint: String) {
@@ -18,7 +18,7 @@ public struct ControlError: Error, Hashable, Sendable {
         ControlError(status: 400, error: error, hint: hint ?? "GET /__admin/openapi.json describes every call")
     }
 
-    /// A member or a parameter that the document does not have; `word` is its name without its place.
+    /// The error for an unknown field or parameter. `word` is its name without the path, for the spelling suggestion.
     static func unknown(_ kind: String, _ name: String, nearestTo word: String? = nil, known: [String]) -> ControlError
     {
         let guess = Spelling.nearest(to: word ?? name, among: known).map { "did you mean \($0)? " } ?? ""
@@ -41,7 +41,7 @@ public struct ControlError: Error, Hashable, Sendable {
         ControlError(status: 404, error: "\(what) does not exist", hint: hint)
     }
 
-    /// A failure that is ours.
+    /// Wraps an internal error of the mock as a 500.
     public static func ours(_ error: any Error) -> ControlError {
         ControlError(status: 500, error: "\(error)", hint: "this is an internal error of the mock")
     }
@@ -51,7 +51,7 @@ public struct ControlError: Error, Hashable, Sendable {
         var response = HTTPResponse(
             status: status, headers: ControlResponse.headers + (allowed.isEmpty ? [] : [allow]),
             body: .json(["error": .string(error), "hint": .string(hint)]))
-        // Scripts throw the response away, and wait for what they never asked for.
+        // The error is also logged, because scripts often discard the response and would not notice it.
         if status < 500 { response.notes.hint = "\(error); \(hint)" }
         return response
     }

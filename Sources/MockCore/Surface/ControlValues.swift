@@ -2,7 +2,7 @@ public import CivilTime
 import UserInput
 public import WireJSON
 
-/// Values that the control API's document has accepted: they are read as what they have to be and not checked again.
+/// Typed access to the values of a control request. They have been validated already, so no accessor throws.
 public struct ControlValues: Sendable {
     public let json: JSON
 

@@ -1,14 +1,14 @@
 import WireJSON
 
-/// A point in which the real server would have done otherwise, met by a request or by time.
+/// A case in which the real server would have handled a request or a run differently.
 public struct Difference: Hashable, Sendable {
-    /// As the list of differences has it: `cron-seconds-first`.
+    /// The name in the list of differences, such as `cron-seconds-first`.
     public let name: String
-    /// Where in the request, as a JSON pointer; empty for the whole.
+    /// A JSON pointer to the cause in the request. It is empty if the cause is the whole request.
     public let pointer: String
-    /// What would have happened there.
+    /// What the real server would have done.
     public let sentence: String
-    /// What to write so that both do the same.
+    /// How to write the request so that the mock and the real server behave alike.
     public let instead: String
 
     /// The name of the only difference that is not a quirk: a route of level 1.2 was called at level 1.0.
@@ -16,15 +16,15 @@ public struct Difference: Hashable, Sendable {
     package static let names = Quirk.allCases.map(\.name) + [apiLevel]
 }
 
-/// The differences of a world, reported and counted by themselves: a rule only says when one would matter.
+/// Collects and counts a world's differences. A rule notes a possible one, and this class decides whether to report it.
 public final class Differences {
-    /// When a difference is one, seen from the response that was given in the end.
+    /// Decides from the mock's final status whether a noted difference is reported.
     enum Condition: Hashable {
-        /// The real server answers this status.
+        /// The real server returns this status, so the difference is reported if the mock returns another.
         case status(Int)
-        /// It takes the request as well, and makes something else of it.
+        /// The real server handles an accepted request differently, so it is reported if the mock accepts it.
         case taken
-        /// Something stays behind there, whatever the response.
+        /// The difference is reported whatever the status, for example because it is a side effect.
         case always
 
         var isStatus: Bool { if case .status = self { true } else { false } }
@@ -38,21 +38,21 @@ public final class Differences {
         }
     }
 
-    /// All that was reported under one name.
+    /// The first difference with a name, and the number of times that the name was reported.
     public struct Entry: Sendable {
         public let difference: Difference
         public var count: Int
-        /// The request that met it first, by its ID in the request log; nil when time did.
+        /// The request log's ID of the first request that caused it, or nil if no request did.
         var request: Int64?
     }
 
     public var entries: [Entry] { counted.filter { $0.count > 0 } }
-    /// With those that were withdrawn.
+    /// All entries, including those whose count was withdrawn to zero.
     private var counted: [Entry] = [] { didSet { hasNews = true } }
     private var hasNews = false
-    /// Counts when somebody last asked for news, in the order of `counted`.
+    /// The counts at the last call of `takeNews`, in the order of `counted`.
     private var known: [Int] = []
-    /// What the request under way has met; nil between requests.
+    /// The possible differences of the current request, or nil between requests.
     private var pending: [(difference: Difference, condition: Condition)]?
 
     /// Quirks by name. One that is set to false is absent from the user's server, so it is not a difference.
@@ -63,9 +63,10 @@ public final class Differences {
 
     init() {}
 
-    // MARK: Telling
+    // MARK: Recording
 
-    /// Between requests a difference is only written down for the first of its name: a million runs can meet the same.
+    /// Notes a difference.
+    /// Outside a request only the first of each name is built, because a million runs may repeat it.
     func note(_ name: String, _ condition: Condition, _ difference: () -> Difference) {
         guard switches[name] != false else { return }
         if pending != nil {
@@ -77,7 +78,7 @@ public final class Differences {
         }
     }
 
-    /// Takes back so many notes: the client has followed the advice since.
+    /// Lowers a difference's count, because the client has since followed the advice.
     func withdraw(_ quirk: Quirk, count: Int) {
         guard let index = counted.firstIndex(where: { $0.difference.name == quirk.name }) else { return }
         counted[index].count = max(0, counted[index].count - count)
@@ -96,7 +97,7 @@ public final class Differences {
         return try body()
     }
 
-    /// Runs `body` and forgets what it has met.
+    /// Runs `body` and discards the differences and quirks that it notes.
     func unreported(_ body: () throws -> Void) rethrows {
         let before = (pending, counted, metQuirks)
         defer { (pending, counted, metQuirks) = before }
@@ -113,7 +114,7 @@ public final class Differences {
 
     func forgetRequest() { pending = nil }
 
-    /// Those that the response makes true, each name once.
+    /// Counts and returns the request's differences whose condition holds for `status`, each name once.
     func endRequest(status: Int) -> [Difference] {
         guard let met = pending else { return [] }
         pending = nil
@@ -136,7 +137,7 @@ public final class Differences {
         }
     }
 
-    /// The request that has met these is in the request log by now.
+    /// Links differences to their request, whose ID is known only once it is in the request log.
     func note(request: Int64, of differences: [Difference]) {
         for (index, entry) in counted.enumerated() where entry.request == nil {
             guard differences.contains(where: { $0.name == entry.difference.name }) else { continue }
@@ -146,9 +147,9 @@ public final class Differences {
 
     func forgetAll() { (counted, known, metQuirks) = ([], [], []) }
 
-    // MARK: Asking
+    // MARK: Reading
 
-    /// What was reported since the last call, for the sum over all worlds of a server.
+    /// Returns the changes in the counts since the last call, which the server sums over all worlds.
     public func takeNews() -> [Entry] {
         guard hasNews else { return [] }
         hasNews = false
@@ -179,7 +180,7 @@ public final class Differences {
 }
 
 extension Differences {
-    /// The same for any API, whose quirks are those given.
+    /// Returns whether the quirk is on. If it is off, this notes a difference, which `there` describes.
     func follows(
         _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "", _ there: () -> String
     ) -> Bool {
@@ -198,7 +199,7 @@ extension Differences {
         return true
     }
 
-    /// The response with what its request has met.
+    /// Ends the request, and adds its differences to the response and its `X-Mock-Differs` header.
     func mark(_ response: HTTPResponse) -> HTTPResponse {
         var response = response
         response.differences = endRequest(status: response.status)

@@ -1,6 +1,6 @@
 import CScheduler0Document
 
-/// The files that the binary carries, byte for byte.
+/// The files that are compiled into the binary.
 enum Embedded {
     static var openapi: [UInt8] { bytes(openapi_document(), openapi_document_length()) }
     static var control: [UInt8] { bytes(control_document(), control_document_length()) }

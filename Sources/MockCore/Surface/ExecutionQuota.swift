@@ -5,7 +5,7 @@ package enum ExecutionQuota: Hashable, Sendable {
     case runs(Int64)
     case unlimited
 
-    /// Nil unless the value is `"unlimited"` or a number from 0 to a billion.
+    /// Returns nil unless the value is `"unlimited"` or a number from 0 to a billion.
     package init?(_ json: JSON) {
         if let runs = json.intValue, (0...1_000_000_000).contains(runs) {
             self = .runs(runs)

@@ -6,14 +6,14 @@ struct Forwarding {
     /// The executor of the quickstart seed, which `path` and `secret` apply to.
     static let executorID: Int64 = 456
 
-    /// Without a trailing slash.
+    /// The target's base URL, without a trailing slash.
     let base: String
     let path: String?
     let secret: String?
     /// Whether the receiver runs on the test's own thread, and so takes one webhook at a time.
     let isInProcess: Bool
 
-    /// Reads the body of that request.
+    /// Reads the body of `PUT /__admin/forwarding`.
     init(_ body: ControlValues) throws(ControlError) {
         do { base = try BaseURL(body.text("to") ?? "").withLogin } catch { throw .body("to: \(error)") }
         path = body.text("path")

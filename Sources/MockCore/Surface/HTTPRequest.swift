@@ -1,11 +1,11 @@
 package import WireJSON
 
-/// One request as a value: what came from the socket, the world's prefix already taken off.
+/// A parsed HTTP request. Its path does not include the world's prefix.
 public struct HTTPRequest: Sendable {
     public var method: String
-    /// Percent-encoded as sent, for example `/api/v1/jobs/1`.
+    /// The path as sent, still percent-encoded, for example `/api/v1/jobs/1`.
     public var path: String
-    /// Decoded, in the order sent.
+    /// The decoded query parameters, in the order sent.
     public var query: [(name: String, value: String)]
     package var headers: Headers
     public var body: [UInt8]
@@ -28,7 +28,7 @@ public struct HTTPRequest: Sendable {
         self.body = body
     }
 
-    /// The path after `/api/v1`; that of another API is whole.
+    /// The path without `/api/v1`. A path of another API is unchanged.
     package var apiPath: String { Self.apiPath(path) }
 
     package static func apiPath(_ path: String) -> String {
@@ -48,7 +48,7 @@ public struct HTTPRequest: Sendable {
 }
 
 extension JSONObject {
-    /// Headers as an object: one that is sent several times is one list (RFC 9110, 5.3).
+    /// Adds a header under its lower-case name. Repeated headers are joined with commas (RFC 9110, 5.3).
     package mutating func add(header name: String, _ value: String) {
         let earlier = self[name.lowercased()]?.stringValue.map { "\($0), " } ?? ""
         self[name.lowercased()] = .string(earlier + value)

@@ -8,8 +8,8 @@ public struct HTTPResponse: Sendable {
         case empty
         case json(JSON)
         case text(String)
-        /// Too long to be held at once: each piece is asked for when the one before has gone out; nil is the end. A throw
-        /// breaks the response off. Called on no thread that serves other connections.
+        /// A body that is too large for memory. The server asks for each piece after it has sent the previous one, on a
+        /// thread that serves no other connection. Return nil to end the body, or throw to abort the response.
         case pieces(@Sendable () throws -> [UInt8]?)
     }
 
@@ -30,14 +30,14 @@ public struct HTTPResponse: Sendable {
     public var body: Body { didSet { encoded = nil } }
     /// If set, the server sends this and does not encode `body`.
     package var encoded: Encoded?
-    /// In real time, before anything of it goes out.
+    /// How long the server waits, in real time, before it sends the response.
     public var delay = Span.zero
     public var wireFault = WireFault.whole
-    /// What was asked for, once the pipeline has found it.
+    /// The request's operation, once routing has found it.
     var operation: OpenAPIContract.Operation?
-    /// Where this response breaks the document; empty when it keeps it.
+    /// The response's contract violations.
     public var violations: [Violation] = []
-    /// Where the real server would have done otherwise.
+    /// The ways in which the real server would have handled the request differently.
     public var differences: [Difference] = []
     public var notes = Notes()
 
@@ -47,7 +47,7 @@ public struct HTTPResponse: Sendable {
         self.body = body
     }
 
-    /// The whole body. One that comes in pieces can be asked for once.
+    /// Returns the whole body. A streamed body can be read only once.
     public func bodyBytes() -> [UInt8] {
         switch body {
         case .empty: []
@@ -59,15 +59,15 @@ public struct HTTPResponse: Sendable {
     }
 }
 
-/// What there is to know of a response beside its bytes; it stands in the request log.
+/// Details of a response for the server's own use, such as in the request log.
 public struct Notes: Sendable {
-    /// When it was given, by the world's clock.
+    /// When the response was produced, on the world's clock.
     public internal(set) var at = Instant.epoch
-    /// The fault that touched it.
+    /// The names of the faults that affected the response, separated by commas.
     public internal(set) var fault: String?
-    /// It may break the document on purpose, as the real server does or as a test has scripted it: the check leaves it alone.
+    /// Whether to skip validation, because a quirk, a fault or a script may violate the contract on purpose.
     package var isBeyondTheDocument = false
-    /// What was probably meant, when a call was refused; for people, in one line.
+    /// One line of advice on what a rejected request probably meant.
     public internal(set) var hint: String?
     /// The jobs that exist already when `POST /jobs` responds.
     var createdJobs: [Int64] = []
@@ -79,10 +79,10 @@ public struct Notes: Sendable {
 }
 
 extension HTTPResponse {
-    /// The operationId of what was asked for; nil when the document has no such call.
+    /// The request's operationId, or nil if the OpenAPI document has no such operation.
     public var operationID: String? { operation?.id }
 
-    /// The envelope around a good response: exactly `data` and `success`, in this order.
+    /// Wraps `data` in the envelope, which has exactly `data` and `success`, in this order.
     /// Read in source: server-behaviour 0.1.
     static func success(_ data: JSON, status: Int = 200, headers: Headers = []) -> HTTPResponse {
         envelope(data, success: true, status: status, headers: headers)
@@ -92,7 +92,7 @@ extension HTTPResponse {
         envelope(data, success: false, status: status, headers: headers)
     }
 
-    /// Done, nothing to say. Read in source: server-behaviour 0.1 (headers as others, no body).
+    /// A 204 has the usual headers and no body. Read in source: server-behaviour 0.1.
     static let noContent = HTTPResponse(status: 204, headers: jsonHeaders, body: .empty)
 
     private static let jsonHeaders: Headers = [

@@ -1,41 +1,41 @@
 public import CivilTime
 
-/// What a world says to a call.
+/// The result of handling a request: a response, or what the server must do before there is one.
 public enum HandlerResult: Sendable {
     case response(HTTPResponse)
-    /// It may have more to say later: ask again whenever the world has changed, until the bound is over.
+    /// The server must handle the request again whenever the world changes, until the wait times out.
     case wait(Wait)
-    /// A call has to be made first; then the webhook has the response.
+    /// The server must send a webhook, and pass its result to `World.finish` to get the response.
     case webhook(PendingWebhook)
-    /// The clock has to move first: step the world until it has the response.
+    /// The server must call `World.stepAdvance` until that returns the response.
     case advance
 }
 
-/// A call that waits for the world to change.
+/// A request that waits for the world to change.
 public struct Wait: Sendable {
     /// How long to wait at most, in real time.
     public package(set) var bound: Span
-    /// Ask again after that long, also when nothing has changed.
+    /// The interval after which the request is handled again even if nothing has changed.
     public var retry: Span?
-    /// What there is to say now: for who cannot wait, or has waited long enough.
+    /// The response to send if the wait times out or the caller cannot wait.
     public let meanwhile: HTTPResponse
 }
 
-/// A call to make before a request can be answered.
+/// A webhook that must be sent before its request has a response.
 public struct PendingWebhook: Sendable {
     public let delivery: Delivery
-    /// Writes down what has to be, and answers.
+    /// Stores any effects of the webhook's result, and builds the response.
     let finish: @Sendable (Engine, WebhookResult) throws -> HTTPResponse
 }
 
-/// How the call of a webhook went.
+/// The result of sending a `PendingWebhook`.
 public struct WebhookResult: Sendable {
     let succeeded: Bool
-    /// Why it failed.
+    /// Why the delivery failed.
     let reason: String
-    /// Measured, so it never enters the world's state.
+    /// The duration in real time. It is never stored, because the world's state must be deterministic.
     let took: Span
-    /// The id of the call in the delivery log.
+    /// The webhook's ID in the delivery log.
     let id: Int64
 
     public init(succeeded: Bool, reason: String, took: Span, id: Int64) {
@@ -46,7 +46,7 @@ public struct WebhookResult: Sendable {
     }
 }
 
-/// What a handler may return: a response, or a response that says when there will be one.
+/// Lets a handler return either an `HTTPResponse` or a `HandlerResult`.
 protocol HandlerReturn { var result: HandlerResult { get } }
 
 extension HTTPResponse: HandlerReturn { var result: HandlerResult { .response(self) } }

@@ -1,5 +1,5 @@
-/// Keys, secrets and request ids: they look random and follow from the seed of the world and a number, so that the same
-/// requests give the same bytes.
+/// Generates keys, secrets and request IDs. They look random but depend only on the world's random seed and a number,
+/// so that the same requests get the same responses.
 struct Identifiers {
     let seed: UInt64
 
@@ -12,8 +12,9 @@ struct Identifiers {
     /// The secret key of the server: 64 hex digits, 32 bytes.
     func secretKey(_ number: Int64) -> String { hex("secret-key", number, digits: 64) }
 
-    /// A request id in the form of a ksuid: 27 characters of base 62, and as with those a later one sorts after an earlier
-    /// one. (Where they are at random, SQLite goes through its whole cache at many a commit.) Read in source: server-behaviour 2.1.
+    /// A request ID in the form of a KSUID: 27 characters of base 62, with later IDs sorting after earlier ones.
+    /// Unordered IDs would make SQLite scan its whole cache at many commits.
+    /// Read in source: server-behaviour 2.1.
     func requestID(_ number: Int64) -> String {
         var start = SeededNumbers(seed: seed, purpose: "request")
         var chance = SeededNumbers(seed: seed, purpose: "request", number)

@@ -1,12 +1,12 @@
 import CivilTime
 package import WireJSON
 
-/// Which part of a list that grows is asked for, and how long to wait for it: `limit`, `since`, `atLeast`, `within`.
+/// The parameters `limit`, `since`, `atLeast` and `within`, which select rows of a log and say how long to wait.
 package struct ListQuery: Sendable {
-    /// Rows after the one with this id, the oldest first; nil: the newest.
+    /// Selects the rows after this ID, oldest first. If it is nil, the newest rows are selected.
     package let since: Int64?
     package let limit: Int
-    /// How many rows have to match.
+    /// The number of matching rows to wait for.
     package let atLeast: Int
     private let within: Span
 
@@ -17,7 +17,7 @@ package struct ListQuery: Sendable {
         within = parameters.span("within") ?? .zero
     }
 
-    /// The list, once enough rows match; else the rows there are, as soon as the time is over.
+    /// Returns the list if enough rows match. Otherwise the request waits, and gets the list with a 408 on timeout.
     package func result(total: Int, _ list: JSON) -> HandlerResult {
         guard total < atLeast else { return .response(ControlResponse.json(list)) }
         return .wait(Wait(bound: within, meanwhile: ControlResponse.json(list, status: 408)))

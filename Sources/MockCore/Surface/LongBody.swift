@@ -21,7 +21,7 @@ public enum LongBody: Sendable {
     }
 }
 
-/// Bytes in a file that has no name, and is gone with its last user.
+/// An unlinked temporary file, which disappears when this object is released.
 public final class BodyFile: Sendable {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
@@ -34,7 +34,7 @@ public final class BodyFile: Sendable {
     private let descriptor: CInt
     private let aside: @Sendable (@escaping Work) -> Void
 
-    /// - Parameter aside: Does work where nobody waits for it: to give back the room of 500 MB takes a third of a second.
+    /// - Parameter aside: Runs work in the background. Closing a file of 500 MB takes a third of a second.
     public init(aside: @escaping @Sendable (@escaping Work) -> Void) throws(Failure) {
         self.aside = aside
         var path = Array("\(FileManager.default.temporaryDirectory.path)/scheduler0-mock-XXXXXX".utf8CString)
@@ -57,7 +57,7 @@ public final class BodyFile: Sendable {
         }
     }
 
-    /// The system reads them as they are looked at, and forgets them when it needs the memory.
+    /// Maps the file into memory, so that the system loads its pages on demand and can evict them.
     func withBytes<T>(_ use: (UnsafeRawBufferPointer) throws -> T) throws -> T {
         let count = Int(lseek(descriptor, 0, SEEK_END))
         guard count > 0 else { return try use(UnsafeRawBufferPointer(start: nil, count: 0)) }

@@ -1,7 +1,7 @@
 public import OpenAPIContract
 
 extension OpenAPIDocument {
-    /// The operations that a call to an unknown path resembles, the nearest first, and how it differs from each:
+    /// The operations that a request to an unknown path resembles, the nearest first, and how it differs from each:
     /// `GET /jobs/{id}: "job" should be "jobs"`.
     public func lookalikes(method: String, path: String) -> [String] {
         let prefix = serverPrefixes.first { path.hasPrefix("\($0)/") } ?? ""
@@ -14,14 +14,14 @@ extension OpenAPIDocument {
     }
 }
 
-/// An operation that a call to an unknown path resembles, and how the call differs from it.
+/// An operation that a request to an unknown path resembles, and how the request differs from it.
 struct Lookalike {
     let operation: OpenAPIContract.Operation
-    /// `"job" should be "jobs"`, in the order of the path.
+    /// Descriptions such as `"job" should be "jobs"`, in the order of the path's segments.
     let differences: [String]
     private let cost: Double
 
-    /// Those that may have been meant, the nearest first; none when nothing is near.
+    /// Returns the operations that may have been meant, nearest first. The list is empty if none is close.
     static func find(
         method: String, path: String, among operations: [OpenAPIContract.Operation], atMost most: Int = 3
     ) -> [Lookalike] {
@@ -48,7 +48,7 @@ struct Lookalike {
         path.prefix { $0 != "?" }.split(separator: "/").map(String.init)
     }
 
-    /// The cheapest way from the segments of a path to those of a template: one too many, one missing, one misspelt.
+    /// Computes the edit distance from a path to a template. An edit is an extra, missing or misspelt segment.
     private static func align(_ given: [String], _ wanted: [String]) -> (cost: Double, differences: [String]) {
         typealias Way = (cost: Double, differences: [String])
         var last: [Way] = (0...wanted.count).map { count in
@@ -75,7 +75,7 @@ struct Lookalike {
         return last[wanted.count]
     }
 
-    /// A word that is no id may be a misspelt one that stands beside the parameter.
+    /// A word that is not a number has a small cost as a parameter, because it may be another route's misspelt segment.
     private static func cost(of text: String, for template: String) -> Double {
         if template.hasPrefix("{") { return Int64(text) == nil ? 0.2 : 0 }
         guard text.utf8.count <= 2 * template.utf8.count else { return 3 }

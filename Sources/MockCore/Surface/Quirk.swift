@@ -1,10 +1,10 @@
 import Cron
 
-/// One point in which the real server does otherwise than its documents say. `Quirk+Facts` has what each is about.
+/// One way in which the real server departs from the API documentation. `Quirk+Facts.swift` describes each.
 ///
 /// Rules ask for a quirk, never for the profile, so that each can be switched, read and tested alone.
 public enum Quirk: Int, CaseIterable, Sendable {
-    // Time: when jobs run, how often, and what that costs
+    // Scheduling, retries and quotas
     case cronSecondsFirst
     case firstRunAtOnce
     case firstRunAtStartDate
@@ -106,7 +106,7 @@ public enum Quirk: Int, CaseIterable, Sendable {
 
     static let all = Set(allCases)
 
-    /// As options, headers and lists write it: `cron-seconds-first`.
+    /// The name in options, headers and lists, such as `cron-seconds-first`.
     public var name: String { Self.names[rawValue] }
 
     private static let names = allCases.map { quirk in
@@ -138,7 +138,7 @@ extension Set<Quirk> {
 }
 
 extension WorldOptions {
-    /// Those of the profile, with what was switched on and off one by one.
+    /// The profile's quirks, adjusted by those that were switched on or off individually.
     var chosenQuirks: Set<Quirk> {
         quirks.reduce(into: profile == .server ? Set(Quirk.allCases) : []) { chosen, choice in
             guard let quirk = Quirk(name: choice.key) else { return }

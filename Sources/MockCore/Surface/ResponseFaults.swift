@@ -2,21 +2,21 @@ import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// Another response in place of the right one: nothing of the request is carried out.
+/// A fault that returns its own response, so that the request is not processed.
 struct FaultInstead: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
-    /// Words and a status in the form in which an API refuses.
+    /// Builds an error response in the format of the requested API.
     typealias ErrorResponse = (_ words: String, _ status: Int) -> HTTPResponse
 
     let response: @Sendable (ErrorResponse) -> HTTPResponse
 }
 
-/// The request is carried out; its response leaves otherwise.
+/// A fault that lets the request be processed, and then delays or damages the sending of the response.
 struct FaultOnTheWay: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
-    /// `chance` is from 0 up to 1.
+    /// `chance` is a seeded random number in `0..<1`.
     let change: @Sendable (_ response: inout HTTPResponse, _ chance: Double) -> Void
 
     init(_ change: @escaping @Sendable (_ response: inout HTTPResponse, _ chance: Double) -> Void) {
@@ -27,7 +27,7 @@ struct FaultOnTheWay: FaultEffect {
 }
 
 extension HTTPRequest {
-    /// What a fault may be narrowed down to: the path is the one after `/api/v1`.
+    /// The values that a fault's `where` filter is matched against. The path is without `/api/v1`.
     func faultSubject(_ operation: OpenAPIContract.Operation?) -> FaultSubject {
         [
             .method: [.string(method)], .path: [.string(apiPath)],
@@ -37,7 +37,7 @@ extension HTTPRequest {
 }
 
 extension Engine {
-    /// Handles a request with the faults that a test has put in its way.
+    /// Handles a request by calling `ask`, unless a fault replaces the response, and applies the matching faults.
     func applyFaults(
         to call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.ErrorResponse,
         _ ask: () -> HandlerResult
@@ -56,7 +56,7 @@ extension Engine {
         switch ask() {
         case .response(let response): return .response(changed(response, subject, met: faults.met))
         case .webhook(let webhook):
-            // Other faults may be on when the call has ended.
+            // These values are captured now, because the faults may change while the webhook is in flight.
             let met = faults.met, began = generation, subject = call.faultSubject(document.operation(of: call))
             return .webhook(
                 PendingWebhook(delivery: webhook.delivery) { engine, result in
@@ -64,13 +64,13 @@ extension Engine {
                     return engine.generation == began ? engine.changed(response, subject, met: met) : response
                 })
         case let answer:
-            // It will be asked again, and met again then.
+            // The request will be handled again, and must not count twice against a fault.
             faults = before
             return answer
         }
     }
 
-    /// The response as it leaves, marked with the faults that it has met and those that it meets now.
+    /// Applies the faults that affect sending, and names them and the `earlier` ones in `X-Mock-Fault`.
     private func changed(_ response: HTTPResponse, _ subject: FaultSubject, met earlier: [String]) -> HTTPResponse {
         var response = response
         let last = faults.meetAll(FaultOnTheWay.self, at: clock.now, subject)
@@ -84,7 +84,7 @@ extension Engine {
 }
 
 extension OpenAPIDocument {
-    /// What a call asks for; nil for a path or a method that the document does not have.
+    /// The request's operation, or nil for an unknown path or method. HEAD counts as GET.
     func operation(of call: HTTPRequest) -> OpenAPIContract.Operation? {
         let method = call.method == "HEAD" ? "GET" : call.method
         guard case .operation(let operation, _) = match(method: method, path: call.path) else { return nil }

@@ -5,11 +5,11 @@ package import WireJSON
 /// From weakest to strongest: the defaults, the initial seed, the profile file, command-line options, a test's marker,
 /// and changes made while the world runs. See docs/settings.md.
 package struct SettingsLayers: Sendable {
-    /// What the profile file and the command line chose. The initial seed cannot change it.
+    /// The settings from the profile file and the command line. The initial seed cannot change them.
     var commandLine: JSON = [:]
-    /// What the world had changed before a document was loaded into it.
+    /// The settings that the world had stored before a state document was loaded into it.
     var inherited: JSON = [:]
-    /// What takes precedence over that document.
+    /// The settings that take precedence over those of a state document that is being loaded.
     var overrides: JSON = [:]
 
     /// Merges layers, weakest first. A layer changes only the settings, and only the quirks, that it names.

@@ -19,8 +19,8 @@ final class SharedState {
 }
 
 extension Engine {
-    /// A failing statement is our fault: `response`, and the reason in the log. When another process has locked the
-    /// database, the request is retried for a while first.
+    /// Logs an internal error and returns `response`. If another process has locked the database, the request is
+    /// instead retried for a while, and gets `response` only on timeout.
     func result(ofFailure error: any Error, _ response: HTTPResponse) -> HandlerResult {
         if (error as? DatabaseError)?.isBusy == true {
             return .wait(Wait(bound: .seconds(10), retry: Span(milliseconds: 50), meanwhile: response))

@@ -1,9 +1,9 @@
 import ScheduleLanguage
 import WireJSON
 
-/// What a plan says, in words for people; the plan itself where no sentence says it.
+/// Describes a schedule in English. A spec that cannot be described is returned unchanged.
 enum SpecWords {
-    /// - Parameter secondsFirst: How a spec of five fields is read; one of six begins with the second anyway.
+    /// - Parameter secondsFirst: Whether a spec of five fields begins with the second, as one of six always does.
     static func words(_ spec: String, secondsFirst: Bool) -> String {
         guard !spec.isEmpty else { return "once" }
         if let fields = descriptors[spec] { return describe(fields) ?? spec }
@@ -14,7 +14,7 @@ enum SpecWords {
         return describe((fields.dropFirst() + (fields.count == 5 ? ["*"] : [])).joined(separator: " ")) ?? spec
     }
 
-    /// `*` and `*/10`.
+    /// Describes a seconds field such as `*` or `*/10`.
     private static func everySecond(_ field: String) -> String? {
         if field == "*" { return "every second" }
         guard field.hasPrefix("*/"), let step = Int(field.dropFirst(2)), step > 1, 60 % step == 0 else { return nil }
@@ -34,7 +34,7 @@ enum SpecWords {
         "@monthly": "0 0 1 * *", "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *",
     ]
 
-    /// A trigger of Flask-APScheduler as it is stored: `every 30 seconds`, `hour 9, minute 30`.
+    /// Describes a stored Flask-APScheduler trigger, for example as `every 30 seconds` or `hour 9, minute 30`.
     static func words(trigger: JSON) -> String {
         switch trigger["type"]?.stringValue {
         case "date": return "once"

@@ -29,7 +29,7 @@ struct StateInput {
                 throw reader.unknown(key, in: pointer, known: table.columns.map(\.key))
             }
             var row = JSONObject(given.filter { !$0.value.isNull })
-            // Saved state has this field, and must load as it is.
+            // A row with this field comes from a saved state, which must load unchanged.
             if row["dateCreated"] == nil { Self.trimLines(&row) }
             if let key = table.columns.first?.key, key == "id" || key == "number", row[key] == nil {
                 let id = min(try lastID ?? largest(key, in: table), .max - 1) + 1

@@ -3,7 +3,7 @@ import Scheduler0API
 import UserInput
 import WireJSON
 
-/// Reads one value of a seed or state document into what the store keeps; a wrong one is refused with its pointer.
+/// Converts a value of a seed or state document to its stored form. An error names the value's JSON pointer.
 struct StateReader {
     let file: String
     /// Relative dates count from here.
@@ -26,7 +26,7 @@ struct StateReader {
         throw fail(pointer, "\"\(word)\" is not one of \(known.joined(separator: ", "))")
     }
 
-    /// Validates a value that a control call sets against that schema of the control API.
+    /// Validates a value against a named schema of the control API.
     @discardableResult
     func check(_ value: JSON, at pointer: String, as schema: String) throws -> ControlValues {
         do throws(ControlError) { return try ControlDocument.builtIn.read(value, as: schema) } catch {
@@ -46,7 +46,7 @@ struct StateReader {
             guard let otherwise = column.otherwise else { throw fail(pointer, "\(column.key) is missing") }
             return fallback(otherwise)
         }
-        // Written out only for a message.
+        // The pointer is computed lazily, because only an error message needs it.
         var place: String { "\(pointer)/\(column.key)" }
         if case .instant = column.kind, case .null? = column.otherwise, Self.isNoDate(json) { return nil }
         return try value(json, kind: column.kind, pointer: place)

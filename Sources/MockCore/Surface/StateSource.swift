@@ -1,12 +1,12 @@
 import UserInput
 import WireJSON
 
-/// What a seed or a state says. A long one is read row by row: it never stands in memory as a whole.
+/// The contents of a seed or state document. JSON text is parsed row by row, so that a large one needs little memory.
 enum StateSource {
     case json(JSONObject)
     case text(InputText, members: [(key: String, value: Range<Int>)])
 
-    /// nil when the text is no object.
+    /// Returns nil if the top-level value is not an object.
     init?(text: InputText, warn: (String) -> Void = { _ in }) throws {
         if !text.isYAML, let members = try text.fields(in: text.whole) {
             self = .text(text, members: members)
@@ -37,7 +37,7 @@ enum StateSource {
         }
     }
 
-    /// The members of these names, whole.
+    /// Returns an object with at least the named top-level fields, fully parsed. Null fields are left out.
     func members(_ names: [String]) throws -> JSONObject {
         switch self {
         case .json(let object): return JSONObject(object.filter { !$0.value.isNull })
@@ -50,7 +50,7 @@ enum StateSource {
         }
     }
 
-    /// Calls `each` with every row of a list, if there is one of that name; false when it is no list.
+    /// Calls `each` with every row of the named list. Returns false if the field is present but is not a list.
     func rows(of name: String, _ each: (Int, JSON) throws -> Void) throws -> Bool {
         guard has(name) else { return true }
         switch self {

@@ -1,22 +1,22 @@
 import CivilTime
 
-/// How a table of the store appears in a seed file or in `/__admin/state`: one list, one object a row.
+/// Maps a table of the store to a list in a seed or state document, with one object for each row.
 struct StateTable {
     struct Column {
         let key: String
         let column: String
         let kind: Kind
-        /// nil: the member must be there.
+        /// The default for a missing field, or nil if the field is required.
         let otherwise: Default?
     }
 
     enum Kind {
-        /// A whole number within these bounds: the database counts on from what it is given.
+        /// An integer within these bounds, which keep IDs and counters from overflowing as they increase.
         case int(ClosedRange<Int64>)
         case text, bool
-        /// RFC 3339, or relative to the clock: `+1h`, `-30m`, `+2d`.
+        /// An RFC 3339 date, or a time relative to the clock: `+1h`, `-30m`, `+2d`.
         case instant
-        /// A list of texts, stored as JSON or (scopes) comma-separated.
+        /// A list of strings. `texts` is stored as JSON, and `scopes` is stored comma-separated.
         case texts, scopes
         /// Any JSON, stored as text.
         case json
@@ -29,13 +29,13 @@ struct StateTable {
         case computed(@Sendable (_ now: Instant) -> Instant)
     }
 
-    /// The member of the document.
+    /// The name of the list in the state document.
     let name: String
     let table: String
     let columns: [Column]
     let keys: Set<String>
     let order: String
-    /// Puts one row in, with a value for each column.
+    /// The INSERT statement, with one parameter for each column.
     let insertion: String
 
     init(name: String, table: String, columns: [Column], order: String) {
@@ -45,7 +45,7 @@ struct StateTable {
         insertion = "INSERT INTO \(table) (\(names)) VALUES (\(columns.map { _ in "?" }.joined(separator: ", ")))"
     }
 
-    /// The largest number that every JSON reader takes for what it is.
+    /// The largest integer that a JSON parser that uses doubles can read safely, 2^53 - 1.
     private static let most: Int64 = 9_007_199_254_740_991
 
     static let created = column("dateCreated", .instant, .now)
@@ -54,12 +54,12 @@ struct StateTable {
         column(key, .int(1...most), otherwise)
     }
 
-    /// How often something happened, or a place in an order.
+    /// A column for a counter or a sequence number.
     static func count(_ key: String, _ otherwise: Default? = .zero) -> Column {
         column(key, .int(0...most), otherwise)
     }
 
-    /// A number a client chose or that adds up: anything the store holds.
+    /// A column for a balance or a number that a client chose, which may be any non-negative `Int64`.
     static func amount(_ key: String, _ otherwise: Default? = .zero) -> Column {
         column(key, .int(0...Int64.max), otherwise)
     }

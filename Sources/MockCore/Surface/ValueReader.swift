@@ -3,11 +3,11 @@ import OpenAPIContract
 import UserInput
 import WireJSON
 
-/// Reads values of a request by the schemas of a document. What is wrong is refused with its place, what was found there,
-/// and what would be right: a misspelt member that was passed over would leave a test waiting for what it never asked for.
+/// Validates a request's values against the schemas of an OpenAPI document. An error says where the value is, what was
+/// found and what is expected. Unknown fields are rejected, because ignoring a misspelt one would mislead a test.
 ///
-/// A member that is `null` counts as absent, and one that is absent has the default of the document. Alternatives
-/// (`oneOf`) are objects told apart by the first property of each, which has fixed values.
+/// A null field counts as absent, and an absent field gets the schema's default. The alternatives of a `oneOf` must be
+/// objects, and are distinguished by their first property, which has fixed values.
 struct ValueReader: Sendable {
     private let document: JSON
     /// The named schemas, by their references.
@@ -32,7 +32,7 @@ struct ValueReader: Sendable {
         return .array(elements)
     }
 
-    /// Paths and queries have nothing but texts.
+    /// Reads a path or query parameter, which arrives as a string whatever its schema's type.
     func read(text: String, _ schema: JSON, at place: String) throws(ControlError) -> JSON {
         let schema = resolved(schema)
         let types = schema["type"]?.arrayValue ?? [schema["type"] ?? "string"]
@@ -53,7 +53,7 @@ struct ValueReader: Sendable {
     /// Durations are stored and returned as ISO 8601 and dates as RFC 3339, however they were written.
     private func canonical(_ value: JSON, _ schema: JSON) -> JSON {
         guard let text = value.stringValue else {
-            // 1.2 for "1.2", as YAML reads it.
+            // YAML reads an unquoted 1.2 as a number, so that is accepted for the choice "1.2".
             guard let number = value.doubleValue else { return value }
             return choices(schema).first { $0.stringValue == "\(number)" } ?? value
         }
@@ -71,7 +71,7 @@ struct ValueReader: Sendable {
         if schema["format"] == "date-time" {
             return value.stringValue.flatMap(Instant.init(rfc3339:))?.isWritable == true
         }
-        // Most schemas name only a type or its values, and compiling one takes longer than the rest of the call.
+        // Most schemas name only a type or its values, and compiling one takes longer than the rest of the request.
         if schema.objectValue?.allSatisfy({ ["type", "enum", "default", "description"].contains($0.key) }) == true,
             schema["type"]?.stringValue ?? value.kindName == value.kindName, schema["type"]?.arrayValue == nil,
             schema["enum"]?.arrayValue?.contains(value) != false
@@ -85,7 +85,7 @@ struct ValueReader: Sendable {
 
     // MARK: Objects
 
-    /// The members an object may have, in their order.
+    /// The fields that an object may have, in the schema's order.
     private struct Form {
         var properties = JSONObject()
         var required: Set<String> = []
@@ -122,7 +122,7 @@ struct ValueReader: Sendable {
         return .object(members)
     }
 
-    /// The alternative that the first property names; members of the others do not go with it.
+    /// Selects an alternative by its first property, and rejects fields that belong only to the others.
     private func chosen(_ forms: [Form], _ given: JSONObject, _ prefix: String) throws(ControlError) -> Form {
         guard forms.count > 1, let key = forms[0].properties.keys.first else { return forms[0] }
         let values = forms.map { choices(resolved($0.properties[key] ?? [:])) }
@@ -148,9 +148,9 @@ struct ValueReader: Sendable {
         forms.flatMap(\.properties.keys).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
     }
 
-    // MARK: The document
+    // MARK: Schemas
 
-    /// The schema with what it refers to; what stands beside a reference counts, too.
+    /// Resolves a `$ref`. Keywords beside the reference override those of its target.
     private func resolved(_ schema: JSON) -> JSON {
         guard let reference = schema["$ref"]?.stringValue, let own = schema.objectValue else { return schema }
         var members = resolved(named[reference] ?? part(at: reference)).objectValue ?? JSONObject()
@@ -158,7 +158,7 @@ struct ValueReader: Sendable {
         return .object(members)
     }
 
-    /// What a pointer such as `#/components/schemas/Clock` leads to.
+    /// The value at a pointer such as `#/components/schemas/Clock`.
     func part(at pointer: String) -> JSON { JSONPointer.value(at: String(pointer.dropFirst()), in: document) ?? .null }
 
     func standard(_ schema: JSON) -> JSON? { resolved(schema)["default"] }
@@ -167,7 +167,7 @@ struct ValueReader: Sendable {
         schema["enum"]?.arrayValue ?? schema["const"].map { [$0] } ?? []
     }
 
-    // MARK: Words
+    // MARK: Error messages
 
     func missing(_ place: String, _ schema: JSON) -> ControlError {
         let schema = resolved(schema)
@@ -175,7 +175,7 @@ struct ValueReader: Sendable {
         return .body("\(place) is missing: \(description.map(phrase) ?? words(schema))")
     }
 
-    /// A description as it stands within a sentence.
+    /// Lower-cases the first letter of a description, for use inside a sentence.
     private func phrase(_ description: String) -> String {
         description.prefix(1).lowercased() + description.dropFirst()
     }
@@ -186,7 +186,7 @@ struct ValueReader: Sendable {
         return .body("\(place) \(found) is not \(words(schema))", hint: hint(schema))
     }
 
-    /// What a value has to be.
+    /// Describes the values that a schema accepts.
     private func words(_ schema: JSON) -> String {
         let choices = choices(schema)
         if !choices.isEmpty { return "one of \(choices.filter { !$0.isNull }.map(plain).joined(separator: ", "))" }
@@ -216,6 +216,6 @@ struct ValueReader: Sendable {
         return schema["format"] == "date-time" ? "for example \(Instant.inputExamples)" : nil
     }
 
-    /// A fixed value as it stands in a sentence.
+    /// Formats a value for a message, without quotes around a string.
     private func plain(_ value: JSON) -> String { value.stringValue ?? value.text }
 }

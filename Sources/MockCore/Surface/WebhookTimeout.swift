@@ -21,6 +21,6 @@ package enum WebhookTimeout: Hashable, Sendable {
 
     var text: String { if case .after(let span) = self { span.iso8601 } else { "none" } }
 
-    /// Nil when there is no limit.
+    /// The timeout, or nil if there is no limit.
     var limit: Span? { if case .after(let span) = self { span } else { nil } }
 }

@@ -1,18 +1,18 @@
 public import CivilTime
 
-/// How a response leaves. Everything but `whole` is what can go wrong on a wire, on demand; the socket does it for real.
+/// How a response is sent. Every case except `whole` is a network failure that the server produces on the real socket.
 public enum WireFault: Hashable, Sendable {
     case whole
-    /// The body comes in pieces of so many bytes, with a pause before each.
+    /// The body is sent in pieces of `bytes` bytes, with a pause before each.
     case drip(bytes: Int, pause: Span)
-    /// The connection ends after so many bytes of a body that was announced in full. At least one byte is missing; an
-    /// answer without a body does not come at all.
+    /// The headers announce the whole body, but the connection closes after `bytes` bytes. At least one byte is
+    /// missing, and a response without a body is not sent at all.
     case cut(bytes: Int)
-    /// Bytes that are no HTTP come in its place, and the connection ends.
+    /// Invalid HTTP is sent instead of the response, and the connection closes.
     case garbage
-    /// The connection is reset in its place (TCP RST).
+    /// The connection is reset (TCP RST) before the response is sent.
     case reset
-    /// Nothing comes, for as long as the client stays.
+    /// Nothing is sent, and the connection stays open until the client closes it.
     case stall
     /// The response is whole and the connection stays open; when the client uses it again, it closes without a response.
     case closedWhenReused

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Why a world cannot be made or restored; one clear line each.
+/// An error in creating or restoring a world. Its description is one line for the user.
 public enum WorldError: Error, Hashable, CustomStringConvertible {
     case noHandler(operation: String)
     case database(path: String, reason: String)

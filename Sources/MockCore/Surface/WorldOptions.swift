@@ -1,7 +1,7 @@
 public import CivilTime
 public import WireJSON
 
-/// How a world is set up; the same for every world of a server but for its name and addresses.
+/// The options that a world is created with. The worlds of one server share them, except for their addresses.
 public struct WorldOptions: Sendable {
     /// What a world holds before the first request.
     public enum Seed: Sendable {
@@ -9,7 +9,7 @@ public struct WorldOptions: Sendable {
         case quickstart
         /// The System account and the operator's login only.
         case empty
-        /// A seed file, already read; `name` stands in messages.
+        /// A parsed seed file. Error messages call it `name`.
         case document(JSON, name: String)
 
         /// Whether it is loaded within a millisecond or so.
@@ -43,18 +43,18 @@ public struct WorldOptions: Sendable {
     public var seed = Seed.quickstart
     /// The file that `seed` was read from.
     package var seedPath: String?
-    /// Nil for the real server's quota.
+    /// If this is nil, the real server's quota applies.
     package var executionQuota: ExecutionQuota?
-    /// Nil for the real server's timeout.
+    /// If this is nil, the real server's timeout applies.
     package var webhookTimeout: WebhookTimeout?
-    /// Keys, secrets and request ids of a world follow from this number.
+    /// The seed from which the world's keys, secrets, request IDs and random faults are derived.
     public var randomSeed: UInt64 = 0
     public var leaseTTL = Span.minutes(5)
     /// The origin that receives all webhooks in place of their own, without a trailing slash.
     package var forwardTo: String?
     /// The most events one advance of the clock may run.
     public var maxEvents = 10_000_000
-    /// Answers 500 in place of a response that breaks the document.
+    /// Whether a response with a contract violation is replaced by a 500.
     public var strictContract = false
     public var clock = ClockSetting.real
     public var deliveries = Deliveries.live
@@ -66,9 +66,9 @@ public struct WorldOptions: Sendable {
     public var address = "127.0.0.1:7070"
     /// Base URL of this world, for the built-in sinks: `http://127.0.0.1:7070`.
     public var baseURL = "http://127.0.0.1:7070"
-    /// Folder of `/cluster/backup`.
+    /// The folder that `/cluster/backup` writes to.
     public var backupDirectory = "backups"
-    /// What is weaker and what is stronger than the settings of a seed.
+    /// The settings that are merged with a seed's own when it is loaded.
     var layers = SettingsLayers()
 
     public init() {}
@@ -89,7 +89,7 @@ extension WorldOptions {
         return .object(settings)
     }
 
-    /// With what `PUT settings` says; what it leaves out stays.
+    /// Returns the options with the body of `PUT /__admin/settings` applied. Omitted settings keep their values.
     ///
     /// Documented: product decisions, section 5.
     func changed(by settings: ControlValues) throws(ControlError) -> WorldOptions {
@@ -129,11 +129,11 @@ extension WorldOptions {
     }
 }
 
-/// Which truth the server follows where the documents and the real server disagree.
+/// Selects which behaviour the mock follows where the API documentation and the real server disagree.
 public enum Profile: String, CaseIterable, Sendable {
-    /// The README of the Python SDK 1.0.0 is the law.
+    /// The mock follows the README of the Python SDK 1.0.0.
     case documented
-    /// The real server, as observed.
+    /// The mock follows the real server, with all quirks on.
     case server
 }
 

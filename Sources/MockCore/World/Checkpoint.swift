@@ -11,7 +11,7 @@ package struct Checkpoint: Sendable {
         package let description: String
     }
 
-    /// Nil when the world has just loaded its seed.
+    /// The world's state, or nil if the world has just loaded its seed.
     var state: Snapshot?
     var isUntouched = false
     var snapshots: [String: Snapshot] = [:]
@@ -32,7 +32,7 @@ extension Checkpoint {
         isUntouched = world.isUntouched
     }
 
-    /// - Parameter lastWebhookID: From before the reset, since a seed may send webhooks at once.
+    /// - Parameter lastWebhookID: The last ID from before the reset, since a seed may send webhooks at once.
     package init(afterResetOf world: World, lastWebhookID: Delivery.ID) {
         self.init(snapshots: world.snapshots, forwarding: world.shared.forwarding, lastWebhookID: lastWebhookID)
     }

@@ -1,9 +1,9 @@
 import CivilTime
 import WireJSON
 
-/// The clock as `PUT /__admin/clock` and a state document say it: `{"mode": "frozen", "now": "2026-01-01T00:00:00Z"}`.
+/// Converts the clock to and from JSON, such as `{"mode": "frozen", "now": "2026-01-01T00:00:00Z"}`.
 enum ClockState {
-    /// A clock that is set without a date goes on from where it stands.
+    /// Reads a clock setting. Without `now`, a frozen or ticking clock starts at the world's current time.
     static func mode(_ setting: ControlValues, of clock: WorldClock) -> WorldClock.Mode {
         let now = setting.instant("now") ?? clock.latest
         return switch setting.text("mode") {
@@ -13,7 +13,7 @@ enum ClockState {
         }
     }
 
-    /// As it stands in a state document: a real clock leaves no instant behind.
+    /// The clock in a state document. A real clock has no `now`.
     static func json(_ clock: WorldClock) -> JSON {
         switch clock.mode {
         case .real: ["mode": "real"]

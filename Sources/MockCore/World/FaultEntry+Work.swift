@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// The faults of what an API does behind its responses: models, tasks, runs, webhooks.
+/// The faults of the work behind an API's responses: AI models, tasks, jobs, runs and webhooks.
 extension FaultEntry {
     static let ai: [FaultEntry] = [
         FaultEntry(

@@ -1,9 +1,9 @@
 import CivilTime
 public import WireJSON
 
-/// An entry of the catalogue of faults: what one does. Whether it applies is decided elsewhere, alike for all (`Faults`).
+/// An entry of the fault catalogue, which defines what a fault does. `Faults` decides when it applies.
 ///
-/// A new fault is one entry here. The control API, `scheduler0-mock faults` and `docs/faults.md` are made from it.
+/// The control API's catalogue, `scheduler0-mock faults` and `docs/faults.md` are generated from these entries.
 public struct FaultEntry: Sendable {
     public enum Kind: String, CaseIterable, Sendable {
         case answer = "An answer"
@@ -18,14 +18,14 @@ public struct FaultEntry: Sendable {
 
     public let name: String
     public let kind: Kind
-    /// Its parameters and what they are unless said; null for one that is left out then. Their types stand in the document
-    /// of the control API, in `FaultSetting`.
+    /// The parameters and their defaults, with null for no default.
+    /// Their types are in the schema `FaultSetting` of `control.json`.
     public let parameters: JSONObject
-    /// On the world's clock, unless `for` says otherwise.
+    /// The default of `for`, which is the fault's duration on the world's clock.
     let lasts: Span?
     /// What a client sees.
     public let sees: String
-    /// When the real server does the same; nil: it was never seen to.
+    /// When the real server behaves like this, or nil if no such case is known.
     public let there: String?
     let effect: @Sendable (ControlValues) -> any FaultEffect
 
@@ -42,7 +42,7 @@ public struct FaultEntry: Sendable {
         self.effect = effect
     }
 
-    /// What `where` may name.
+    /// The conditions that this fault's `where` filter may use.
     public var conditions: [FaultCondition] { type(of: defaultEffect).conditions }
 
     var defaultEffect: any FaultEffect { effect(ControlValues(.object(parameters))) }

@@ -2,16 +2,16 @@ import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// Reads a fault as `PUT /__admin/faults/<name>`, a seed or the store has it. One that could never apply is refused.
+/// Reads a fault from `PUT /__admin/faults/<name>`, a seed or the store. It rejects a fault that could never apply.
 struct FaultReader {
     let world: World
 
-    /// Members that every fault has beside its parameters.
+    /// The fields that every fault accepts besides its own parameters.
     private static let common = ["fault", "times", "after", "every", "chance", "for", "where"]
-    /// What `GET /__admin/faults` says besides.
+    /// The fields that `GET /__admin/faults` adds to a fault's setting.
     private static let tally = ["name", "since", "matched", "applied", "left"]
 
-    /// `setting` is as the document of the control API has it.
+    /// `setting` must already be valid against the schema `FaultSetting`.
     func read(_ setting: ControlValues, name: String, isStored: Bool = false) throws(ControlError) -> ActiveFault {
         // Earlier versions stored such paths, and their data must still load.
         if !isStored, let path = setting.json["where"]?["path"]?.stringValue { try checkNotation(of: path) }
@@ -40,7 +40,7 @@ struct FaultReader {
             setting: kept, since: world.engine.clock.latest)
     }
 
-    /// A row of `GET /__admin/faults`, with what has happened so far.
+    /// Reads a row of `GET /__admin/faults`, including its counters.
     func read(row: JSON) throws(ControlError) -> ActiveFault {
         let document = try ControlDocument.builtIn
         guard let members = row.objectValue else { throw .body("a fault must be an object") }
@@ -87,7 +87,7 @@ struct FaultReader {
         return rule
     }
 
-    /// Methods without case, paths without `/api/v1`.
+    /// Upper-cases a method and removes `/api/v1` from a path.
     private func normal(_ value: JSON, _ condition: FaultCondition) -> JSON {
         guard let text = value.stringValue else { return value }
         switch condition {
@@ -97,9 +97,9 @@ struct FaultReader {
         }
     }
 
-    // MARK: What can match nothing
+    // MARK: Filters that can never match
 
-    /// Rejects a filter of the request log that names no call of any API.
+    /// Rejects a filter of the request log that names no operation of any API.
     fileprivate func check(filter: ControlValues) throws(ControlError) {
         var place: [FaultCondition: JSON] = [:]
         for condition in [FaultCondition.method, .path, .operation] {
@@ -112,7 +112,7 @@ struct FaultReader {
         try check(place, nil, nil)
     }
 
-    /// These would pass for the value of a path parameter, and then match no request.
+    /// Rejects notations such as `/jobs/:id`, which would pass as a path parameter's value and then match no request.
     private func checkNotation(of path: String) throws(ControlError) {
         guard
             path.hasSuffix("/") || path.dropLast().contains("*")
@@ -154,7 +154,7 @@ struct FaultReader {
                 ? "scheduler0-mock routes lists all calls" : "did you mean \(similar.joined(separator: ", "))?")
     }
 
-    /// What is nil fits any operation.
+    /// A nil argument matches any operation.
     private static func fits(
         _ operation: OpenAPIContract.Operation, _ method: String?, _ path: PathPattern?, _ name: String?
     ) -> Bool {
@@ -163,7 +163,7 @@ struct FaultReader {
         return path?.meets(operation.pathTemplate) ?? true
     }
 
-    /// A path of an earlier client, which is served and in no document.
+    /// Whether this is a legacy path, which the mock serves although the OpenAPI document lacks it.
     private func isOld(_ path: String?) -> Bool {
         guard let path else { return false }
         let prefix = world.document.routes.prefix
@@ -178,7 +178,7 @@ extension HTTPRequest {
 }
 
 extension World {
-    /// Throws when `method`, `path` and `operation` together name no call of any API.
+    /// Throws when `method`, `path` and `operation` together name no operation of any API.
     package func checkRequestFilter(_ filter: ControlValues) throws(ControlError) {
         try FaultReader(world: self).check(filter: filter)
     }

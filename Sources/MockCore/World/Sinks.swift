@@ -16,11 +16,11 @@ struct Sinks {
         """
     ]
 
-    /// What all sinks of a world hold: a window, not an archive.
+    /// The limits for all sinks of a world together. Above them, the oldest requests of the largest sink are evicted.
     private static let mostRequests: Int64 = 100_000
     private static let mostBytes: Int64 = 32 << 20
 
-    /// How much the sinks hold, in total and each; counted once, then kept up to date.
+    /// The size of each sink and of all together. It is queried once and then updated in memory.
     final class Extent {
         fileprivate var requests: Int64 = 0
         fileprivate var bytes: Int64 = 0
@@ -59,7 +59,7 @@ struct Sinks {
 
     // MARK: Receiving
 
-    /// Keeps the request; answers the next scripted status (the last one repeats) and when.
+    /// Stores the request and returns the next scripted status and delay. The script's last entry repeats.
     func receive(_ name: String, _ call: HTTPRequest) throws -> SinkResponse {
         try world.engine.store.access { db in
             try db.transaction {
@@ -114,17 +114,17 @@ struct Sinks {
     }
 }
 
-/// What a sink answers, and when.
+/// A sink's response and its delay.
 public struct SinkResponse: Sendable {
     public let response: HTTPResponse
     /// How long the response is held back.
     public let delay: Span
-    /// With a frozen clock nobody waits for it.
+    /// Whether the server really waits for the delay. It does not if the clock is frozen.
     public let takesRealTime: Bool
 }
 
 extension World {
-    /// A request to `/__sink/<name>`.
+    /// Handles a request to `/__sink/<name>`.
     public func receive(sink name: String, call: HTTPRequest, wall: Instant) -> SinkResponse {
         engine.clock.observe(wall)
         do {
@@ -137,7 +137,7 @@ extension World {
         }
     }
 
-    /// Hands a webhook to a sink of this world, as if it had come over the wire; nil when it goes elsewhere.
+    /// Passes a webhook directly to a sink of this world. Returns nil if it has a fault or must be sent over HTTP.
     public func handToSink(_ delivery: Delivery, wall: Instant) -> SinkResponse? {
         let sinks = baseURL + "/__sink/"
         guard delivery.fault == nil, delivery.url.hasPrefix(sinks) else { return nil }

@@ -2,7 +2,7 @@ import WireJSON
 
 /// A copy of all the state of a world that affects responses. Logs and findings are not part of it.
 struct Snapshot: Sendable {
-    /// Stands in a replay for a snapshot that no recorded step restores. The file has only its name.
+    /// A placeholder, in a replay, for a snapshot that no recorded step restores. The recording has only its name.
     static let omitted = Snapshot()
 
     private var contents: Store.Contents?

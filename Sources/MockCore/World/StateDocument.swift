@@ -52,11 +52,11 @@ struct StateDocument {
         }
     }
 
-    /// The members that are no tables.
+    /// Reads the top-level fields that are not tables.
     private func readWorld(_ object: JSONObject, _ reader: inout StateReader) throws {
         // The closures of `StateFields` cannot capture an inout parameter.
         let fieldReader = reader
-        /// What a control call sets, as its document has it.
+        /// Reads a field and validates it against a schema of the control API.
         func setting(_ key: String, as schema: String) throws -> ControlValues? {
             try object[key].map { try fieldReader.check($0, at: "/\(key)", as: schema) }
         }
@@ -73,7 +73,7 @@ struct StateDocument {
         }
         try WorldSettings.keep(ofSeed: settings?.json ?? [:], of: world, db)
         if let quota = settings?.json["executionQuota"] { try Quota(api: world.scheduler0, db: db).noteApplied(quota) }
-        // How specs are read depends on them.
+        // The settings must apply before the jobs are read, because quirks change how specs are parsed.
         try world.useSettings(db)
         if let clock = try setting("clock", as: "ClockSetting") {
             engine.clock.set(ClockState.mode(clock, of: engine.clock))
@@ -104,7 +104,7 @@ struct StateDocument {
 
     // MARK: Writing
 
-    /// What comes before the tables, which `StateStream` writes.
+    /// The top-level fields that are not tables. `StateStream` writes the tables after them.
     func members() throws -> JSONObject {
         var object = JSONObject()
         object.append("createdAt", .string(engine.createdAt.rfc3339()))

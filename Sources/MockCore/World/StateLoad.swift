@@ -2,8 +2,8 @@ public import CivilTime
 import UserInput
 import WireJSON
 
-/// `PUT /__admin/state`: the document is read into a world of its own beside the one that it is for, which is served
-/// meanwhile and then takes over all that the other holds.
+/// Loads the body of `PUT /__admin/state` into a temporary world. The target world keeps serving requests meanwhile,
+/// and then takes over the temporary world's contents.
 public struct StateLoad: Sendable {
     fileprivate let body: LongBody
     fileprivate let options: WorldOptions
@@ -11,10 +11,10 @@ public struct StateLoad: Sendable {
     fileprivate let clock: WorldClock
     fileprivate let isInFile: Bool
 
-    /// Reads the document. It takes as long as that is long, and nothing of the world it is for.
+    /// Reads the state document. This can be slow, but does not use the target world and so can run outside its actor.
     public func read() throws(ControlError) -> LoadedState {
         do {
-            // Where a world lies in a file, so does what is loaded: SQLite takes an empty path for a file of its own.
+            // A world on disk loads the state on disk too. For an empty path, SQLite creates a temporary file.
             let world = try World(
                 unopened: options, databasePath: isInFile ? "" : nil, document: document, wall: clock.wall)
             world.engine.clock = clock
@@ -49,13 +49,13 @@ public struct StateLoad: Sendable {
     }
 }
 
-/// A state that has been read, and that nobody else knows of.
+/// A loaded state. It can cross threads safely because nothing else refers to its temporary world.
 public struct LoadedState: Sendable {
     fileprivate nonisolated(unsafe) let world: World
 }
 
 extension World {
-    /// What it takes to read a state for this world.
+    /// Prepares to load a state document. Call `read` on the result, and pass what that returns to `take`.
     public func load(_ body: LongBody, wall: Instant) throws(ControlError) -> StateLoad {
         try load(body, overrides: nil, wall: wall)
     }
@@ -69,7 +69,7 @@ extension World {
             isInFile: !engine.store.isInMemory)
     }
 
-    /// Puts a state in place of all the world holds.
+    /// Replaces the world's contents with a loaded state.
     public func take(_ state: LoadedState, wall: Instant) throws(ControlError) -> HTTPResponse {
         try take(state, mutingJobs: false, wall: wall)
     }
@@ -87,7 +87,7 @@ extension World {
         return ControlResponse.done
     }
 
-    /// When the store fails, everything is as before.
+    /// If the store cannot be copied, the world is unchanged.
     func replaceContents(with other: Store) throws {
         try engine.store.take(from: other)
         try engine.store.access { db in try reload(db) }

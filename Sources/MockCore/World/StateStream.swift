@@ -1,8 +1,8 @@
 import CivilTime
 import WireJSON
 
-/// The state document in pieces, read from a view that nobody else has: neither a long document nor a slow reader holds up
-/// its world.
+/// Streams the state document from a snapshot of the store, so that neither a large document nor a slow client blocks
+/// the world.
 final class StateStream {
     private static let pieceBytes = 64 << 10
 
@@ -26,7 +26,7 @@ final class StateStream {
         piece = Array(JSON.object(fields).serialized().dropLast())
     }
 
-    /// nil when all has been said.
+    /// Returns the next piece, or nil at the end of the document.
     func next() throws -> [UInt8]? {
         guard !isOver else { return nil }
         while !isOver, piece.count < Self.pieceBytes { try goOn() }

@@ -2,8 +2,8 @@ import CivilTime
 import OpenAPIContract
 package import WireJSON
 
-/// The fault or the quirks that a sweep injects. Unlike the control API, this works during an advance: a webhook handler's
-/// calls can fail too.
+/// The fault or the quirks that a sweep injects. Unlike the control API, this works during an advance: a webhook
+/// handler's requests can fail too.
 extension World {
     private static let injectedName = "sweep"
 
@@ -55,7 +55,7 @@ extension World {
 
     package var hasDeletedOtherJobs: Bool { !scheduler0.quirkState.otherJobs.deleted.isEmpty }
 
-    /// The operation that a call of either API asks for, and its method and path template.
+    /// The operation ID of a request to either API, and its method and path template.
     package func route(of call: HTTPRequest) -> (operation: String, route: String)? {
         document.contract(serving: call.path).operation(of: call).map { ($0.id, "\($0.method) \($0.pathTemplate)") }
     }

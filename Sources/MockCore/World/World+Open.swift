@@ -27,7 +27,7 @@ extension World {
         noteSeeded()
     }
 
-    /// Makes the world what its store says, or what its seed says when the store is new.
+    /// Resumes the world from its store, or loads the seed if the store is new.
     func open(wall: Instant) throws {
         let isNew = try engine.store.access { db in
             let isNew = try engine.value("created_at", db) == nil
@@ -47,8 +47,8 @@ extension World {
         if isNew { noteSeeded() }
     }
 
-    /// Back to the seed: tables and clock. `clock` comes before what options and seed say; who sets it keeps his faults and
-    /// settings.
+    /// Resets the tables and the clock to the seed. If `clock` is given, it overrides the clock of the options and the
+    /// seed, and the world keeps its faults and settings.
     func resetToSeed(clock: WorldClock.Mode? = nil) throws {
         let faults = engine.faults
         let settings = try clock.map { _ in try engine.store.access { db in try WorldSettings.stored(db, engine) } }
@@ -101,7 +101,7 @@ extension World {
         }
     }
 
-    /// Fills an empty store from `source`; `file` stands in messages.
+    /// Fills an empty store from `source`, which error messages call `file`.
     func loadSeed(_ source: StateSource, file: String, _ db: Database) throws {
         try engine.transaction(db) {
             engine.createdAt = engine.clock.latest
@@ -147,7 +147,7 @@ extension World {
         return try rows.map(FaultReader(world: self).read(row:))
     }
 
-    /// After a stop or a crash: with a real clock the ticks missed meanwhile are skipped.
+    /// Resumes after a stop or a crash. Unless the clock is frozen, the runs that were missed meanwhile are skipped.
     ///
     /// Read in source: server-behaviour 6.2 (missed ticks).
     private func resume(_ db: Database) throws {

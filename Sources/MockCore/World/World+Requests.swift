@@ -23,7 +23,7 @@ extension World {
         shared.differences.beginRequest()
         let result = serve()
         guard case .response(let response) = result else {
-            // It will be handled again, or a webhook has to be sent first.
+            // The request will be handled again, or a webhook has to be sent first.
             shared.differences.forgetRequest()
             return result
         }

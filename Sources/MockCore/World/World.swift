@@ -1,10 +1,10 @@
 public import CivilTime
 import WireJSON
 
-/// A world: an engine with its own database and clock, and the APIs in front of it. Synchronous and deterministic; the
-/// same calls at the same instants give the same answers, byte for byte.
+/// An engine with its own database and clock, and the mocked APIs that use it. A world is synchronous and
+/// deterministic: the same requests at the same instants get the same responses, byte for byte.
 ///
-/// Not `Sendable`: a world lives inside one actor, which calls it for one request after the other.
+/// It is not `Sendable`, because it stays inside one actor, which passes it one request at a time.
 public final class World {
     public internal(set) var options: WorldOptions
     public let document: APIDocument
@@ -16,7 +16,7 @@ public final class World {
     var snapshots: [String: Snapshot] = [:]
     var resumedCheckpoint: Result<Checkpoint, any Error>?
     var sinkExtent: Sinks.Extent?
-    /// How much the store had been written to when the seed was loaded.
+    /// The store's change count just after the seed was loaded.
     private var changesWhenSeeded: Int64?
 
     /// Whether the seed has yet to be loaded: see ``init(awaitingSeed:sharing:document:wall:)``.
@@ -35,7 +35,7 @@ public final class World {
             ]))
     }
 
-    /// Makes the tables that all worlds begin with.
+    /// Builds the empty database and table descriptions ahead of time, so that the first world opens faster.
     public static func prepareTables() { _ = (blank, StateTable.scheduler0, FlaskAPScheduler.stateTables) }
 
     /// Opens the database at `databasePath` (nil: in memory) and seeds it when it is new.
@@ -48,7 +48,7 @@ public final class World {
         }
     }
 
-    /// A world that takes nothing over from its store yet.
+    /// Creates a world without loading its seed or reading its stored state.
     init(unopened options: WorldOptions, databasePath: String?, document: APIDocument, wall: Instant) throws {
         self.options = options
         self.document = document
@@ -75,13 +75,13 @@ public final class World {
 
     func noteSeeded() { changesWhenSeeded = engine.store.totalChanges }
 
-    /// Whether it holds so much that a call may take long.
+    /// Whether the world holds so much data that a request may be slow.
     public var isLarge: Bool { engine.store.isLarge }
 
-    /// What is there now is no seed, or was not loaded here.
+    /// Marks the contents as no longer the seed's, so that setting the clock does not load the seed again.
     func noteTouched() { changesWhenSeeded = nil }
 
-    // MARK: What the server has to know of the engine
+    // MARK: The server's access to the engine
 
     /// See `Engine.generation`.
     package var generation: Int { engine.generation }
@@ -89,22 +89,22 @@ public final class World {
     /// Moves the write-ahead log into the database file and closes it.
     package func closeDatabase() throws { try engine.store.close() }
 
-    /// What the world's clock shows.
+    /// The time on the world's clock, given the wall-clock time.
     public func now(wall: Instant) -> Instant {
         engine.clock.observe(wall)
         return engine.clock.latest
     }
 
-    /// Where this world is reached, `http://127.0.0.1:7070/worlds/a`; known once the server listens.
+    /// This world's URL, such as `http://127.0.0.1:7070/worlds/a`. It is final only once the server listens.
     public var baseURL: String {
         get { engine.baseURL }
         set { engine.baseURL = newValue }
     }
 
-    /// What the real server would have done otherwise, as far as it was reported since the last call.
+    /// Returns the differences from the real server whose counts have changed since the last call.
     public func takeDifferences() -> [Differences.Entry] { shared.differences.takeNews() }
 
-    /// A request that has met differences has the ID `id` in the request log.
+    /// Links differences to the request that caused them, by its ID in the request log.
     public func note(request id: Int64, of differences: [Difference]) {
         shared.differences.note(request: id, of: differences)
     }
@@ -112,19 +112,19 @@ public final class World {
     /// The runs that have failed without a webhook since the last call.
     package func takeFailedRuns() -> [FailedRun] { exchange(&shared.failedRuns, with: FailedRuns()).all }
 
-    /// Advice for whoever reads the log, since the last call.
+    /// Returns the hints for the server's log that were added since the last call.
     public func takeHints() -> [String] {
         defer { shared.hints = [] }
         return shared.hints
     }
 
-    /// Failures that are ours (a failing statement), for the log; the caller empties it.
+    /// Internal errors, such as a failed SQL statement. The server logs and removes them.
     public var failures: [String] {
         get { engine.failures }
         set { engine.failures = newValue }
     }
 
-    /// Wall instant of the next thing due; nil when nothing is, or when the clock is frozen.
+    /// The wall-clock time at which to call `tick`, or nil if nothing will fall due by itself.
     public var nextWakeUp: Instant? { engine.nextWakeUp }
 
     /// Runs what fell due. Call at `nextWakeUp`, then take the deliveries.
@@ -134,10 +134,10 @@ public final class World {
         engine.catchUp()
     }
 
-    /// The deliveries launched since the last call; each must come back through `settle`.
+    /// Returns the deliveries created since the last call. The caller must pass the outcome of each to `settle`.
     public func takeDeliveries() -> [Delivery] { engine.deliveries.takeOutbox() }
 
-    /// The same webhook, to be sent now.
+    /// Copies a webhook for resending, with the current time and the faults that apply now.
     public func again(_ delivery: Delivery) -> Delivery {
         var copy = delivery
         copy.cause.at = engine.clock.latest
@@ -152,7 +152,7 @@ public final class World {
         engine.settle(id, succeeded ? .success : .failure)
     }
 
-    /// The call of a webhook was made.
+    /// Returns the response to a request that was waiting for this webhook's result.
     public func finish(_ webhook: PendingWebhook, _ result: WebhookResult, wall: Instant) -> HTTPResponse {
         engine.clock.observe(wall)
         do { return try webhook.finish(engine, result) } catch {

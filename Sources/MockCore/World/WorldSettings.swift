@@ -1,7 +1,7 @@
 import WireJSON
 
-/// What `PUT settings` has changed of the options a world was made with. It stands in the store, so that data file,
-/// snapshots and state document have it.
+/// The settings that override the options a world was created with. They are kept in the store, so that the database
+/// file and snapshots include them.
 enum WorldSettings {
     private static let name = "settings"
 
@@ -9,7 +9,7 @@ enum WorldSettings {
         try engine.value(name, db).map { try JSON.parse($0) } ?? [:]
     }
 
-    /// Adds to what is stored already.
+    /// Merges a change into the stored settings.
     static func keep(_ change: ControlValues, of world: World, _ db: Database) throws {
         try world.engine.keep(name, SettingsLayers.resolve([try stored(db, world.engine), change.json]).text, db)
     }
@@ -52,7 +52,7 @@ extension World {
         return loading
     }
 
-    /// From now on; whoever calls this plans anew.
+    /// Applies the options to both APIs. The caller must replan the jobs if the quirks have changed.
     func use(_ options: WorldOptions) {
         shared.quirks = options.chosenQuirks
         scheduler0.use(options)
@@ -60,7 +60,7 @@ extension World {
         (flask.zone, flask.login) = (options.flaskTimezone, options.flaskAuth)
     }
 
-    /// The options of the world with the settings of its store.
+    /// Applies the world's options, overridden by the stored settings.
     func useSettings(_ db: Database) throws {
         let settings = try WorldSettings.stored(db, engine)
         use(try options.changed(by: ControlValues(settings)))
