@@ -8,7 +8,7 @@ import CivilTime
 struct DateGuess {
     private var tokens: DateTokens
     private let text: String
-    /// Numbers that are day, month or year, in the order they stand, and which of them is known to be what.
+    /// The day, month and year in their written order. The two indices below say which are known to be month and year.
     private var parts: [Int] = []
     private var monthPlace: Int?
     private var yearPlace: Int?
@@ -19,10 +19,10 @@ struct DateGuess {
     private var microsecond = 0
     private var offsetSeconds: Int?
     private var hasZoneName = false
-    /// `GMT+3`: how far UTC is from the clocks, not the clocks from UTC.
+    /// Whether the offset's sign is reversed: the library reads `GMT+3` as three hours behind UTC.
     private var offsetIsFromThere = false
 
-    /// The date in the form that APScheduler's own options take; what the text leaves out is that of `today`.
+    /// Converts a date to the strict format of APScheduler's options. A missing year, month or day comes from `today`.
     static func canonical(_ text: String, today: CivilDate) throws(TriggerProblem) -> String {
         var guess = DateGuess(text)
         try guess.read()
@@ -56,7 +56,7 @@ struct DateGuess {
         func pair(_ index: Int) -> Int { Int(digits.dropFirst(index * 2).prefix(2)) ?? 0 }
         let isLast = tokens.peek() == nil || tokens.peek() == .mark(" ")
         if parts.count == 3, hour == nil, digits.count == 2 || digits.count == 4, isLast || nextHalf != nil {
-            // The time after a whole date: 07, 0708.
+            // After a complete date, a number such as 07 or 0708 is the time.
             hour = pair(0)
             if digits.count == 4 { minute = pair(1) }
             try takeHalf()
@@ -91,7 +91,7 @@ struct DateGuess {
         "h", "hour", "hours", "m", "minute", "minutes", "s", "second", "seconds",
     ]
 
-    /// `17h30m`; a number after hours that has no unit is minutes.
+    /// Reads one part of `17h30m`. A number without a unit after the hours is the minutes.
     private mutating func readUnit(_ unit: String, _ value: Int, _ fraction: String?) {
         switch unit.first {
         case "h":
@@ -105,7 +105,7 @@ struct DateGuess {
         }
     }
 
-    /// `7:08`, `7:08:09.5`, then perhaps `PM`; the colon after the hour is taken.
+    /// Reads the rest of `7:08` or `7:08:09.5` after the first colon, and an optional AM or PM.
     private mutating func readClock(hour value: Int) throws(TriggerProblem) {
         guard case .number(let minutes, let fraction) = tokens.take() else { throw unknown }
         (hour, minute) = (value, Int(minutes))
@@ -122,7 +122,7 @@ struct DateGuess {
         if let fraction { microsecond = Int((fraction + "000000").prefix(6)) ?? 0 }
     }
 
-    /// `2031-05-06`, `6/5`, `06-May-2031`: the mark is next, and stands twice at most.
+    /// Reads a date such as `2031-05-06`, `6/5` or `06-May-2031`. The next token is its first separator.
     private mutating func readTriple(_ first: String, _ mark: Character) throws(TriggerProblem) {
         try add(first)
         for _ in 0..<2 where tokens.take(mark) {
@@ -138,7 +138,7 @@ struct DateGuess {
         }
     }
 
-    /// A day, a month or a year. One of more than two digits is a year.
+    /// Adds a day, month or year. A number with more than two digits must be a year.
     private mutating func add(_ digits: String) throws(TriggerProblem) {
         guard let value = Int(digits), parts.count < 3 else { throw unknown }
         if digits.count > 2 {
@@ -164,14 +164,14 @@ struct DateGuess {
             offsetSeconds = 0
             offsetIsFromThere = tokens.peek() == .mark("+") || tokens.peek() == .mark("-")
         } else if hour != nil, !hasZoneName, isCapitals, word.count <= 5, word != "t" {
-            // A zone by its letters is passed over.
+            // Any other time zone abbreviation is ignored.
             hasZoneName = true
         } else if !DateTokens.Token.word(word, isCapitals: false).isFiller {
             throw unknown
         }
     }
 
-    /// `+02:00`, `-0330`, `+02`; the sign is taken.
+    /// Reads the rest of an offset such as `+02:00`, `-0330` or `+02` after its sign.
     private mutating func readOffset(isBehind: Bool) throws(TriggerProblem) {
         guard case .number(let digits, _) = tokens.take() else { throw unknown }
         var seconds = (Int(digits.prefix(2)) ?? 0) * 3600 + (Int(digits.dropFirst(2)) ?? 0) * 60
@@ -180,7 +180,7 @@ struct DateGuess {
         offsetSeconds = isBehind != offsetIsFromThere ? -seconds : seconds
     }
 
-    // MARK: Before and after noon
+    // MARK: AM and PM
 
     private var nextHalf: String? {
         let place = tokens.peek() == .mark(" ") ? 1 : 0
@@ -198,7 +198,7 @@ struct DateGuess {
         place(of: word == "sept" ? "sep" : word, in: months).map { $0 + 1 }
     }
 
-    /// The place of a name, whole or its first three letters.
+    /// The index of a name that is written in full or as its first three letters.
     private static func place(of word: String, in names: [String]) -> Int? {
         names.firstIndex { word == $0 || word == $0.prefix(3) }
     }
@@ -220,7 +220,7 @@ extension DateGuess {
         let known = resolved
         let year = known.year.map { yearPlace == nil && $0 < 100 ? Self.fullYear($0, today: today) : $0 } ?? today.year
         let month = known.month ?? today.month
-        // The day of today may be one that the month does not have.
+        // Today's day of the month may not exist in the given month.
         let day = known.day ?? min(today.day, max(1, CivilDate.daysInMonth(month, year: year)))
         var face: Int64
         do {
@@ -236,7 +236,7 @@ extension DateGuess {
         return offsetSeconds == nil ? String(time.description.dropLast(6)) : time.description
     }
 
-    /// Which of the numbers is what. Without a name or a number that can be only one thing: month, day, year.
+    /// Decides which number is the year, the month and the day. An ambiguous date is read as month, day, year.
     private var resolved: (year: Int?, month: Int?, day: Int?) {
         let numbers = parts
         if let monthPlace {
@@ -261,7 +261,7 @@ extension DateGuess {
         }
     }
 
-    /// Two digits are a year less than 50 away.
+    /// Expands a two-digit year to the one within 50 years of today.
     private static func fullYear(_ year: Int, today: CivilDate) -> Int {
         let full = year + today.year / 100 * 100
         if full >= today.year + 50 { return full - 100 }

@@ -1,9 +1,9 @@
-/// The numbers, words and marks of a date as people write it: `May 6th, 2031 at 7:08PM` has eleven, blanks among them.
+/// Splits a free-form date, such as `May 6th, 2031 at 7:08PM`, into numbers, words and marks. A space is a mark.
 struct DateTokens {
     enum Token: Equatable {
-        /// Digits, and those after a point if there is one.
+        /// The digits before the decimal point, and those after it if there is one.
         case number(String, fraction: String?)
-        /// Letters, in lower case.
+        /// A word in lower case, and whether it was written in capitals.
         case word(String, isCapitals: Bool)
         case mark(Character)
 
@@ -11,7 +11,7 @@ struct DateTokens {
 
         var word: String? { if case .word(let word, _) = self { word } else { nil } }
 
-        /// What may stand between the parts of a date and says nothing.
+        /// Whether the token only separates the parts of a date, and so can be skipped.
         var isFiller: Bool {
             switch self {
             case .number: false
@@ -49,7 +49,7 @@ struct DateTokens {
         self.tokens = tokens
     }
 
-    /// `9.5` is one number, `6.5.2031` are three with marks between them. A comma is a point after two digits or more.
+    /// `9.5` is one number, and `6.5.2031` is three. A comma counts as a decimal point after two or more digits.
     private static func numbers(_ run: Substring) -> [Token] {
         let parts = run.split(omittingEmptySubsequences: false) { $0.wholeNumberValue == nil }.map(digits)
         let marks = run.filter { $0.wholeNumberValue == nil }
@@ -64,7 +64,7 @@ struct DateTokens {
         return tokens
     }
 
-    /// The digits of any script as those of ASCII.
+    /// Converts the digits of any script to ASCII.
     private static func digits(_ text: Substring) -> String {
         text.compactMap(\.wholeNumberValue).map(String.init).joined()
     }

@@ -17,7 +17,7 @@ extension FlaskAPScheduler {
         behaviours[name] = nil
     }
 
-    /// The newest, in the order in which they were made.
+    /// The last `limit` calls of one function, or of all if `name` is nil, oldest first.
     func calls(of name: String?, limit: Int64, _ db: Database) throws -> JSON {
         let rows = try db.all(
             """

@@ -4,7 +4,7 @@ import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// The REST API of Flask-APScheduler in one world: its scheduler's state, and how the engine learns of its jobs.
+/// The Flask-APScheduler API of one world. It holds the scheduler's state, and registers its jobs with the engine.
 final class FlaskAPScheduler {
     /// Observed: flask-apscheduler 12.
     enum State: String, CaseIterable {
@@ -21,7 +21,7 @@ final class FlaskAPScheduler {
     /// The `user:password` that requests must send; empty for no authentication.
     var login = ""
     private(set) var state = State.running
-    /// Whether the scheduler was stopped once: the real one then calls no function any more, but by hand.
+    /// Whether the scheduler has ever been shut down. After that, the real one calls functions only for manual runs.
     private(set) var hasStopped = false
     /// The stubbed behaviour of functions, by name.
     var behaviours: [String: FunctionBehaviour] = [:]
@@ -35,7 +35,7 @@ final class FlaskAPScheduler {
         engine.add { [unowned self] db in FlaskRuns(api: self, db: db) }
     }
 
-    /// How the scheduler stands, for the state document.
+    /// The scheduler's state in a state document.
     var overview: JSON { ["state": .string(state.rawValue), "hasStopped": .bool(hasStopped)] }
 
     /// Puts the scheduler into the state that `overview` describes.
@@ -67,7 +67,7 @@ final class FlaskAPScheduler {
             }
     }
 
-    /// The trigger of a stored job; nil when the store was tampered with.
+    /// Parses and caches a stored job's trigger. Returns nil if the stored value is invalid.
     func trigger(_ text: String) -> Trigger? {
         if let known = triggers[text] { return known }
         guard let stored = (try? JSON.parse(text))?.objectValue, let trigger = try? Trigger(stored: stored) else {
@@ -78,12 +78,12 @@ final class FlaskAPScheduler {
         return trigger
     }
 
-    /// Where in the jitter of its trigger a job's next run falls: drawn from the world's seed, the same whenever it is asked.
+    /// The fraction of its trigger's jitter that a run gets. It is derived from the random seed, so it is repeatable.
     func chance(of job: String, at microseconds: Int64) -> Double { identifiers.chance("jitter|\(job)", microseconds) }
 
     // MARK: Requests
 
-    /// Its document, compiled in, with a handler for each operation.
+    /// This API's OpenAPI document. Loading it fails if an operation has no handler.
     static let document = Result {
         let bytes = UnsafeBufferPointer(start: flask_document(), count: flask_document_length())
         let document = try OpenAPIDocument(try JSON.parse(Array(bytes)))
@@ -98,7 +98,7 @@ final class FlaskAPScheduler {
     static let handlers: [String: Handler] = FlaskScheduler.handlers
         .merging(FlaskJobs.handlers) { first, _ in first }
 
-    /// Handles a request whose path begins with `/scheduler`. What a handler throws undoes what it wrote.
+    /// Handles a request whose path begins with `/scheduler`. If a handler throws, its writes are rolled back.
     func serve(_ call: HTTPRequest) -> HandlerResult {
         do {
             return .response(try route(call))
@@ -119,7 +119,7 @@ final class FlaskAPScheduler {
         case .methodNotAllowed(let allowed): return Self.refuse(call, allowed: allowed)
         case .operation(let operation, let parameters):
             let id = parameters["id"] ?? ""
-            // A slash in an id parts the path, escaped or not.
+            // Flask treats even a percent-encoded slash as a path separator, so such an ID matches no route.
             guard !id.contains("/"), let handler = Self.handlers[operation.id] else {
                 return FlaskProblem.unknownPath.response
             }
@@ -136,7 +136,7 @@ final class FlaskAPScheduler {
         }
     }
 
-    /// Every path also answers OPTIONS, and HEAD where it answers GET. Observed: flask-apscheduler 2.
+    /// Every path also supports OPTIONS, and HEAD if it supports GET. Observed: flask-apscheduler 2.
     private static func refuse(_ call: HTTPRequest, allowed: [String]) -> HTTPResponse {
         let methods = (allowed + (allowed.contains("GET") ? ["HEAD"] : []) + ["OPTIONS"]).sorted()
         guard call.method == "OPTIONS" else { return FlaskProblem.wrongMethod(allowed: methods).response }
@@ -145,11 +145,11 @@ final class FlaskAPScheduler {
     }
 }
 
-/// A request on its way to its handler.
+/// The input of a Flask-APScheduler handler.
 struct FlaskRequest {
     let api: FlaskAPScheduler
     let db: Database
-    /// The job's, from the path.
+    /// The job ID in the path, or an empty string if the path has none.
     let id: String
     let body: [UInt8]
 
@@ -180,10 +180,10 @@ extension HTTPResponse {
             status: status, headers: [("Content-Type", "application/json")], body: .text(PythonJSON.text(json)))
     }
 
-    /// Done, nothing to say.
+    /// A 204, which Flask sends with an HTML content type.
     static let flaskDone = HTTPResponse(status: 204, headers: html, body: .empty)
 
-    /// A page as Flask's server writes them. Observed: flask-apscheduler 1.
+    /// An HTML error or redirect page in the format of Flask's server. Observed: flask-apscheduler 1.
     static func page(_ status: Int, _ title: String, headers: Headers = [], _ text: String)
         -> HTTPResponse
     {
@@ -192,7 +192,7 @@ extension HTTPResponse {
         return HTTPResponse(status: status, headers: html + headers, body: .text(body))
     }
 
-    /// To the same path without its doubled slashes. Observed: flask-apscheduler 2.
+    /// The redirect that Flask returns for a path with doubled slashes. Observed: flask-apscheduler 2.
     public static func flaskRedirect(to url: String) -> HTTPResponse {
         page(
             308, "Redirecting...", headers: [("Location", url)],

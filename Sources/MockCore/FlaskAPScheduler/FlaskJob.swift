@@ -4,11 +4,11 @@ import WireJSON
 /// A job as it is stored.
 struct FlaskJob {
     enum State: String, CaseIterable {
-        /// The scheduler has it.
+        /// The job is in the scheduler's job store.
         case taken
-        /// Added while the scheduler was stopped: it begins when that starts.
+        /// The job was added while the scheduler was stopped, and is scheduled when the scheduler starts.
         case pending
-        /// The same, with a next run that was set by hand.
+        /// The job is pending, but the client has set its next run, so starting the scheduler does not compute one.
         case planned
     }
 
@@ -18,17 +18,17 @@ struct FlaskJob {
     var function: String
     var args: JSON
     var kwargs: JSON
-    /// The canonical form of its parameters, JSON.
+    /// The trigger's canonical parameters as JSON.
     var trigger: String
-    /// As it is shown: `2031-01-01T00:00:30+00:00`.
+    /// The next run in the API's format, such as `2031-01-01T00:00:30+00:00`.
     var nextRun: String?
-    /// Seconds, or null.
+    /// How many seconds late a run may begin, or null for no limit.
     var misfireGraceTime: JSON
     var maxInstances: JSON
     var coalesces: Bool
     var executor: String
     var jobStore: String
-    /// Whether it takes the place of a job with its id when it is taken.
+    /// The option `replace_existing`: whether the job replaces one with the same ID when it enters the job store.
     var replaces: Bool
     var state: State
 }

@@ -14,7 +14,8 @@ struct FlaskJobChanges {
         body = try FlaskJobOptions.readDates(body, today: Zone.utc.civil(at: request.now).date)
     }
 
-    /// A new trigger stays also when the rest is refused; without one it is all or nothing.
+    /// Applies the changes.
+    /// An explicit new `trigger` is kept even if another field is rejected; otherwise an error changes nothing.
     func response() throws -> HTTPResponse {
         var rest = body
         let jobStore = rest["jobstore"] ?? .null
@@ -42,8 +43,8 @@ struct FlaskJobChanges {
         return try trigger(kind, [:], in: request.api.zone, from: &rest)
     }
 
-    /// Documented: "Update job (change interval)", PATCH with `{"seconds": 60}`. The parameters of the job's own trigger
-    /// may stand alone, and take the place of those it has.
+    /// Documented: "Update job (change interval)", PATCH with `{"seconds": 60}`. The parameters of the job's own
+    /// trigger may be sent without `trigger`, and replace the stored ones.
     ///
     /// Observed: the real server refuses them (quirk `patchNeedsTrigger`).
     private func documentedTrigger(of job: FlaskJob, from rest: inout JSONObject) throws -> JSONObject? {
@@ -69,7 +70,7 @@ struct FlaskJobChanges {
         }
     }
 
-    /// Takes the trigger's parameters out of `rest`; all but jitter, which PATCH does not know.
+    /// Builds a trigger and removes its parameters from `rest`, except `jitter`, which PATCH does not support.
     private func trigger(
         _ kind: TriggerParameters.Kind, _ old: JSONObject, in zone: Zone, from rest: inout JSONObject
     ) throws(FlaskProblem) -> JSONObject {

@@ -47,7 +47,7 @@ enum FlaskJobOptions {
         for member in trigger where member.key != "type" { body[member.key] = member.value }
     }
 
-    /// Dates of a trigger may be written as people do; they are put into the library's own form before anything else.
+    /// Converts a trigger's free-form dates to the strict format, which the library does before it validates the job.
     static func readDates(_ body: JSONObject, today: CivilDate) throws(FlaskProblem) -> JSONObject {
         var body = body
         for name in TriggerParameters.dates {
@@ -58,7 +58,7 @@ enum FlaskJobOptions {
     }
 }
 
-/// The body of POST /scheduler/jobs. The first fault in the order of the library's checks answers.
+/// The body of POST /scheduler/jobs. It is validated in the library's order, so that the same error is returned.
 struct NewFlaskJob {
     private let request: FlaskRequest
     private var body: JSONObject
@@ -121,7 +121,7 @@ struct NewFlaskJob {
         } catch { throw .trigger(error) }
     }
 
-    /// What counts as nothing becomes an id that is made up.
+    /// If the ID is falsy in Python, one is generated.
     private func id() throws(FlaskProblem) -> String {
         let value = body["id"] ?? .null
         guard value.isTruthy else { return request.api.identifiers.jobID(request.api.engine.agenda.next()) }
@@ -129,13 +129,13 @@ struct NewFlaskJob {
         return id
     }
 
-    /// The id unless said; the function's own name for who gives neither.
+    /// The name defaults to the ID (see `init`), and to the function's name if the ID is null too.
     private func name(of function: String) throws(FlaskProblem) -> String {
         let name = body["name"] ?? .null
         return name.isNull ? String(function.drop { $0 != ":" }.dropFirst()) : try FlaskJobOptions.name(name)
     }
 
-    /// Whatever Python can go through: the characters of a text, the keys of an object.
+    /// Accepts any Python iterable, so a string gives its characters and an object its keys.
     private func positional(_ value: JSON) throws(FlaskProblem) -> JSON {
         switch value {
         case .null: []
@@ -146,7 +146,7 @@ struct NewFlaskJob {
         }
     }
 
-    /// An object, or a list of pairs.
+    /// Accepts an object or a list of pairs, as Python's `dict` does.
     private func keywords(_ value: JSON) throws(FlaskProblem) -> JSON {
         let pairs: [JSON]
         switch value {

@@ -1,14 +1,15 @@
 import APSchedulerTriggers
 import WireJSON
 
-/// `/scheduler/jobs` and what is below it.
+/// Handles `/scheduler/jobs` and the paths below it.
 enum FlaskJobs {
     static let handlers: [String: FlaskAPScheduler.Handler] = [
         "getJobs": list, "addJob": add, "getJob": { request in .flask(request.json(try request.job())) },
         "updateJob": update, "deleteJob": delete, "pauseJob": pause, "resumeJob": resume, "runJob": run,
     ]
 
-    /// By next run, then id; those without one last. While the scheduler is stopped, in the order of their creation.
+    /// Jobs are ordered by next run and then ID, with paused jobs last.
+    /// A stopped scheduler lists them in creation order.
     private static func list(_ request: FlaskRequest) throws -> HTTPResponse {
         var jobs = try request.planner.jobs()
         if request.api.state != .stopped {
@@ -25,7 +26,7 @@ enum FlaskJobs {
     private static func add(_ request: FlaskRequest) throws -> HTTPResponse {
         var job = try NewFlaskJob(request).job()
         if request.api.state == .stopped {
-            // Nobody looks at its id or its job store before the scheduler starts.
+            // The library checks for a duplicate ID or an unknown job store only when the scheduler starts.
             try job.save(request.db)
         } else {
             try request.planner.take(&job, conflict: .jobExists(job.id))
@@ -48,7 +49,7 @@ enum FlaskJobs {
         return .flask(request.json(job))
     }
 
-    /// Plans the job anew, also when it was not paused; without a run to come it is gone.
+    /// Replans the job even if it was not paused. A job without a further run is deleted.
     static func resume(_ request: FlaskRequest) throws -> HTTPResponse {
         var job = try request.job()
         guard let next = request.planner.firstRun(of: job) else {
@@ -80,7 +81,8 @@ extension FlaskRequest {
         try planner.plan(job)
     }
 
-    /// The job as it is shown; what the scheduler decides is there once it has the job. Observed: flask-apscheduler 3.
+    /// The job in a response. A job that is not yet in the job store lacks the fields that the scheduler sets.
+    /// Observed: flask-apscheduler 3.
     func json(_ job: FlaskJob) -> JSON {
         var object = api.trigger(job.trigger)?.shown ?? [:]
         object["id"] = .string(job.id)

@@ -2,7 +2,7 @@ import APSchedulerTriggers
 import CivilTime
 import WireJSON
 
-/// Takes jobs into the scheduler and keeps the engine's agenda true to them.
+/// Adds jobs to the scheduler, and keeps the engine's planned runs consistent with them.
 struct FlaskPlanner {
     let api: FlaskAPScheduler
     let db: Database
@@ -11,18 +11,18 @@ struct FlaskPlanner {
 
     private var now: Int64 { api.engine.clock.now.milliseconds * 1000 }
 
-    /// In the order in which they were added.
+    /// All jobs, in the order in which they were added.
     func jobs() throws -> [FlaskJob] {
         try db.all("SELECT \(FlaskJob.columns) FROM flask_jobs ORDER BY number", [], FlaskJob.init)
     }
 
-    /// The run that a job has when it is planned now, whatever was planned before.
+    /// The trigger's first run from now, ignoring the job's stored next run.
     func firstRun(of job: FlaskJob) -> String? {
         api.trigger(job.trigger)?.first(from: now, chance: api.chance(of: job.id, at: now)).map { "\($0)" }
     }
 
-    /// A new job, or one that was added while the scheduler was stopped, becomes one of the scheduler's. `conflict` is what
-    /// to say of one whose id is taken.
+    /// Moves a new or pending job into the job store and plans it. It throws `conflict` if the ID is in use, unless the
+    /// job has `replace_existing`.
     func take(_ job: inout FlaskJob, conflict: FlaskProblem) throws {
         guard job.jobStore == FlaskJob.onlyJobStore else { throw FlaskProblem.unknownJobStore(job.jobStore) }
         let taken = try db.first(
@@ -61,10 +61,10 @@ struct FlaskPlanner {
         }
     }
 
-    /// After the scheduler went from one state to another.
+    /// Replans all jobs after the scheduler's state has changed.
     func planAll() throws { for job in try jobs() { try plan(job) } }
 
-    /// Jobs of a seed that say no next run: their triggers are put into the canonical form, and count from now.
+    /// Plans a seed's jobs that have no row in `schedules`, and converts their triggers to the canonical form.
     func planMissing() throws {
         for var job in try jobs() where try schedules.find(job: job.number) == nil {
             // A job that is already planned keeps the zone it was planned in.
@@ -89,11 +89,11 @@ extension FlaskJob {
     static let onlyJobStore = "default"
     static let onlyExecutor = "default"
 
-    /// The moment of a next run as it is stored.
+    /// Parses a stored `next_run`.
     static func moment(_ text: String) -> ZonedTime? { try? ZonedTime(reading: text, clock: .zone(.utc)) }
 }
 
 extension ZonedTime {
-    /// The first instant of a world's clock, which counts milliseconds, that is not before this time.
+    /// This time rounded up to a millisecond, the resolution of a world's clock.
     var due: Instant { Instant(milliseconds: -(-microsecondsSinceEpoch).flooredQuotient(by: 1000)) }
 }

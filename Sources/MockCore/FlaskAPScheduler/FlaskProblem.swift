@@ -1,9 +1,9 @@
 import WireJSON
 
-/// Everything this API refuses: status and words, which are the library's own or those of Python, and beside them what
-/// was wrong in plain words, for the log.
+/// An error response of this API, with the library's or Python's own message and a plainer hint for the log.
 ///
-/// There is no 422 and hardly a 400: whatever the library does not expect is a 500. Observed: flask-apscheduler 2.
+/// The library never returns 422 and rarely 400: any input that it does not expect gets a 500.
+/// Observed: flask-apscheduler 2.
 struct FlaskProblem: Error {
     let words: String
     let response: HTTPResponse
@@ -20,7 +20,7 @@ struct FlaskProblem: Error {
     }
 }
 
-// MARK: What Flask itself refuses, with a page
+// MARK: Flask's own HTML error pages
 
 extension FlaskProblem {
     static let noJSON = FlaskProblem(

@@ -2,11 +2,11 @@ import APSchedulerTriggers
 import CivilTime
 import WireJSON
 
-/// The jobs of this API as the engine fires them: misfires, coalescing, instances at a time. Observed: flask-apscheduler
-/// 12, and the cases in `IntegrationTests/flask`.
+/// The `JobSource` for this API's jobs. It implements `misfire_grace_time`, `coalesce` and `max_instances`.
+/// Observed: flask-apscheduler 12, and the cases in `IntegrationTests/flask`.
 final class FlaskRuns: JobSource {
     static let number: Int64 = 1
-    /// As often as the clock moves: intervals are given to the microsecond.
+    /// An interval can be as short as a microsecond, so a job may run at every millisecond of the clock.
     static let mostRunsASecond: Int64 = 1000
 
     /// What firing needs to know of a job.
@@ -16,9 +16,9 @@ final class FlaskRuns: JobSource {
         let args: String
         let kwargs: String
         let trigger: Trigger?
-        /// To the microsecond.
+        /// The next run to the microsecond. The engine has it only to the millisecond.
         let next: ZonedTime?
-        /// Seconds; nil is any number.
+        /// How many seconds late a run may begin, or nil for no limit.
         let graceTime: Int64?
         let maxInstances: Int64
         let coalesces: Bool
@@ -65,9 +65,9 @@ final class FlaskRuns: JobSource {
         try Self.selection.planned(until: limit, db, run)
     }
 
-    // MARK: For people
+    // MARK: Control API
 
-    /// What stands before the ids of these jobs wherever those of all APIs are.
+    /// The control API prefixes these jobs' IDs, to distinguish them from Scheduler0's.
     static let prefix = "flask:"
 
     func id(of job: Int64) throws -> String? {
@@ -78,7 +78,7 @@ final class FlaskRuns: JobSource {
 
     func plan(of job: Job) -> JobPlan { JobPlan(spec: job.function, executorID: nil) }
 
-    /// A job without a further run is deleted.
+    /// A missing job counts as completed, because a job is deleted after its last run.
     func reason(_ job: Int64) throws -> String? {
         let columns = FlaskJob.columns
         let stored = try db.first("SELECT \(columns) FROM flask_jobs WHERE number = ?", [job], FlaskJob.init)
@@ -102,7 +102,7 @@ final class FlaskRuns: JobSource {
 
     func budget(of job: Job) -> (any RunBudget)? { nil }
 
-    /// A run that is too late, or one too many at a time, is passed over; the job goes on.
+    /// Skips a run that has misfired or would exceed `max_instances`, and plans the job's next one.
     func begins(_ run: Run<Job>) throws -> Bool {
         if run.isManual { return true }
         guard run.job.executor == FlaskJob.onlyExecutor else {
@@ -116,7 +116,7 @@ final class FlaskRuns: JobSource {
         return false
     }
 
-    /// Runs that were missed together count as the last of them.
+    /// Whether the run is within its grace time. With `coalesce`, the latest of the missed runs decides.
     private func isInTime(_ job: Job) -> Bool {
         guard let graceTime = job.graceTime, let next = job.next else { return true }
         let earliest = now - min(max(graceTime, 0), Self.longestGraceTime) * 1_000_000
@@ -129,7 +129,7 @@ final class FlaskRuns: JobSource {
 
     private static let longestGraceTime: Int64 = 1 << 40
 
-    /// Functions of this job that run since an earlier instant.
+    /// The number of this job's calls that began before now and are still running.
     private func instances(of run: Run<Job>) throws -> Int64 {
         let now = api.engine.clock.latest
         return try db.count(
@@ -139,7 +139,7 @@ final class FlaskRuns: JobSource {
 
     func goesOn(_ run: Run<Job>) -> Bool { true }
 
-    /// Nothing is tried again.
+    /// APScheduler never retries a run.
     func pause(after run: Run<Job>, of runs: [Run<Job>]) -> Span? { nil }
 
     /// The next run does not wait for the function to end, so for the engine a call takes no time.
@@ -157,11 +157,11 @@ final class FlaskRuns: JobSource {
         throw WorldError.noHandler(operation: "a delivery of \(runs.map(\.job.id))")
     }
 
-    // MARK: The run after
+    // MARK: The next run
 
     private var now: Int64 { api.engine.clock.latest.milliseconds * 1000 }
 
-    /// Each job has a jitter of its own.
+    /// Jobs cannot share computed runs, because each has its own jitter.
     func rhythm(of job: Job) -> String? { nil }
 
     func following(_ run: Instant, of job: Job, now: Instant) -> Instant? {
@@ -170,7 +170,7 @@ final class FlaskRuns: JobSource {
             .flatMap { next(after: $0, of: job, now: now.milliseconds * 1000) }?.due
     }
 
-    /// Later than `time`: a trigger that goes back in time has ended, where the real server hangs.
+    /// The next run after `time`. A trigger that goes back in time counts as ended, whereas the real server hangs.
     private func next(after time: ZonedTime, of job: Job, now: Int64) -> ZonedTime? {
         guard let trigger = job.trigger else { return nil }
         let chance = api.chance(of: job.id, at: time.microsecondsSinceEpoch)
@@ -179,13 +179,13 @@ final class FlaskRuns: JobSource {
         else { return nil }
         let period = next.microsecondsSinceEpoch - time.microsecondsSinceEpoch
         guard !job.coalesces, (now - next.microsecondsSinceEpoch) / period > Self.mostMissed else { return next }
-        // Years of missed seconds, each with a run of its own: the real server hangs.
+        // Only the last `mostMissed` runs are made up. The real server hangs on years of missed runs.
         return trigger.next(after: time, notBefore: now - period * Self.mostMissed, chance: chance)
     }
 
     private static let mostMissed: Int64 = 10_000
 
-    // MARK: Writing down
+    // MARK: Storing results
 
     func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws {}
 

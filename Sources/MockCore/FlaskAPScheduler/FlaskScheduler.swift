@@ -1,6 +1,7 @@
 import WireJSON
 
-/// The scheduler as a whole: `/scheduler` and what starts and stops it. Observed: flask-apscheduler 12.
+/// Handles `/scheduler` and the operations that start, pause, resume and shut down the scheduler.
+/// Observed: flask-apscheduler 12.
 enum FlaskScheduler {
     static let handlers: [String: FlaskAPScheduler.Handler] = [
         "getSchedulerInfo": info, "pauseScheduler": { try change($0, to: .paused) },
@@ -13,7 +14,7 @@ enum FlaskScheduler {
         ])
     }
 
-    /// Pauses or resumes: what falls due meanwhile waits, and is late then.
+    /// Pauses or resumes the scheduler. Runs that fall due during a pause are late on resuming, and may misfire.
     private static func change(_ request: FlaskRequest, to state: FlaskAPScheduler.State) throws -> HTTPResponse {
         guard request.api.state != .stopped else { throw FlaskProblem.notRunning(status: 500) }
         guard request.api.state != state else { return .flaskDone }
@@ -22,7 +23,7 @@ enum FlaskScheduler {
         return .flaskDone
     }
 
-    /// Takes the jobs that were added meanwhile, up to the first that cannot be; then the scheduler stays as it is.
+    /// Moves the pending jobs into the job store. At the first that fails, it returns the error and stays stopped.
     private static func start(_ request: FlaskRequest) throws -> HTTPResponse {
         guard request.api.state == .stopped else { throw FlaskProblem.alreadyRunning }
         for var job in try request.planner.jobs() {
@@ -37,7 +38,7 @@ enum FlaskScheduler {
         return .flaskDone
     }
 
-    /// Forgets all jobs. The body is read leniently: `wait` matters only to who waits in real time.
+    /// Stops the scheduler and deletes all jobs. `wait` is ignored, because stubbed functions take no real time.
     private static func shutdown(_ request: FlaskRequest) throws -> HTTPResponse {
         let body = PythonJSON.read(request.body) ?? .null
         if body.isTruthy, body.objectValue == nil { throw FlaskProblem.shutdownBody(type: body.pythonType) }

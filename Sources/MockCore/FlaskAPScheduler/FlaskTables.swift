@@ -1,9 +1,8 @@
-/// The tables of this API.
 enum FlaskTables {
-    /// A job is known to the engine by its number. `trigger`, `args`, `kwargs`, `misfire_grace_time` and `max_instances`
-    /// are JSON, `next_run` is as it is shown, to the microsecond.
+    /// The engine identifies a job by its `number`. `trigger`, `args`, `kwargs`, `misfire_grace_time` and
+    /// `max_instances` hold JSON, and `next_run` is in the API's format, to the microsecond.
     ///
-    /// A call of a function is over at `ends_at`.
+    /// A function call counts as running until `ends_at`.
     static let all = [
         """
         CREATE TABLE flask_jobs (
@@ -22,6 +21,6 @@ enum FlaskTables {
         """
     ]
 
-    /// How a call of a function has ended.
+    /// A later migration, which records whether a function call failed.
     static let outcomes = "ALTER TABLE flask_calls ADD COLUMN failed INTEGER NOT NULL DEFAULT 0"
 }

@@ -1,13 +1,14 @@
 import CivilTime
 import WireJSON
 
-/// How a function behaves that is stubbed, not run. Documented: product decisions, section 12.
+/// The behaviour of a stubbed function. The mock never runs a job's Python code.
+/// Documented: product decisions, section 12.
 struct FunctionBehaviour {
     enum Result: Equatable {
         case success
-        /// With the text of its exception.
+        /// The function raises an exception with this message.
         case raises(String)
-        /// No reference to it can be resolved.
+        /// The function cannot be imported.
         case missing
     }
 
@@ -22,8 +23,7 @@ struct FunctionBehaviour {
         self.delay = delay
     }
 
-    /// `{"result":"raises","message":"no tea left"}`, `{"result":"success","delay":"PT90S"}`, as the document of the control
-    /// API has it.
+    /// Reads a value of the control API's schema `FunctionBehaviour`, such as `{"result":"success","delay":"PT90S"}`.
     init(_ setting: ControlValues) {
         delay = setting.span("delay") ?? .zero
         result =
@@ -45,7 +45,7 @@ struct FunctionBehaviour {
         return .object(object)
     }
 
-    /// Those that were set, by the name of the function.
+    /// The stored stubs by function name.
     static func all(_ db: Database) throws -> [String: FunctionBehaviour] {
         let rows = try db.all("SELECT name, behaviour FROM flask_functions") { ($0[0] as String, $0[1] as String) }
         return try rows.reduce(into: [:]) { all, row in
@@ -58,7 +58,7 @@ struct FunctionBehaviour {
 struct FunctionCall {
     let function: String
     let jobID: String
-    /// JSON, as the job has them.
+    /// The job's `args` and `kwargs` as JSON.
     let args: String
     let kwargs: String
     let at: Instant
@@ -66,7 +66,7 @@ struct FunctionCall {
     /// The newest calls are kept, so that a world does not grow with the time it runs.
     private static let mostKept: Int64 = 10_000
 
-    /// Notes the call and answers how it goes.
+    /// Logs the call and returns its stubbed result.
     func make(_ api: FlaskAPScheduler, _ db: Database) throws -> FunctionBehaviour.Result {
         let behaviour = api.behaviours[function] ?? .usual
         let id = try db.insert(
@@ -78,7 +78,7 @@ struct FunctionCall {
 }
 
 extension FunctionBehaviour.Result {
-    /// What a client hears that called the function itself.
+    /// The error response of `POST /scheduler/jobs/{id}/run`, or nil if the function succeeds.
     func problem(of function: String) -> FlaskProblem? {
         switch self {
         case .success: nil

@@ -2,7 +2,7 @@ import WireJSON
 
 /// JSON as Python's `json` reads and writes it.
 enum PythonJSON {
-    /// Nil for what is no JSON. A byte order mark may stand before it.
+    /// Returns nil for invalid JSON. A leading byte order mark is allowed.
     static func read(_ bytes: [UInt8]) -> JSON? {
         let mark: [UInt8] = [0xEF, 0xBB, 0xBF]
         let text = bytes.starts(with: mark) ? Array(bytes.dropFirst(mark.count)) : bytes
@@ -11,7 +11,7 @@ enum PythonJSON {
 
     static func read(_ text: String) -> JSON? { read(Array(text.utf8)) }
 
-    /// One line of ASCII: keys in alphabetical order at every depth, `": "` and `", "` between.
+    /// Writes one line of ASCII with sorted keys, using `": "` and `", "` as separators.
     static func text(_ json: JSON) -> String {
         var text = ""
         write(json, to: &text)
@@ -46,11 +46,11 @@ enum PythonJSON {
         }
     }
 
-    /// With a fraction or an exponent, so that it reads as a float again: `1.0`, `1e+16`.
+    /// Writes a float with a fraction or an exponent, such as `1.0` or `1e+16`, so that it is read back as a float.
     static func number(_ value: Double) -> String {
         let text = "\(value)"
         guard value.magnitude >= 1e16, !text.contains("e") else { return text }
-        // Swift writes numbers out a little further than Python does.
+        // Python uses an exponent from 1e16 on, so a number that Swift wrote in full is converted.
         let digits = text.dropLast(2).drop { $0 == "-" }
         var rest = digits.dropFirst()
         while rest.last == "0" { rest.removeLast() }
@@ -60,7 +60,7 @@ enum PythonJSON {
     private static func write(_ string: String, to text: inout String) {
         text += "\""
         defer { text += "\"" }
-        // Most texts stand for themselves.
+        // Most strings need no escaping.
         if string.utf8.allSatisfy({ $0 >= 0x20 && $0 < 0x7F && $0 != 0x22 && $0 != 0x5C }) {
             text += string
             return
@@ -83,7 +83,7 @@ enum PythonJSON {
     }
 }
 
-// MARK: What Python makes of a value
+// MARK: Python's view of a JSON value
 
 extension JSON {
     /// The name of its type in Python.
@@ -100,7 +100,7 @@ extension JSON {
         }
     }
 
-    /// Whether it counts as true.
+    /// The result of Python's `bool(value)`.
     var isTruthy: Bool {
         switch self {
         case .null: false
@@ -114,7 +114,7 @@ extension JSON {
         }
     }
 
-    /// `str(value)`: texts as they are, the rest as Python writes it.
+    /// The result of Python's `str(value)`.
     var pythonText: String { stringValue ?? pythonLiteral }
 
     private var pythonLiteral: String {
@@ -130,7 +130,7 @@ extension JSON {
         }
     }
 
-    /// A whole number above 0, of any size; true counts as 1.
+    /// Whether this is an integer above 0, of any size. As in Python, true counts as 1.
     var isPositiveInteger: Bool {
         switch self {
         case .int(let value): value > 0

@@ -2,15 +2,15 @@ import APSchedulerTriggers
 import CivilTime
 import WireJSON
 
-/// Makes a trigger of its type and parameters, as they stand in a body, a seed or the store.
+/// A trigger's type and parameters, from a request, a seed or the store.
 ///
-/// `canonical` checks everything in the order of the library and answers the form that is stored: dates with their
-/// offset, and an interval's first run, which counts from now.
+/// `canonical` validates them in the library's order and returns the form that is stored. In that form every date has
+/// an offset and every interval has a start date, by default one interval from now.
 struct TriggerParameters {
     enum Kind: String {
         case date, interval, cron
 
-        /// In the name of the library's class.
+        /// The prefix of the library's class name, such as `Cron` in `CronTrigger`.
         var className: String { rawValue.prefix(1).uppercased() + rawValue.dropFirst() }
 
         var parameters: [String] {
@@ -25,7 +25,7 @@ struct TriggerParameters {
 
     static let dates = ["run_date", "start_date", "end_date"]
 
-    /// In the order in which Python looks at them.
+    /// Python validates the units in this order, which decides the error if several are invalid.
     static let units: [(name: String, seconds: Int64)] = [
         ("seconds", 1), ("minutes", 60), ("hours", 3600), ("days", 86_400), ("weeks", 604_800),
     ]
@@ -38,7 +38,7 @@ struct TriggerParameters {
         self.values = values
     }
 
-    /// With the scheduler's time zone unless the parameters have a `timezone`.
+    /// Adds the scheduler's time zone unless the parameters have a `timezone`.
     func defaulting(to zone: Zone) -> TriggerParameters {
         guard zone != .utc, !values.keys.contains("timezone") else { return self }
         var values = values
@@ -80,7 +80,7 @@ struct TriggerParameters {
         return stored
     }
 
-    /// A trigger as a seed has it: `{"type": "interval", "seconds": 30}`.
+    /// Reads a seed's trigger, such as `{"type": "interval", "seconds": 30}`.
     init(seed: JSON) throws(TriggerProblem) {
         guard var values = seed.objectValue else { throw .triggerType(seed.pythonType) }
         let name = values["type"]?.stringValue ?? ""
@@ -117,14 +117,14 @@ struct TriggerParameters {
         try Self.date(values[name] ?? .null, name: name, clock)
     }
 
-    /// A date of an option or a parameter in the library's own strict form; nil for null.
+    /// Parses a date in the library's strict format. Returns nil for null.
     static func date(_ value: JSON, name: String, _ clock: ZonedTime.Clock) throws(TriggerProblem) -> ZonedTime? {
         if value.isNull { return nil }
         guard let text = value.stringValue else { throw .dateType(name: name, type: value.pythonType) }
         do { return try ZonedTime(reading: text, clock: clock) } catch { throw .value(error) }
     }
 
-    /// Microseconds.
+    /// The interval in microseconds. An interval of zero becomes one second.
     private func interval() throws(TriggerProblem) -> Int64 {
         var microseconds = 0.0
         for unit in Self.units {
@@ -137,7 +137,7 @@ struct TriggerParameters {
         let days = (microseconds / 86_400e6).rounded(.down)
         guard abs(days) <= Double(Int32.max) else { throw .unitTooLarge }
         guard abs(days) <= 999_999_999 else { throw .daysTooMany(Int64(days)) }
-        // A century of milleniums is as good as the longest interval.
+        // The value is clamped to fit an Int64. The limit of 285,000 years is beyond any world's clock.
         let interval = Int64(min(max(microseconds, -9e18), 9e18))
         return interval == 0 ? 1_000_000 : interval
     }
@@ -146,7 +146,7 @@ struct TriggerParameters {
 // MARK: Stored triggers
 
 extension Trigger {
-    /// The trigger of a stored form, which was checked when it was stored.
+    /// Builds a trigger from the result of `TriggerParameters.canonical`.
     init(stored: JSONObject) throws(TriggerProblem) {
         let zone = stored["timezone"]?.stringValue.flatMap(Zone.init(identifier:)) ?? .utc
         var bounds = TriggerBounds(clock: .zone(zone), jitter: stored["jitter"]?.jitterSeconds)
@@ -172,7 +172,7 @@ extension Trigger {
         }
     }
 
-    /// The members of a job's object that tell of its trigger. Observed: flask-apscheduler 4 to 6.
+    /// The trigger's fields in a job's response. Observed: flask-apscheduler 4 to 6.
     var shown: JSONObject {
         switch self {
         case .date(let date): return ["trigger": "date", "run_date": .string("\(date)")]
@@ -181,7 +181,8 @@ extension Trigger {
             object["end_date"] = trigger.bounds.end.map { .string("\($0)") }
             var seconds = trigger.interval.flooredQuotient(by: 1_000_000)
             for unit in TriggerParameters.units.reversed() {
-                // What is left of a negative interval is none, once its weeks are less than none.
+                // With Python's floor division, only the weeks of a negative interval are negative, and they are
+                // omitted.
                 let count = seconds.flooredQuotient(by: unit.seconds)
                 seconds -= count * unit.seconds
                 if count > 0 { object[unit.name] = .int(count) }

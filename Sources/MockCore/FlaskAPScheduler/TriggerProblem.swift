@@ -1,7 +1,6 @@
 import APSchedulerTriggers
 
-/// Why the parameters of a trigger make none: the library's own words, or those of Python, and beside them plain ones for
-/// the log.
+/// An error in a trigger's parameters, with the library's or Python's own message and a plainer one for the log.
 struct TriggerProblem: Error {
     let words: String
     let plainWords: String
@@ -23,7 +22,6 @@ extension TriggerProblem {
     static func triggerType(_ type: String) -> TriggerProblem {
         TriggerProblem("Expected a trigger instance or string, got \(type) instead", plainly: wantedTrigger)
     }
-    /// A parameter that the trigger does not know.
     static func unexpectedArgument(_ name: String, of trigger: String) -> TriggerProblem {
         TriggerProblem(
             "\(trigger)Trigger.__init__() got an unexpected keyword argument '\(name)'",
@@ -33,7 +31,7 @@ extension TriggerProblem {
         "BaseCombiningTrigger.__init__() got an unexpected keyword argument 'timezone'",
         plainly: "the triggers \"and\" and \"or\" cannot be created through this API")
     static func value(_ error: TriggerError) -> TriggerProblem { TriggerProblem(error.description) }
-    /// A date as people write it, with what is wrong with it.
+    /// The error for a free-form date that cannot be parsed.
     static func dateText(_ reason: String, _ text: String) -> TriggerProblem { TriggerProblem("\(reason): \(text)") }
     static let offsetTooLarge = TriggerProblem(
         "offset must be a timedelta strictly between -timedelta(hours=24) and timedelta(hours=24).")

@@ -1,24 +1,24 @@
 import OpenAPIContract
 import WireJSON
 
-/// What may stand between a caller who has proved who he is and the handler: a key that is no longer good, or a node that
-/// is in trouble.
+/// A fault that rejects a request after authentication and before its handler: an expired key or an unavailable node.
 ///
-/// Read in source: server-behaviour 2.6 (leader check), 11.2 (followers answer `/cluster` themselves), 14 rows 1 to 3, 37, 48.
+/// Read in source: server-behaviour 2.6 (leader check), 11.2 (followers answer `/cluster` themselves), 14 rows 1 to 3,
+/// 37, 48.
 enum GateFault: RequestFaultEffect, Hashable {
-    /// The credential has run out between two requests.
+    /// The credential has expired between two requests.
     case keyRevoked
-    /// Starting, stopping, or debouncing a change of leadership: nothing is answered, not even the health check.
+    /// The node is starting, stopping or debouncing a change of leadership. Even the health check gets a 503.
     case starting
-    /// Leader, but not yet ready for writes.
+    /// The node is the leader, but is not yet ready for writes.
     case leaderNotReady
     /// An election is under way.
     case noLeader
-    /// Another node leads; writes are sent to its address.
+    /// Another node is the leader, and writes are redirected to it.
     case follower(leader: String)
-    /// The write reaches the log and fails there.
+    /// The write reaches the Raft log and fails there.
     case writeFailure
-    /// The old leader refuses the first write, the new one those after it.
+    /// The old leader rejects the first write, and the new leader is not ready for the following ones.
     case leaderChange
 
     static let conditions: [FaultCondition] = [.method, .path, .operation]
@@ -33,7 +33,7 @@ enum GateFault: RequestFaultEffect, Hashable {
         }
     }
 
-    /// `host:port` of the node that leads; nil: this one.
+    /// The leader's `host:port` if this node is a follower, and nil otherwise.
     var leaderAddress: String? {
         guard case .follower(let leader) = self else { return nil }
         return leader.split(separator: "/", maxSplits: 1).last.map { $0.drop { $0 == "/" } }.map(String.init)
@@ -41,7 +41,8 @@ enum GateFault: RequestFaultEffect, Hashable {
 
     func canMeet(_ route: Route) -> Bool { response(to: route, HTTPRequest(method: "GET", path: ""), number: 1) != nil }
 
-    /// The response that pre-empts the handler; nil when the request goes through. `number` counts these answers from 1.
+    /// The response that replaces the handler's, or nil if the fault lets the request through. `number` is 1 the first
+    /// time that the fault applies.
     func response(to route: Route, _ call: HTTPRequest, number: Int64) -> HTTPResponse? {
         if self == .keyRevoked { return route.isOpen ? nil : .failure("credential expired", status: 401) }
         if route.bypassesLeaderCheck { return route.writes ? responseOfClusterNode(route) : nil }
@@ -58,7 +59,7 @@ enum GateFault: RequestFaultEffect, Hashable {
         }
     }
 
-    /// Calls that change the cluster are not redirected. Read in source: server-behaviour 11.2.
+    /// Requests that change the cluster are not redirected. Read in source: server-behaviour 11.2.
     private func responseOfClusterNode(_ route: Route) -> HTTPResponse? {
         switch self {
         case .keyRevoked, .starting, .leaderNotReady: return nil
@@ -90,13 +91,14 @@ enum GateFault: RequestFaultEffect, Hashable {
 }
 
 extension Scheduler0 {
-    /// What a fault answers in place of the handler; nil when the request goes through.
+    /// The response of a fault that rejects the request, or nil if none does.
     func gate(_ route: Route, _ call: HTTPRequest) -> HTTPResponse? {
         let met = engine.meet(GateFault.self, call.faultSubject(route.operation)) {
             $0.response(to: route, call, number: 1) != nil
         }
         guard let met, let response = met.effect.response(to: route, call, number: met.number) else { return nil }
-        // The redirect's handler goes on all the same. Read in source: server-behaviour 2.6, row 4f.
+        // The real server still runs the handler after it has written the redirect.
+        // Read in source: server-behaviour 2.6, row 4f.
         guard response.status == 302, meets(.followersAnswerTwice) else { return response }
         return response.followed(by: GateFault.notLeader)
     }

@@ -1,11 +1,10 @@
-/// The index behind an order or a filter of a list: its table, and the columns that come after its account.
+/// An index for one order or filter of a list. Its key is the account, then `columns`, then the ID.
 ///
-/// It is made when the order is first asked for, and stays. Every index is paid for at each write and by each new world,
-/// and most worlds are never asked for most orders.
+/// It is created on first use, because every index slows down writes and new worlds, and most worlds use few orders.
 struct ListIndex: Hashable {
     let table: String
     let columns: [String]
-    /// Which rows it holds: those the list shows.
+    /// The SQL condition that limits the index to the rows that the list shows.
     let live: String?
 
     private init(_ table: String, _ columns: [String], live: String? = "date_deleted IS NULL") {
@@ -26,7 +25,7 @@ struct ListIndex: Hashable {
 
     static let jobsOfProject = ListIndex("jobs", ["project_id", "date_created"])
 
-    /// Nil where the table has the index from the start (`Scheduler0Tables`).
+    /// Returns nil for the default order, whose index is part of `Scheduler0Tables`.
     static func executions(by column: String) -> ListIndex? {
         column == "date_created" ? nil : ListIndex("executions", [column], live: nil)
     }
@@ -34,18 +33,18 @@ struct ListIndex: Hashable {
     static let executionsOfJob = ListIndex("executions", ["job_id", "date_created"], live: nil)
     static let executionsOfState = ListIndex("executions", ["state", "date_created"], live: nil)
 
-    /// So few rows are sorted in some microseconds.
+    /// Fewer rows than this are sorted in microseconds without an index.
     private static let fewRows: Int64 = 200
 
-    /// Does nothing when the index is there, nor for a few rows in memory: a world that has an index of its own needs a
-    /// connection of its own (see `Connections`).
+    /// Creates the index if it is missing. A small table in memory gets none, because a world with its own index needs
+    /// its own connection (see `Connections`).
     func make(_ request: Request) throws {
         let db = request.db
         guard !request.api.listIndexes.contains(self) else { return }
         let mostRows = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
         guard try !db.isInMemory || db.count(mostRows) >= Self.fewRows else { return }
         try db.run(sql)
-        // A transaction may still be rolled back.
+        // Other methods run in a transaction, whose rollback would remove the index again.
         if request.call.method == "GET" { request.api.listIndexes.insert(self) }
     }
 

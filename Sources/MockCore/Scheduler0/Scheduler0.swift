@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// The Scheduler0 API of one world: what it keeps beside the store, and how the engine learns of its jobs.
+/// The Scheduler0 API of one world. It holds the API's caches, and registers its jobs and timers with the engine.
 final class Scheduler0 {
     let engine: Engine
     private(set) var options: WorldOptions
@@ -10,7 +10,7 @@ final class Scheduler0 {
     var quirks: Set<Quirk> { shared.quirks }
     var differences: Differences { shared.differences }
     var identifiers: Identifiers { shared.identifiers }
-    /// Members of the response under way that do not depend on how it ends: the headers of the quotas.
+    /// The rate-limit headers of the current request, which are added to its response whatever the status.
     var headers: Headers = []
     var timetables: TimetableCache
     let credentials = CredentialCache()
@@ -20,10 +20,10 @@ final class Scheduler0 {
     var prompts = PromptScript.none
     /// Whether any executor has a script; asking the store at every run would cost too much.
     var hasScripts = false
-    /// What is probably a mistake in the seed that was loaded last.
+    /// The probable mistakes in the seed that was loaded last.
     var seedWarnings: [String] = []
     var pastRuns = PastRuns()
-    /// Those that the store is known to have.
+    /// The list indexes that are known to exist in the store.
     var listIndexes: Set<ListIndex> = []
     /// Reloads the engine and every API after a backup has replaced the database. Set by the world.
     var reloadWorld: (Database) throws -> Void = { _ in }
@@ -45,7 +45,7 @@ final class Scheduler0 {
         }
     }
 
-    /// What an empty store has to know before a seed is read.
+    /// Initialises an empty store before a seed is loaded.
     func start(_ db: Database) throws {
         credentials.forget()
         try engine.keep("secret_key_number", 0, db)
@@ -64,13 +64,13 @@ final class Scheduler0 {
         hasScripts = try db.count("SELECT COUNT(*) FROM outcome_scripts") > 0
     }
 
-    /// Another level, profile, quirk or way of deliveries, from now on. Whoever changes them plans anew.
+    /// Applies new options. The caller must replan the jobs if the quirks have changed.
     func use(_ options: WorldOptions) {
         self.options = options
         timetables = TimetableCache(quirks: quirks)
     }
 
-    // MARK: The stub of a one-node cluster: every write is an entry of its log
+    // MARK: The stubbed Raft log, whose index counts writes
 
     func raftIndex(_ db: Database) throws -> Int64 {
         try engine.number("raft_index", db)

@@ -1,9 +1,9 @@
-/// The tables of Scheduler0. Dates are milliseconds since 1970; secrets lie open; `date_deleted` marks a row as gone (it
-/// stays for the log and the counts). The indexes of list orders are made when first needed, see `ListIndex`.
+/// The tables of Scheduler0. Dates are milliseconds since 1970, and secrets are not encrypted. A deleted row stays in
+/// its table with `date_deleted` set. `ListIndex` creates the indexes for list orders on demand.
 enum Scheduler0Tables {
     static let all = [counts, accounts, credentials, projects, executors, jobs, executions, tasks, prompts]
 
-    /// What the platform's models cost, in millionths of a dollar; younger than the tables above.
+    /// The jobs that the execution quota has stopped. A later migration adds this table, so it is not in `all`.
     static let quotaStops = """
         CREATE TABLE quota_stops (
             job_id INTEGER PRIMARY KEY REFERENCES jobs(id) ON DELETE CASCADE, stopped_at INTEGER NOT NULL
@@ -11,7 +11,7 @@ enum Scheduler0Tables {
         \(inferredQuotaStops)
         """
 
-    /// For data from before `quota_stops`, which shows the cause only until the quota is renewed.
+    /// Fills `quota_stops` for older data, in which a stopped job can be recognised only until the quota is renewed.
     static let inferredQuotaStops = """
         INSERT INTO quota_stops SELECT jobs.id, jobs.date_modified FROM jobs JOIN accounts ON accounts.id = account_id
         WHERE execution_count = 0 AND status = 'inactive' AND modified_by = 'system' AND jobs.date_modified IS NOT NULL
@@ -30,12 +30,12 @@ enum Scheduler0Tables {
         CREATE INDEX credit_ledger_by_account ON credit_ledger(account_id, id);
         """
 
-    /// The nodes of the cluster beside this one; as young as the credits.
+    /// The cluster's other nodes. A later migration adds this table and those of `credits`.
     static let nodes = """
         CREATE TABLE nodes (id INTEGER PRIMARY KEY, node_address TEXT NOT NULL, client_address TEXT NOT NULL);
         """
 
-    /// How many rows the lists have, kept by triggers.
+    /// The total of each list, which triggers maintain.
     private static let counts = """
         CREATE TABLE live_counts (
             account_id INTEGER NOT NULL, kind TEXT NOT NULL, parent_id INTEGER NOT NULL, total INTEGER NOT NULL,
@@ -119,7 +119,7 @@ enum Scheduler0Tables {
         \(counted("jobs", parent: "project_id"))
         """
 
-    /// The execution log. `unique_id` is stored for reported rows only; of a run it follows from job and instants.
+    /// The execution log. `unique_id` is stored only for rows that a local executor reported, and computed for others.
     private static let executions = """
         CREATE TABLE executions (
             id INTEGER PRIMARY KEY, account_id INTEGER NOT NULL, job_id INTEGER NOT NULL, project_id INTEGER NOT NULL,

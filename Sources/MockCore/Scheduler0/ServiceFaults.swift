@@ -1,18 +1,18 @@
 import OpenAPIContract
 
-/// What goes wrong in requests of some kinds only.
+/// A fault that can affect only some operations. `canMeet` lets a `where` filter that selects none of them be rejected.
 protocol RequestFaultEffect: FaultEffect {
     func canMeet(_ route: Route) -> Bool
 }
 
-/// What can go wrong behind the AI calls. Read in source: server-behaviour 14, rows 45 to 47.
+/// A fault of the AI endpoints. Read in source: server-behaviour 14, rows 45 to 47.
 struct AIFault: RequestFaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
     enum Place {
-        /// The month's requests are used up.
+        /// The monthly quota is used up.
         case quota
-        /// The platform's credits are.
+        /// The account's platform credits are used up.
         case credits
         case classifier
         case models
@@ -20,18 +20,18 @@ struct AIFault: RequestFaultEffect {
 
     let place: Place
 
-    /// Those of the first clients are beside the others.
+    /// The oldest clients use `/prompt`, which is not under `/ai`.
     func canMeet(_ route: Route) -> Bool {
         let path = route.operation.pathTemplate
         return path.contains("/ai/") || path.hasSuffix("/prompt")
     }
 
-    /// How many models fail, the first first; nil: all.
+    /// How many of the account's models fail, counted from the first. If it is nil, all fail.
     var models: Int?
 }
 
 extension Request {
-    /// The fault that hits this request there.
+    /// Returns and counts the AI fault that applies to this request at the given stage.
     func fault(_ place: AIFault.Place) -> AIFault? {
         api.engine.meet(AIFault.self, call.faultSubject(operation)) { $0.place == place }?.effect
     }
@@ -41,11 +41,11 @@ extension Request {
 enum TaskFault: FaultEffect {
     static let conditions: [FaultCondition] = [.task]
 
-    /// Nothing is made; nil: the words of a database that failed.
+    /// The task fails without doing its work. The default output is a database error.
     case fails(output: String?)
-    /// It stays in state 1.
+    /// The task stays in state 1.
     case stuck
-    /// Its jobs are made twice.
+    /// The task creates each job twice.
     case repeated
 }
 

@@ -4,7 +4,7 @@ import CivilTime
 struct ExecutionLog {
     let db: Database
 
-    /// A run was scheduled: state 0, `next` is the instant due.
+    /// Logs a planned run in state 0, with its due time in `next_execution`.
     func scheduled(
         job: Int64, project: Int64, account: Int64, due: Instant, previous: Instant?, version: Int64, at now: Instant
     ) throws {
@@ -15,7 +15,7 @@ struct ExecutionLog {
             """, [account, job, project, version, previous, due, previous, now])
     }
 
-    /// An attempt ended: state 1 or 2, `last` is the instant its run was due, `next` the run after it.
+    /// Logs an attempt in state 1 or 2. `last_execution` is its run's scheduled time, and `next` is the following run.
     func attempted(_ run: Run<JobRuns.Job>, _ outcome: Outcome, next: Instant?) throws {
         try db.run(
             """

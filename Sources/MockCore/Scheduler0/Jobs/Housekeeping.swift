@@ -1,11 +1,11 @@
 import CivilTime
 import Scheduler0API
 
-/// What a cluster does by itself, each a timer on the world's clock.
+/// The server's periodic maintenance. Each case is a timer on the world's clock.
 enum Housekeeping: String, CaseIterable {
-    /// The executions of an account are given anew; the subject is the account.
+    /// Renews an account's execution quota. The timer's subject is the account's ID.
     case monthlyReset = "monthly-reset"
-    /// Every midnight UTC: old logs go, expired credentials are archived.
+    /// Deletes old executions and archives expired credentials, every midnight UTC.
     case daily
 
     func ring(_ subject: Int64, api: Scheduler0, db: Database) throws {
@@ -28,7 +28,7 @@ enum Housekeeping: String, CaseIterable {
         try Timers(engine: api.engine, db: db).set(daily.rawValue, subject: 0, at: due)
     }
 
-    /// Sets what a state document does not say: the reset of each account, the nightly sweep.
+    /// Sets the timers that a seed or state document lacks: each account's monthly reset and the nightly clean-up.
     static func setMissing(api: Scheduler0, db: Database) throws {
         let set = try Timers(engine: api.engine, db: db).subjects(of: monthlyReset.rawValue)
         let accounts = try db.all("SELECT id, next_reset_date FROM accounts ORDER BY id") {
@@ -42,7 +42,7 @@ enum Housekeeping: String, CaseIterable {
         }
     }
 
-    /// The clock was set: the next midnight is that of the new time, and no reset is further away than a month.
+    /// Moves the clean-up to the next midnight of the new time, and brings each reset to at most a month away.
     static func clockWasSet(api: Scheduler0, db: Database) throws {
         let now = api.engine.clock.latest
         try setDaily(after: now, api: api, db: db)
@@ -59,7 +59,7 @@ enum Housekeeping: String, CaseIterable {
         let quota = Quota(api: api, db: db)
         let left = try quota.remaining(account: account)
         let created = try db.first("SELECT date_created FROM accounts WHERE id = ?", [account]) { $0[0] as Instant }
-        // A reset that was moved counts from where it stands. Months that passed unseen are not made up for.
+        // Months count from the account's creation, or from this reset if it was moved. Skipped months get no reset.
         let first = created.flatMap { $0.month(around: now).start == now ? $0 : nil } ?? now
         let next = first.month(around: api.engine.clock.latest).end
         let new = try quota.monthly(account: account)

@@ -1,13 +1,13 @@
 import CivilTime
 import Scheduler0API
 
-/// What a job runs next, or why nothing.
+/// Finds a job's next runs, or the reason why it has none.
 struct JobOutlook {
     let job: StoredJob
     let api: Scheduler0
     let db: Database
 
-    /// Why nothing will run; nil when something will.
+    /// Why the job will not run, or nil if it will.
     func reason() throws -> String? {
         let schedule = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job.id)
         if schedule?.hasBegun == true, job.status == .active { return nil }
@@ -36,7 +36,7 @@ struct JobOutlook {
         let timetable = Planner(api: api, db: db).timetable(of: job)
         let planned = try Schedules(engine: api.engine, db: db, source: JobRuns.number).find(job: job.id)
         guard let run = planned?.runAt else { return [] }
-        // A retry, or a run that is late, is due after its instant.
+        // A retry, or a run that is late, is due after its scheduled time.
         var instants = [planned?.dueAt ?? run]
         while instants.count < count, let next = timetable.following(run, now: instants[instants.count - 1]) {
             instants.append(next)

@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// Scheduler0's jobs as the engine fires them: what a run costs, how an executor carries it out, what the log says.
+/// The `JobSource` for Scheduler0's jobs. It applies the quota and retry rules, and writes the execution log.
 final class JobRuns: JobSource {
     static let number: Int64 = 0
     static let mostRunsASecond: Int64 = 1
@@ -18,7 +18,7 @@ final class JobRuns: JobSource {
         let retryMax: Int64
         let isActive: Bool
         let executorID: Int64?
-        /// nil when there is no executor, or it was deleted.
+        /// The type is nil if the job has no executor, or if its executor counts as deleted.
         let executorType: ExecutorType?
         let aggregates: Bool
     }
@@ -55,7 +55,7 @@ final class JobRuns: JobSource {
 
     private static func run(_ row: Row) -> Run<Job> {
         let first = Run<Job>.columnCount
-        // Jobs of the System account may have any number. This many retries, 5 s apart, take 340 years.
+        // Jobs of the System account may have any retryMax. This many retries, 5 s apart, take 340 years.
         let retryMax = min(row[first + 6] as Int64, Int64(Int32.max))
         let job = Job(
             accountID: row[first], projectID: row[first + 1], spec: row[first + 2], timezone: row[first + 3],
@@ -77,9 +77,9 @@ final class JobRuns: JobSource {
 
     // MARK: Deciding
 
-    /// One off the account's count for each run; runs of local executors are paid for when they are reported.
+    /// Counts the run against the account's quota. A local executor's runs are counted when it reports them.
     func begins(_ run: Run<Job>) throws -> Bool {
-        // It was switched off in the queue, as only the real server leaves it there.
+        // Under `idle-jobs-stay-idle` a paused job stays in the queue, and leaves it only now that it is due.
         guard run.job.isActive || run.isManual else {
             try Planner(api: api, db: db).unplan(job: run.jobID)
             return false
@@ -90,8 +90,8 @@ final class JobRuns: JobSource {
 
     func goesOn(_ run: Run<Job>) -> Bool { run.job.isActive && !ledger.exhausted.contains(run.job.accountID) }
 
-    /// Up to retryMax more attempts, 5 s apart; a shared delivery is tried as often as its most patient job wants. Who
-    /// runs a local executor's job reports how it went: nothing is tried again here.
+    /// A failed run is retried up to retryMax times, 5 s apart. A shared delivery uses the highest retryMax of its
+    /// jobs. A local executor's runs are never retried here.
     /// Documented: product decisions, Retries. Read in source: server-behaviour 6.4 (`RealRetries`).
     func pause(after run: Run<Job>, of runs: [Run<Job>]) throws -> Span? {
         guard run.job.executorType != .local else { return nil }
@@ -105,7 +105,7 @@ final class JobRuns: JobSource {
             return real.isLastOfRound(made) ? .zero : Self.retryPause
         }
         guard made <= retryMax else { return nil }
-        // Already the first retry differs, in its time or in what is logged.
+        // Even the first retry differs, in its time or in what is logged.
         if made == 1 { _ = api.follows(.retriesOfRetries, real.difference(retryMax: retryMax)) }
         try chargeRetry(account: run.job.accountID)
         return Self.retryPause
@@ -122,8 +122,8 @@ final class JobRuns: JobSource {
     /// Read in source: server-behaviour 6.4 (`JobExecutionRetryDelay`).
     private static let retryPause = Span.seconds(5)
 
-    /// A script comes first; without one only webhooks are called, and only when deliveries are live. An executor that
-    /// was deleted can carry nothing out.
+    /// A scripted outcome replaces the webhook. Without one, a webhook is sent only for a webhook executor with live
+    /// deliveries, and other runs succeed at once. The run fails if its executor was deleted.
     func attempt(_ run: Run<Job>) throws -> Attempt {
         guard let executor = run.job.executorID else { return .ends(.success, after: .zero) }
         guard let type = run.job.executorType else {
@@ -132,7 +132,7 @@ final class JobRuns: JobSource {
             return fail(run, because: "executor \(executor) was deleted")
         }
         if type == .local {
-            // With a lease somebody else runs it; without one nobody can.
+            // Only an executor that holds a lease is assumed to be alive and to run the job.
             let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
             let words = "the real server logs no failure for a run that no local executor pulled"
             if isHeld || api.follows(.noLeases, words) { return .handedOver }
@@ -163,7 +163,7 @@ final class JobRuns: JobSource {
         return WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
     }
 
-    /// Runs of local executors are paid for when they are reported.
+    /// The System account has no quota, and a local executor's runs are counted when it reports them.
     func budget(of job: Job) throws -> (any RunBudget)? {
         guard job.accountID != Accounts.systemID, job.executorType != .local else { return nil }
         return try Quota(api: api, db: db).budget(account: job.accountID)
@@ -187,10 +187,10 @@ final class JobRuns: JobSource {
             .following(run, now: now)
     }
 
-    // MARK: Writing down
+    // MARK: Storing results
 
     func ended(_ run: Run<Job>, _ outcome: Outcome, next: Instant?) throws {
-        // The calls of one round are one attempt to the real server.
+        // The real server logs one failure for a whole round of webhooks.
         if outcome == .failure, !run.isManual, api.quirks.contains(.retriesOfRetries),
             !RealRetries(run.job, retryMax: run.job.retryMax).isLastOfRound(run.attempt + 1)
         {
@@ -209,7 +209,7 @@ final class JobRuns: JobSource {
             version: run.version + 1, at: api.engine.clock.now)
     }
 
-    /// A one-time job of a local executor stays in the pull until its report is in.
+    /// A local executor's one-time job stays active, and so can be pulled, until its run is reported.
     func retire(_ run: Run<Job>) throws {
         guard run.job.isActive, run.job.executorType != .local || !run.job.spec.isEmpty else { return }
         try Planner(api: api, db: db).setInactive(job: run.jobID)
@@ -221,9 +221,9 @@ final class JobRuns: JobSource {
 /// How the real server tries a failed run again: a webhook is called retryMax + 1 times, 5 s apart, and a recurring job
 /// goes through that retryMax + 1 times, without a pause. Read in source: server-behaviour 6.4.
 private struct RealRetries {
-    /// Calls in one attempt.
+    /// The number of executor calls that the real server logs as one attempt.
     let round: Int64
-    /// Calls in all.
+    /// The most executor calls that one run makes.
     let calls: Int64
 
     init(_ job: JobRuns.Job, retryMax: Int64) {

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// Scripted outcomes of an executor, one for each attempt, in place of a real call.
+/// Scripted outcomes of an executor, one for each attempt, in place of a webhook.
 ///
 /// Documented: product decisions, `PUT /__admin/executors/<id>/outcomes`.
 enum OutcomeScript {
@@ -10,7 +10,7 @@ enum OutcomeScript {
         case live
     }
 
-    /// What follows a script that does not say it.
+    /// The default result of a script's entries, and of the attempts after its last entry.
     static let usual = "success"
 
     static func store(_ script: JSON, executor: Int64, _ db: Database) throws {
@@ -57,7 +57,7 @@ enum OutcomeScript {
         return step(script.text("then") ?? usual, delay: .zero)
     }
 
-    /// A time-out fails after the 30 s a real call is given.
+    /// A timeout fails after the 30 s that a real webhook may take.
     private static func step(_ result: String, delay: Span) -> Step {
         switch result {
         case "failure": .outcome(.failure, delay: delay)

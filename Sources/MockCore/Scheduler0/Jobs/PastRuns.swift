@@ -1,16 +1,16 @@
 import CivilTime
 
-/// The runs that are over, job by job, for whoever wants to see them.
+/// An in-memory index of each job's finished runs, for the timeline and the job list.
 ///
-/// They are read from the execution log when somebody first asks, and from then on only what is new: a million of them
-/// are looked through in milliseconds, whatever the scale. Who never asks pays nothing.
+/// It reads the execution log on first use, and only new rows after that. A million runs can then be scanned in
+/// milliseconds, and a world that never shows them has no cost.
 struct PastRuns {
 
-    /// Of each job in the order of their instants.
+    /// The runs by job ID, each list in order of time.
     private(set) var jobs: [Int64: [PastRun]] = [:]
     private var count = 0
     private var lastID: Int64 = 0
-    /// 16 bytes each.
+    /// The limit on runs in memory, which take 16 bytes each.
     private static let most = 2_000_000
 
     mutating func readNews(_ db: Database) throws {
@@ -28,8 +28,7 @@ struct PastRuns {
         if Self.add(PastRun(at: at, succeeded: succeeded, attempts: 1), to: &jobs[job, default: []]) { count += 1 }
     }
 
-    /// False when it is another attempt of the run before: those share its instant, and only a failed one is followed by
-    /// another.
+    /// Returns false if the entry is merged into the last run as a retry: that run has the same time and has failed.
     private static func add(_ entry: PastRun, to runs: inout [PastRun]) -> Bool {
         let last = runs.count - 1
         guard last >= 0, runs[last].at >= entry.at else {
@@ -41,7 +40,7 @@ struct PastRuns {
             runs[last].attempts = min(runs[last].attempts, 254) + 1
             return false
         }
-        // The clock was set back.
+        // The run is out of order, as after the clock was set back.
         runs.insert(entry, at: firstIndex(in: runs, from: entry.at))
         return true
     }

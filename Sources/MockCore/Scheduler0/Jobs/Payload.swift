@@ -2,12 +2,12 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// What an executor receives. Read in source: server-behaviour 6.5.
+/// Builds the body of a webhook. Read in source: server-behaviour 6.5.
 struct Payload {
     let api: Scheduler0
     let db: Database
 
-    /// One job: the job, when it last ran and how that ended; before its first run it is `scheduled`.
+    /// The body for one job, with the time and status of its last run. Before the first run, the status is `scheduled`.
     func single(job: StoredJob, lastRun: Instant?, lastOutcome: Outcome?, shownAs date: Instant? = nil) -> JSON {
         var members = ObjectBuilder(api.quirks)
         members.add("job", job.json(api.quirks, lastExecution: date))
@@ -22,7 +22,8 @@ struct Payload {
         return single(job: job, lastRun: run.lastRun, lastOutcome: run.lastOutcome)
     }
 
-    /// Jobs that share executor and second travel together; one job alone travels as `single`.
+    /// Runs that share a delivery get an aggregated body.
+    /// A lone run gets the plain body even if its executor aggregates.
     func body(of runs: [Run<JobRuns.Job>]) throws -> JSON {
         if runs.count == 1 { return try single(runs[0]) }
         return ["aggregated": true, "jobs": .array(try runs.map(single))]

@@ -1,7 +1,7 @@
 import CivilTime
 import Scheduler0API
 
-/// Keeps `schedules` true to the jobs: what runs next, or nothing.
+/// Keeps each job's next run in `schedules` consistent with the job.
 struct Planner {
     let api: Scheduler0
     let db: Database
@@ -21,12 +21,13 @@ struct Planner {
         if next == nil { _ = try endIfOver(job) }
         if old.runAt == next, old.dueAt == next { return }
         try schedules.change(job: id, next: next, version: old.version)
-        // A job that was paused and is back before its run already has this row.
+        // A job that was paused and resumed before its run already has this row.
         if old.runAt != next { try note(job, next: next, version: old.version) }
     }
 
-    /// Plans anew after a request changed the job. The real server leaves alone what is queued, and what has left the
-    /// queue. Read in source: server-behaviour 4.4, PUT.
+    /// Replans a job after a request has changed it. The real server neither moves a queued run nor requeues a job that
+    /// has left the queue.
+    /// Read in source: server-behaviour 4.4, PUT.
     func planChanged(job id: Int64) throws {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
         if job.status == .active { try QuotaStops(api: api, db: db).forget(job: id) }
@@ -34,7 +35,7 @@ struct Planner {
         reportDifferences(of: job, next: next)
         guard let old = try schedules.find(job: id), !old.hasBegun else { return try plan(job: id) }
         guard job.status == .active else {
-            // The instant stays: back before it, the job has missed nothing anywhere.
+            // The scheduled time is kept, so a job that is resumed before it misses nothing under either profile.
             return api.quirks.contains(.idleJobsStayIdle) ? () : try unplan(job: id)
         }
         // On the real server, a paused job stays in the queue until it is due.
@@ -54,7 +55,7 @@ struct Planner {
         try plan(job: id)
     }
 
-    /// Plans a job that has no schedule yet; answers it with the status it has now.
+    /// Plans a job that has no schedule yet. The returned job is inactive if it has already ended.
     func plan(new job: StoredJob) throws -> StoredJob {
         let next = firstRun(of: job)
         reportDifferences(of: job, next: next)
@@ -84,7 +85,7 @@ struct Planner {
         ScheduleWarnings(api: api).report(timetable(of: job), now: now)
     }
 
-    /// The row of a planned run in the log; a local executor's runs come with its reports.
+    /// Logs a planned run. By default it skips a local executor's runs, which are logged when they are reported.
     private func note(_ job: StoredJob, next: Instant?, version: Int64, evenLocal: Bool = false) throws {
         guard let next, try evenLocal || !isLocal(executor: job.executorID) else { return }
         try ExecutionLog(db: db).scheduled(
@@ -106,7 +107,7 @@ struct Planner {
         timetable(of: job).first(from: now, created: job.dateCreated, lastRun: job.lastRun)
     }
 
-    /// Where the real server has a first run of its own idea, and why.
+    /// The real server's time for a recurring job's first run, and the quirk that selects that time.
     private func firstRunThere(of job: StoredJob) -> (Quirk, Instant)? {
         guard job.lastRun == nil, let there = timetable(of: job).firstThere(from: now, created: job.dateCreated) else {
             return nil
@@ -119,8 +120,8 @@ struct Planner {
             spec: job.spec, timezone: job.timezone, start: job.startDate, end: job.endDate)
     }
 
-    /// An active job without a run to come, a one-time job that has run or one past its end, becomes inactive; a spec
-    /// that was never possible has nothing to be past of. Read in source: server-behaviour 6.2.
+    /// Deactivates a job that has no further run. A job whose spec never matches has not ended, and stays active.
+    /// Read in source: server-behaviour 6.2.
     private func endIfOver(_ job: StoredJob) throws -> StoredJob {
         guard job.status == .active, job.dateDeleted == nil, !timetable(of: job).isImpossible else { return job }
         try setInactive(job: job.id)
@@ -133,21 +134,22 @@ struct Planner {
         try db.run("UPDATE jobs SET status = 'inactive' WHERE id = ?", [id])
     }
 
-    /// Takes back what is planned; a run that has begun goes on to its end.
+    /// Cancels the job's next run, unless that run has begun.
     func unplan(job id: Int64) throws { try schedules.unplan(job: id) }
 
-    /// The clock was set back: what has not begun runs at the first instant from now, but never before the last run.
+    /// Replans the runs that have not begun, after the clock was set back or the quirks changed.
+    /// A job is never planned before its last run.
     func planAgain() throws {
         for job in try schedules.waiting() { try plan(job: job) }
     }
 
-    /// Jobs of a state document that says nothing of their schedule.
+    /// Plans the jobs for which a seed or state document has no row in `schedules`.
     func planMissing() throws {
         let jobs = try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL ORDER BY id") { $0[0] as Int64 }
         for job in jobs where try schedules.find(job: job) == nil { try plan(job: job) }
     }
 
-    /// After a stop of the server: a recurring job whose run was missed goes on with the next.
+    /// Skips the runs that recurring jobs missed while the server was stopped. One-time jobs still run.
     func skipMissedTicks() throws {
         for job in try schedules.waiting(before: api.engine.clock.latest)
         where try db.count("SELECT spec <> '' FROM jobs WHERE id = ?", [job]) == 1 {
@@ -176,7 +178,8 @@ struct Planner {
         }
     }
 
-    /// The account has no executions left. Read in source: server-behaviour 6.6 (changed by `system`).
+    /// Deactivates the account's jobs, as when its quota is used up.
+    /// Read in source: server-behaviour 6.6 (changed by `system`).
     func deactivateAll(ofAccount account: Int64) throws {
         let owned = Set(try db.all("SELECT id FROM jobs WHERE account_id = ?", [account]) { $0[0] as Int64 })
         let source = JobRuns(api: api, db: db)
@@ -193,7 +196,7 @@ struct Planner {
 
     // MARK: Local executors
 
-    /// A local executor has run a job: note it, and retire a one-time job.
+    /// Records a run that a local executor has reported, and deactivates a one-time job.
     /// Documented: product decisions, Leases.
     func noteLocalRun(job id: Int64, account: Int64, at instant: Instant, state: Int64) throws {
         guard let job = try StoredJob.find(id, account: account, in: db) else { return }

@@ -12,7 +12,7 @@ struct Quota {
         return try db.count("SELECT execution_count FROM accounts WHERE id = ?", [account])
     }
 
-    /// What is left, and what the next months bring.
+    /// The account's remaining quota and its renewal, for a forecast.
     func budget(account: Int64) throws -> RemainingQuota {
         let reset =
             try db.first("SELECT next_reset_date FROM accounts WHERE id = ?", [account]) { $0[0] as Instant? } ?? nil
@@ -28,7 +28,7 @@ struct Quota {
         return isFeatured ? max(Accounts.featuredExecutions, ordinary) : ordinary
     }
 
-    /// The executions a month of an account without feature 3. Unlimited is as many as the system account has.
+    /// The monthly quota of an account without feature 3. An unlimited quota is the System account's.
     var ordinary: Int64 {
         switch api.options.executionQuota {
         case nil: Accounts.ordinaryExecutions
@@ -39,7 +39,7 @@ struct Quota {
 
     // MARK: The setting
 
-    /// The value of `executionQuota` that the accounts' counts come from, as JSON.
+    /// The name under which the store keeps the `executionQuota` setting that the accounts' counts come from.
     private static let appliedName = "execution_quota"
 
     /// Gives every account a full quota, and restarts the jobs that the last one stopped.
@@ -54,7 +54,7 @@ struct Quota {
         try noteApplied(api.options.executionQuota?.json ?? .null)
     }
 
-    /// For data that was written under another setting: a seed, a saved state or a database.
+    /// Applies the setting to a seed, a saved state or a database that was written under another one.
     func applySettingIfChanged() throws {
         let setting = api.options.executionQuota?.json ?? .null
         if try api.engine.value(Self.appliedName, db) ?? "null" != setting.text { try applySetting() }
@@ -64,14 +64,14 @@ struct Quota {
 
     // MARK: Spending
 
-    /// Takes `runs` off, not below 0.
+    /// Subtracts `runs` from the quota, stopping at 0. Unlike `spend`, it deactivates no job.
     func take(_ runs: Int64, account: Int64) throws {
         guard runs > 0, account != Accounts.systemID else { return }
         try db.run(
             "UPDATE accounts SET execution_count = MAX(0, execution_count - ?) WHERE id = ?", [runs, account])
     }
 
-    /// Takes `runs` off. At 0 the account's jobs become inactive.
+    /// Subtracts `runs` from the quota, and deactivates the account's jobs if none is left.
     func spend(_ runs: Int64, account: Int64) throws {
         guard runs > 0, account != Accounts.systemID else { return }
         try take(runs, account: account)
@@ -81,7 +81,7 @@ struct Quota {
     }
 }
 
-/// The quotas touched by one batch of runs: read once, written once.
+/// Tracks quotas in memory during a batch of runs, so that they are not read and written for each run.
 struct QuotaLedger {
     private let quota: Quota
     private var remaining: [Int64: Int64] = [:]
@@ -90,7 +90,7 @@ struct QuotaLedger {
 
     init(_ quota: Quota) { self.quota = quota }
 
-    /// Takes one run off; false when nothing is left.
+    /// Counts one run against the quota. Returns false if the quota was already used up.
     mutating func take(account: Int64) throws -> Bool {
         let left = try remaining[account] ?? quota.remaining(account: account)
         quota.api.quirkState.fewerExecutions.report(quota.api, account: account, left: left)
@@ -104,7 +104,7 @@ struct QuotaLedger {
         return true
     }
 
-    /// Writes what was spent; accounts without anything left lose their active jobs.
+    /// Stores the counts, and deactivates the jobs of accounts whose quota is used up.
     func settle() throws {
         for (account, runs) in spent.sorted(by: { $0.key < $1.key }) { try quota.spend(runs, account: account) }
         for account in exhausted.sorted() where spent[account] == nil {
@@ -113,8 +113,9 @@ struct QuotaLedger {
     }
 }
 
-/// How many executions fewer the accounts would have at the real server, which takes one for each attempt and gives none
-/// anew. It matters when they would be used up there. Read in source: server-behaviour 6.6.
+/// Tracks how much lower each quota would be on the real server, which counts every attempt and never renews a quota. A
+/// difference is reported when the count is read or would have reached 0 there.
+/// Read in source: server-behaviour 6.6.
 struct FewerExecutions {
     private var counts: [Int64: (count: Int64, because: Quirk)] = [:]
 
@@ -137,14 +138,15 @@ struct FewerExecutions {
     }
 }
 
-/// The runs that jobs have left together.
+/// A copy of an account's quota, which a forecast can use up without changing the store.
 struct RemainingQuota: RunBudget {
     let id: Int64
     var left: Int64
-    /// When there will be as many again, each month from then on; nil: never.
+    /// The next monthly renewal and the quota that it brings, or nil if the quota is never renewed.
     var renewal: (at: Instant, left: Int64)?
 
-    /// Pays for a run at that instant; false when nothing is left. What has run out once stays so: its jobs are inactive.
+    /// Counts one run, or returns false if the quota is used up.
+    /// A used-up quota is not renewed here, because its jobs stay inactive.
     mutating func pay(at instant: Instant) -> Bool {
         while left > 0, let next = renewal, next.at <= instant {
             (left, renewal) = (next.left, (next.at.addingMonth(), next.left))

@@ -49,7 +49,7 @@ struct QuotaStops {
         try db.count("SELECT COUNT(*) FROM \(Self.stopped) WHERE job_id = ?", [job]) > 0
     }
 
-    /// What has happened, in one sentence; nil if no job is stopped.
+    /// One sentence about the stopped jobs, or nil if there are none.
     func message() throws -> String? {
         let stops = try stops()
         guard !stops.isEmpty else { return nil }

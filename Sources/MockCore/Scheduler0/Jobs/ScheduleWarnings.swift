@@ -5,7 +5,7 @@ import Cron
 struct ScheduleWarnings {
     let api: Scheduler0
 
-    /// Twelve years, in which a date falls on every weekday.
+    /// Warnings look twelve years ahead, so that a calendar date has time to fall on every weekday.
     private static let horizon = Span.days(12 * 366)
 
     func report(_ timetable: Timetable, now: Instant) {

@@ -1,17 +1,17 @@
 import CivilTime
 import Cron
 
-/// When a job runs: its spec or single date, within its bounds, in its zone.
+/// Computes a job's run times from its spec, start date, end date and time zone.
 ///
 /// Documented: product decisions, Time (first run, end date inclusive, one-time jobs).
 struct Timetable {
-    /// nil for a one-time job.
+    /// A one-time job has no spec.
     let spec: CronSpec?
     let zone: Zone
     let start: Instant?
     let end: Instant?
 
-    /// The first run, looking from `now`; nil when there is none. `created` is when a job without a start date was made.
+    /// The first run at or after `now`, or nil if there is none. Without a start date, `@every` counts from `created`.
     func first(from now: Instant, created: Instant, lastRun: Instant?) -> Instant? {
         guard let spec else { return once(from: now, lastRun: lastRun) }
         var earliest = max(start ?? now, now)
@@ -25,20 +25,20 @@ struct Timetable {
         return within(spec.next(after: origin + interval * (max(1, steps) - 1), in: zone))
     }
 
-    /// The first run of a recurring job at the real server: at its start date, which is its creation where it has none.
+    /// The real server first runs a recurring job at its start date, or at its creation if it has none.
     /// Read in source: server-behaviour 6.2.
     func firstThere(from now: Instant, created: Instant) -> Instant? {
         spec == nil ? nil : within(max(start ?? created, now))
     }
 
-    /// At once when the start date is past; never twice for one start date.
+    /// A one-time job runs at once if its start date has passed, but never twice for one start date.
     private func once(from now: Instant, lastRun: Instant?) -> Instant? {
         guard let start else { return nil }
         if let lastRun, lastRun >= start { return nil }
         return within(max(start, now))
     }
 
-    /// The run after the one at `run`, later than `now`: ticks missed meanwhile are skipped.
+    /// The first run that is later than both `run` and `now`, so missed runs are skipped.
     func following(_ run: Instant, now: Instant) -> Instant? {
         first(from: max(run, now) + Self.tick, created: run, lastRun: run)
     }
@@ -56,7 +56,7 @@ struct Timetable {
     }
 }
 
-/// Parsed specs and zones by their texts; a world's jobs share few of them.
+/// Caches parsed specs and time zones, because a world's jobs use few distinct ones.
 final class TimetableCache {
     private let quirks: Set<Quirk>
     private var specs: [String: CronSpec] = [:]
@@ -66,12 +66,12 @@ final class TimetableCache {
 
     init(quirks: Set<Quirk>) { self.quirks = quirks }
 
-    /// The timetable of a stored job; texts were checked when it was stored.
+    /// The timetable of a stored job. An invalid spec counts as none, and an unknown time zone as UTC.
     func timetable(spec: String, timezone: String, start: Instant?, end: Instant?) -> Timetable {
         Timetable(spec: spec.isEmpty ? nil : self.spec(spec), zone: zone(timezone), start: start, end: end)
     }
 
-    /// nil when the text is no spec.
+    /// Returns nil if the spec is invalid.
     func spec(_ text: String) -> CronSpec? {
         if let known = specs[text] { return known }
         guard let spec = try? quirks.storedCronSpec(text) else { return nil }

@@ -1,12 +1,13 @@
 import CivilTime
 import WireJSON
 
-/// How a webhook executor is called. Read in source: server-behaviour 6.5 (method, headers, no signature).
+/// Builds the HTTP request for a webhook executor.
+/// Read in source: server-behaviour 6.5 (method, headers, no signature).
 struct WebhookCall {
     let executor: StoredExecutor
     let api: Scheduler0
 
-    /// POST when no method is stored; the body is sent with every method.
+    /// The method is POST by default, and the body is sent with every method.
     ///
     /// - Parameter isAwaited: Whether the response to a request waits for this webhook.
     func delivery(id: Int64, body: JSON, isAwaited: Bool = false) -> Delivery {

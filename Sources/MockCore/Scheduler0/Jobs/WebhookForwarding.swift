@@ -30,7 +30,7 @@ extension Scheduler0 {
         guard !isSink(url), let scheme = parts.scheme?.lowercased(), ["http", "https"].contains(scheme) else {
             return nil
         }
-        // The API accepts URLs that could not stand in a header.
+        // The API accepts URLs that are not valid in a header.
         let host = (parts.hostAndPort ?? "").filter { $0.isASCII && ("!"..."~").contains($0) }
         return "\(scheme)://\(host)"
     }

@@ -1,9 +1,9 @@
 public import OpenAPIContract
 import WireJSON
 
-/// The OpenAPI document the binary carries, read once.
+/// Scheduler0's OpenAPI document, which is compiled into the binary and parsed once.
 public struct APIDocument: Sendable {
-    /// The text, byte for byte as in `openapi.json`.
+    /// The exact contents of `openapi.json`.
     public var bytes: [UInt8] { Embedded.openapi }
     public let contract: OpenAPIDocument
     /// Its operations with their handlers, bound once for all worlds.

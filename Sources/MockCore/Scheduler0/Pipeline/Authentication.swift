@@ -7,7 +7,7 @@ import Scheduler0API
     import Foundation
 #endif
 
-/// Finds out who calls. Read in source: server-behaviour 2.3, whose rows the comments name.
+/// Identifies the caller of a request. Read in source: server-behaviour 2.3, whose rows the comments name.
 struct Authentication {
     let api: Scheduler0
     let db: Database
@@ -20,7 +20,7 @@ struct Authentication {
         return try actingAs() ?? .operator
     }
 
-    /// Rows 2a to 2c: key and secret come first; whatever does not fit falls through to the operator.
+    /// The API key and secret are tried first (rows 2a to 2c). A nil result falls through to the operator's login.
     private func byKey() throws -> Caller? {
         guard let key = call.header("X-API-Key"), let secret = call.header("X-Secret-Key"),
             let entry = try api.credentials.find(key: key, db), entry.matches(secret)
@@ -48,7 +48,7 @@ struct Authentication {
             "the real server accepts this key only with X-Account-ID: \(credential.accountID), and returns 401")
     }
 
-    /// Row 3: `X-Peer` is `cmd` or `peer` and Basic matches.
+    /// The operator sends an `X-Peer` of `cmd` or `peer`, and the right Basic login (row 3).
     private var isOperator: Bool {
         guard let peer = call.header("X-Peer"), ["cmd", "peer"].contains(peer),
             let authorization = call.header("Authorization"), authorization.lowercased().hasPrefix("basic "),
@@ -58,7 +58,7 @@ struct Authentication {
         return constantTimeEqual(Array(decoded), expected)
     }
 
-    /// Rows 3b to 3f.
+    /// The operator may act as a credential by sending `X-Act-As-API-Key` (rows 3b to 3f).
     private func actingAs() throws -> Caller? {
         guard let key = call.header("X-Act-As-API-Key") else { return nil }
         guard let named = call.header("X-Account-ID") else { throw Problem.actAsNeedsAccount }
@@ -72,7 +72,7 @@ struct Authentication {
     }
 }
 
-/// Compares without telling by its duration where two texts differ.
+/// Compares two secrets in a time that does not reveal where they differ.
 package func constantTimeEqual(_ left: [UInt8], _ right: [UInt8]) -> Bool {
     var difference = left.count ^ right.count
     for index in 0..<left.count { difference |= Int(left[index] ^ (index < right.count ? right[index] : 0)) }

@@ -1,6 +1,6 @@
 import Scheduler0API
 
-/// Who calls, after authentication.
+/// The authenticated sender of a request.
 enum Caller: Hashable {
     case anonymous
     /// An API key and its secret.

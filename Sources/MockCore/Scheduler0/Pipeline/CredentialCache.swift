@@ -1,4 +1,4 @@
-/// The credentials in use, so that they are not looked up at every request. Whoever changes a row of `credentials` calls `forget`.
+/// Caches credentials to save a query on every request. Code that changes a row of `credentials` must call `forget`.
 final class CredentialCache {
     struct Entry {
         let credential: StoredCredential
@@ -15,7 +15,6 @@ final class CredentialCache {
     private static let mostEntries = 1000
     private var entries: [String: Entry] = [:]
 
-    /// The credential with that key; nil when there is none.
     func find(key: String, _ db: Database) throws -> Entry? {
         if let known = entries[key] { return known }
         guard let entry = try StoredCredential.find(key: key, in: db).map(Entry.init) else { return nil }

@@ -1,7 +1,7 @@
 import Cron
 import WireJSON
 
-/// What an error response is about, where its words say little to who has a wrong base URL or a wrong secret.
+/// The subject of a hint, for error responses whose message does not tell the user what to fix.
 enum ErrorHint: Equatable {
     case credential
     case accountHeader
@@ -9,7 +9,7 @@ enum ErrorHint: Equatable {
     case spec(String)
 }
 
-/// What a refused call probably meant, for the server's log and the request log. The responses keep the real server's words.
+/// Builds hints for the server's log and the request log. The responses themselves keep the real server's messages.
 extension Scheduler0 {
     func hint(_ advice: ErrorHint, _ call: HTTPRequest) -> String? {
         switch advice {

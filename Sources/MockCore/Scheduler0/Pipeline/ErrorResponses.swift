@@ -2,16 +2,17 @@ import Scheduler0API
 import Suggestions
 import WireJSON
 
-/// Everything a request can be refused for: status and words, side by side. The words are the real server's where they are
-/// known. Read in source: server-behaviour 2 to 12, each message at its endpoint.
+/// The status and message of each error response. The messages are the real server's where those are known.
+/// Read in source: server-behaviour 2 to 12, each message at its endpoint.
 extension Problem {
-    // The way to the handler (server-behaviour 2)
+    // Routing and authentication (server-behaviour 2)
     static func methodNotAllowed(allowed: [String]) -> Problem {
         var problem = Problem(405, "method not allowed")
         problem.allowed = allowed
         return problem
     }
-    /// The handler of the real server breaks off, and the connection ends. Read in source: server-behaviour 2.8.
+    /// The real server's handler aborts, and the connection closes without a response.
+    /// Read in source: server-behaviour 2.8.
     static let noAnswer = Problem(500, "")
     static let unauthorized = Problem(
         401, "unauthorized request - cannot determine authentication type", advice: .credential)
@@ -29,7 +30,7 @@ extension Problem {
     static let accountMismatch = Problem(403, "account mismatch: cannot access another account")
 
     // Bodies and parameters (server-behaviour 4)
-    /// `second`: what the handler of the real server says when it goes on all the same.
+    /// `second` is the message of a second error, which the real server appends because its handler continues.
     static func bodyRequired(second: String?) -> Problem {
         var problem = Problem(400, "request body required")
         problem.second = second
@@ -244,6 +245,6 @@ extension Problem {
 
     private static func quoted(_ text: String) -> String { "\"\(text)\"" }
 
-    /// Go's print of a slice. Read in source: server-behaviour 4.4, row 6.
+    /// Formats the IDs as Go prints a slice. Read in source: server-behaviour 4.4, row 6.
     private static func list(_ ids: [Int64]) -> String { "[\(ids.map(String.init).joined(separator: " "))]" }
 }

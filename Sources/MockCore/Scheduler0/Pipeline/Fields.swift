@@ -1,15 +1,15 @@
 import CivilTime
 import WireJSON
 
-/// The members of a request's object, read with the rules of Go's decoder: keys without case, unknown keys ignored,
-/// null as absent, a wrong type refused in Go's words.
+/// Reads a request's JSON object as Go's decoder does. Keys are case-insensitive, unknown keys are ignored, null counts
+/// as absent, and a wrong type gets Go's error message.
 ///
 /// Read in source: server-behaviour 4 (general); sdk-behaviour 1.
 struct Fields {
     let object: JSONObject
-    /// Go's name of the struct, for messages: `Job`.
+    /// The name of the Go struct in error messages, such as `Job`.
     let structName: String
-    /// How a wrong type is refused; `/accounts` differs from the rest.
+    /// Whether to use the error format of `/accounts`, which differs from that of the other endpoints.
     private let refusesAsAccount: Bool
 
     init(_ json: JSON, structName: String, goType: String? = nil, refusesAsAccount: Bool = false) throws {
@@ -41,7 +41,7 @@ struct Fields {
 
     private func string(_ value: JSON, _ key: String) throws -> String {
         guard case .string(let text) = value else { throw wrongType(value, "string", key) }
-        // SQLite ends a text there: refused rather than cut off.
+        // SQLite's string functions stop at U+0000, so the value is rejected rather than truncated.
         guard !text.utf8.contains(0) else {
             let field = "\(structName).\(key)"
             throw refusesAsAccount ? Problem.accountNulCharacter(field: field) : Problem.nulCharacter(field: field)
@@ -49,7 +49,7 @@ struct Fields {
         return text
     }
 
-    /// The text of `key`; an empty one counts as absent, as in Go.
+    /// Like `string`, but an empty string counts as absent, as in Go.
     func text(_ key: String) throws -> String? {
         guard let text = try string(key), !text.isEmpty else { return nil }
         return text
@@ -86,8 +86,8 @@ struct Fields {
         return try elements.map { try string($0, key) }
     }
 
-    /// A date of a request. An offset is respected; without one the date is read in `zone`. Empty text and year 1 are
-    /// what Go clients send for an unset date.
+    /// A date of a request. An offset is respected; without one the date is read in `zone`. An empty string and year 1
+    /// are what Go clients send for an unset date.
     ///
     /// Documented: product decisions, Dates in requests.
     func date(_ key: String, in zone: Zone) throws -> Instant? {

@@ -1,4 +1,4 @@
-/// All resources. A new resource is one more line here; a new endpoint is only in its resource's file.
+/// The handlers of all resources. Add a new resource here; a new endpoint goes only in its resource's file.
 enum Handlers {
     static let all: [String: Handler] = [
         Health.handlers, Credentials.handlers, Projects.handlers, Executors.handlers, TestInvocation.handlers,

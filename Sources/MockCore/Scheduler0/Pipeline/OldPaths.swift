@@ -1,20 +1,21 @@
-/// Paths that are no part of the document: those that unreleased builds of the clients have called and older releases still
-/// do, and those that only the platform itself calls. Read in source: server-behaviour 1, the last table, and 9.7.
+/// Paths that the OpenAPI document lacks. Older releases and unreleased builds of the clients use some, and only the
+/// platform itself uses the others.
+/// Read in source: server-behaviour 1, the last table, and 9.7.
 enum OldPaths {
-    /// Where the same contract is served today.
+    /// Maps an old path to the current path with the same contract.
     private static let moved = [
         "/ai/send-time-suggestions": "/ai/suggestions/time", "/send-time-suggestions": "/ai/suggestions/time",
         "/executions-summary": "/executions/analytics", "/executions-totals": "/executions/totals",
     ]
 
-    /// Counts of AI requests, called as the count of executions is.
+    /// The old endpoints for AI request counts, which are routed like `/execution-count`.
     private static let counts: [String: [String: Handler]] = [
         "/prompt-count": AIQuota.handlers(.prompt, renamed: "newPromptCount"),
         "/classify-count": AIQuota.handlers(.classify, renamed: "newClassifyCount"),
         "/ai-requests-count": AIQuota.handlers(.prompt, renamed: "newAIRequestsCount"),
     ]
 
-    /// The path to look up in the document, and who answers in place of its operation.
+    /// Returns the path to look up in the OpenAPI document, and any handlers, by method, that replace its operation's.
     static func current(_ path: String, prefix: String) -> (path: String, handlers: [String: Handler]?) {
         guard path.hasPrefix(prefix) else { return (path, nil) }
         if let new = moved[String(path.dropFirst(prefix.count))] { return (prefix + new, nil) }

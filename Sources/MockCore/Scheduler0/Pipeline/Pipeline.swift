@@ -3,8 +3,8 @@ import OpenAPIContract
 import WireJSON
 
 extension Scheduler0 {
-    /// The way of a request, in the order of the real service: route, authenticate, scope, leader, account, rules, handle,
-    /// envelope. The contract check that follows is `ContractCheck`.
+    /// Handles a request in the real server's order: routing, authentication, scope, leader check, account, and then
+    /// the handler with its rules. `ContractCheck` validates the response afterwards.
     ///
     /// Read in source: server-behaviour 2.2; an unknown path is a 404 before anything is asked of the caller.
     func serve(_ call: HTTPRequest) -> HandlerResult {
@@ -22,7 +22,8 @@ extension Scheduler0 {
         if case .unknownPath = match {
             let current = OldPaths.current(call.path, prefix: document.routes.prefix)
             handlers = current.handlers
-            // A call that has no place in the document has the rules of one that has: GET reads, all others write.
+            // A legacy path with its own handlers borrows the access rules of a documented GET, or of a PUT for any
+            // other method.
             match = document.contract.match(
                 method: handlers == nil || method == "GET" ? method : "PUT", path: current.path)
         }
@@ -78,7 +79,8 @@ extension Scheduler0 {
         }
     }
 
-    /// What both servers refuse with the same status is no difference, whatever the words.
+    /// Drops the predicted statuses if the real server would reject the request with the same status. A different
+    /// message alone is not a difference.
     private func confirmDifferences(of request: Request, _ route: Route, refusedWith status: Int) {
         guard differences.predictsStatus(otherThan: status) else { return }
         let isSame = isRefusedByRealServer(with: status, request.db) {
@@ -93,7 +95,7 @@ extension Scheduler0 {
         case refused(HTTPResponse)
     }
 
-    /// Authenticates, checks the scope, asks the cluster, finds the account.
+    /// Authenticates the caller, checks the scope, applies any `GateFault` and finds the account.
     private func admit(
         _ call: HTTPRequest, route: Route, parameters: [String: String], db: Database
     ) throws -> Admission {
@@ -111,8 +113,9 @@ extension Scheduler0 {
                 now: now, db: db, api: self))
     }
 
-    /// The account named by the header. Read in source: server-behaviour 2.7; an account that does not exist is refused
-    /// with the words for an invalid header.
+    /// The account named by the header.
+    /// Read in source: server-behaviour 2.7; an account that does not exist is refused with the message for an invalid
+    /// header.
     private func account(of call: HTTPRequest, for route: Route, db: Database) throws -> AccountContext? {
         func without(_ problem: Problem) throws -> AccountContext? {
             guard route.needsAccount else { return nil }
@@ -126,7 +129,7 @@ extension Scheduler0 {
         return AccountContext(id: id, apiLevel: level ?? options.apiLevel)
     }
 
-    /// A write: one transaction, and an entry of the raft log when it succeeds.
+    /// Runs a handler in one transaction. A successful write advances the Raft index.
     private func write(_ route: Route, _ request: Request) throws -> HandlerResult {
         try engine.transaction(request.db) {
             let answer = try route.handler(request).result

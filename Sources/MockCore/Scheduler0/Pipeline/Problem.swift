@@ -1,21 +1,22 @@
 import WireJSON
 
-/// Why a request is refused: a status, words, and how the real server shows them where it departs from its documents.
-/// `ErrorResponses.swift` has them all.
+/// An error response, together with the ways in which the real server's differs from the documented one.
+/// `ErrorResponses.swift` lists them.
 struct Problem: Error, Equatable {
     let status: Int
     let words: String
-    /// What whoever reads the log may want to know beside the words.
+    /// Selects a hint for the logs, which is not sent to the client.
     let advice: ErrorHint?
-    /// Stands in `data` in place of the words.
+    /// An object that replaces the message in `data`.
     var object: JSON?
-    /// The same at the real server alone. Read in source: server-behaviour 0.2.
+    /// An object that replaces the message only under the quirk `error-objects`. Read in source: server-behaviour 0.2.
     private(set) var objectThere: JSON?
-    /// The status and the words of the real server where its documents say others.
+    /// The real server's status and message, if they differ from the documented ones.
     private(set) var there: Departure?
-    /// The methods that the path knows, when the request's is none of them.
+    /// The methods for the `Allow` header of a 405.
     var allowed: [String]?
-    /// What the real server says besides, as its handler goes on. Read in source: server-behaviour 0.3.
+    /// A second error message, which the real server appends because its handler continues.
+    /// Read in source: server-behaviour 0.3.
     var second: String?
 
     struct Departure: Equatable {
@@ -30,21 +31,21 @@ struct Problem: Error, Equatable {
         self.advice = advice
     }
 
-    /// The real server answers another status.
+    /// Adds the status, and optionally the message, that the real server returns instead.
     func answered(_ status: Int, _ words: String? = nil, under quirk: Quirk) -> Problem {
         var problem = self
         problem.there = Departure(quirk: quirk, status: status, words: words ?? self.words)
         return problem
     }
 
-    /// The real server shows an error of its language as an object.
+    /// Adds the object that the real server returns when it serialises the Go error instead of its message.
     func shown(as object: JSON) -> Problem {
         var problem = self
         problem.objectThere = object
         return problem
     }
 
-    /// The real server shows its own kind of error as an object.
+    /// Adds the real server's own error object, which has the fields `Message` and `Type`.
     var withType: Problem { shown(as: ["Message": .string(words), "Type": .int(Int64(status))]) }
 }
 
@@ -66,7 +67,7 @@ extension Problem {
 }
 
 extension HTTPResponse {
-    /// The connection ends in its place.
+    /// Closes the connection without sending a response.
     fileprivate static var silence: HTTPResponse {
         var response = HTTPResponse(status: Problem.noAnswer.status, body: .empty)
         response.wireFault = .cut(bytes: 0)
@@ -74,8 +75,9 @@ extension HTTPResponse {
         return response
     }
 
-    /// Two JSON documents without separator, the status of the first, as the real server answers when a handler goes on
-    /// after its error response. Read in source: server-behaviour 0.3 and 2.6.
+    /// Concatenates two JSON bodies under the first status, as the real server does when a handler continues after its
+    /// error response.
+    /// Read in source: server-behaviour 0.3 and 2.6.
     func followed(by second: HTTPResponse) -> HTTPResponse {
         let text = String(decoding: bodyBytes() + second.bodyBytes(), as: UTF8.self)
         var both = HTTPResponse(status: status, headers: headers, body: .text(text))

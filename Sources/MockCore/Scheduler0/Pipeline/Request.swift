@@ -2,13 +2,13 @@ import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// What a handler works with: the call, who calls, the connection, the time.
+/// A handler's input: the HTTP request with its caller, account, time and database connection.
 struct Request {
     let call: HTTPRequest
     let operation: Operation
     let parameters: [String: String]
     let caller: Caller
-    /// The account named by `X-Account-ID`, known to exist; nil when there was no header.
+    /// The account that `X-Account-ID` names, or nil if the header is missing or names no existing account.
     let account: AccountContext?
     let now: Instant
     let db: Database
@@ -16,7 +16,7 @@ struct Request {
 
     func has(_ quirk: Quirk) -> Bool { api.quirks.contains(quirk) }
 
-    /// The account of an operation that needs one; the pipeline has made sure of it.
+    /// The account's ID. It cannot throw in an operation that requires an account, because the pipeline has checked.
     var accountID: Int64 {
         get throws {
             guard let account else { throw Problem.accountHeaderRequired }
@@ -46,8 +46,8 @@ extension Request {
         try Fields(try json(emptySecond: emptySecond), structName: structName)
     }
 
-    /// A body that is only a signature: `{"deletedBy": "…"}`.
-    /// Read in source: server-behaviour 0.4 (bad JSON is a 400 here, not a 422; the words for an empty body differ).
+    /// Reads a body that only names its author, such as `{"deletedBy": "…"}`.
+    /// Read in source: server-behaviour 0.4 (bad JSON is a 400 here, not a 422; the message for an empty body varies).
     func signature(_ field: String, empty: Problem = .bodyRequired(second: nil)) throws -> String {
         guard !call.body.isEmpty else { throw empty }
         guard let json = try? JSON.parse(call.body), let fields = try? Fields(json, structName: "Signature"),
@@ -57,7 +57,7 @@ extension Request {
         return name
     }
 
-    /// The row that a PUT changes: that of the path, at the real server that of the body if it names one.
+    /// The ID that a PUT updates. It comes from the path, but the real server prefers an `id` in the body.
     func changedID(_ fields: Fields) throws -> Int64 {
         let id = try pathID()
         guard let named = try? fields.uint("id"), named != 0, named != id,
@@ -76,7 +76,7 @@ extension Request {
 }
 
 extension Int64 {
-    /// Digits only, as Go's `strconv.ParseUint` reads them, up to the largest number the store holds.
+    /// Accepts only digits, as Go's `strconv.ParseUint` does, but only up to `Int64.max`, which the store can hold.
     init?(goUnsigned text: String) {
         guard text.utf8.first.map({ (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }) == true else { return nil }
         self.init(text)

@@ -2,22 +2,22 @@ import OpenAPIContract
 import Scheduler0API
 import WireJSON
 
-/// Answers one operation. A thrown `Problem` undoes what it wrote; a returned answer keeps it, whatever its status.
+/// Handles one operation. Throwing a `Problem` rolls its writes back; returning a response of any status commits them.
 typealias Handler = @Sendable (Request) throws -> any HandlerReturn
 
-/// An operation of the document bound to its handler, with what the document says of it.
+/// An operation of the OpenAPI document with its handler and access rules.
 struct Route {
     let operation: Operation
-    /// `x-required-scope`; nil when the document says none.
+    /// The operation's `x-required-scope`, or nil if it needs none.
     let scope: Scope?
-    /// No credential at all is needed.
+    /// Whether the operation needs no authentication.
     let isOpen: Bool
-    /// `x-account-header` is `required`.
+    /// Whether `x-account-header` is `required`.
     let needsAccount: Bool
     /// `x-account-read-by-handler`: the real server's middleware does not ask for the account header here.
     let handlerReadsAccount: Bool
     let writes: Bool
-    /// `x-bypasses-leader-check`: the node answers whatever its part in the cluster.
+    /// `x-bypasses-leader-check`: the node handles the request even if it is not the leader.
     let bypassesLeaderCheck: Bool
     var handler: Handler
 }
@@ -25,7 +25,7 @@ struct Route {
 /// All routes of the document, by operationId.
 struct Routes {
     let byID: [String: Route]
-    /// `/api/v1`.
+    /// The path prefix of all routes, `/api/v1`.
     let prefix: String
 
     /// Binds each operation to its handler; `x-alias-of` names the operation whose handler serves.

@@ -1,6 +1,6 @@
 extension Scheduler0 {
-    /// Whether to do as the real server does. Without the quirk it reports what would have happened there, so ask only
-    /// where that would have been something else; what differs in form only is asked of `quirks`.
+    /// Returns whether the quirk is on, and otherwise notes a difference that `there` describes. Call it only where the
+    /// quirk would change the outcome. For a difference in format alone, use `meets` or `quirks`.
     func follows(
         _ quirk: Quirk, when condition: Differences.Condition = .taken, at pointer: String = "",
         _ there: @autoclosure () -> String
@@ -20,14 +20,14 @@ extension Scheduler0 {
         return problem.response(under: quirks)
     }
 
-    /// Answers nothing, as the real server does where its handler breaks off. Without the quirk the request goes on.
+    /// Under the quirk, closes the connection without a response. Otherwise it reports a difference and returns.
     func breakOff(_ quirk: Quirk, at pointer: String = "") throws {
         if follows(quirk, when: .always, at: pointer, "the real server closes the connection without a response") {
             throw Problem.noAnswer
         }
     }
 
-    /// Refuses as the real server does. Without the quirk the request goes on, and a difference is reported.
+    /// Under the quirk, throws the real server's error. Otherwise it notes a difference and returns.
     func refuse(_ quirk: Quirk, _ problem: Problem, at pointer: String = "") throws {
         let status = problem.there?.status ?? problem.status
         let words = "the real server returns \(status): \(problem.words)"

@@ -28,7 +28,7 @@ enum AIModels {
 
     static func knows(provider: String) -> Bool { catalogue.contains { $0.provider == provider } }
 
-    /// Compared in lower case, as observed.
+    /// `model` must be in lower case, because the real server ignores the case of model names.
     static func knows(provider: String, model: String) -> Bool {
         catalogue.first { $0.provider == provider }?.models.contains { $0.id.lowercased() == model } ?? false
     }

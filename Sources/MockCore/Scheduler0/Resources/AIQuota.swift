@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// The monthly quotas of prompts and classifications: what was logged as success since the period began.
+/// A monthly quota of prompts or classifications. Its use is the number of successes logged in the current period.
 ///
 /// Read in source: server-behaviour 9.4 (the period rolls on by whole months when it is looked at).
 struct AIQuota {
@@ -38,7 +38,7 @@ struct AIQuota {
 
     var json: JSON { ["limit": .int(limit), "used": .int(used), "remaining": .int(remaining)] }
 
-    /// What remains is counted before the request that asks. Read in source: server-behaviour 9.4.
+    /// The remaining count does not yet include the current request. Read in source: server-behaviour 9.4.
     private func headers(remaining: Int64) -> Headers {
         [
             ("X-RateLimit-Limit", String(limit)), ("X-RateLimit-Remaining", String(remaining)),
@@ -46,7 +46,7 @@ struct AIQuota {
         ]
     }
 
-    /// From here on the response says how the quota stands, whatever becomes of the request.
+    /// Throws if the quota is used up. After this check, the response has the rate-limit headers whatever its status.
     /// Read in source: server-behaviour 9.4.
     func check(_ request: Request) throws {
         let isUsedUp = remaining == 0 || request.fault(.quota) != nil
@@ -55,10 +55,10 @@ struct AIQuota {
     }
 }
 
-// MARK: - The calls before /accounts/{id}/ai/usage (server-behaviour 1, the last table)
+// MARK: - Legacy endpoints that preceded /accounts/{id}/ai/usage (server-behaviour 1, the last table)
 
 extension AIQuota {
-    /// By method. The count is what remains; PUT adds to it.
+    /// The handlers by HTTP method. GET returns the remaining count, and PUT adds to it.
     static func handlers(_ kind: Kind, renamed name: String) -> [String: Handler] {
         [
             "GET": { request in

@@ -1,7 +1,7 @@
 import CivilTime
 
-/// How many successes the log of prompts holds, counted on from where the last count ended: a prompt costs the same
-/// however many went before it. Whoever replaces the log starts anew with `AIQuotaCounts()`.
+/// Counts the successes in the prompt log incrementally, so that a prompt does not get slower as the log grows. Code
+/// that replaces the log must replace this value too.
 struct AIQuotaCounts {
     private struct Key: Hashable {
         let account: Int64
@@ -11,7 +11,7 @@ struct AIQuotaCounts {
     private struct Count {
         var since: Instant
         var used: Int64 = 0
-        /// The id of the last row that was looked at.
+        /// The ID of the last row that was counted.
         var lastRow: Int64 = 0
     }
 
@@ -23,7 +23,7 @@ struct AIQuotaCounts {
         let key = Key(account: account, kind: kind)
         var count = counts[key] ?? Count(since: start)
         if count.since != start { count = Count(since: start) }
-        // By row: an index over account and date would go through the whole period again.
+        // NOT INDEXED makes SQLite scan only the new rows. The index on account and date would scan the whole period.
         let new = try db.first(
             """
             SELECT COALESCE(SUM(account_id = ? AND kind = ? AND date_created >= ? AND status = 'success'), 0), MAX(id)

@@ -71,7 +71,7 @@ enum AISettings {
         return words.dropFirst().reduce(String(words[0])) { $0 + $1.prefix(1).uppercased() + $1.dropFirst() }
     }
 
-    /// Each entry is checked whole before the next is looked at.
+    /// Validates each entry completely before the next, which decides the error for a list with several mistakes.
     private static func models(_ fields: Fields, keys: [String: String], _ request: Request) throws -> [JSON] {
         var value = fields.value("active_models")
         if value == nil, let other = fields.value("activeModels"), !isIgnored("activeModels", request) { value = other }
@@ -153,7 +153,7 @@ struct StoredAISettings {
         dateModified = row[10]
     }
 
-    /// The models that answer prompts, in the order in which they are tried.
+    /// The models that handle prompts, in the order in which they are tried.
     var models: [AIModel] {
         let active = activeModels.compactMap { entry in
             entry["provider"]?.stringValue.map { AIModel(provider: $0, named: entry["model"]?.stringValue) }
@@ -162,18 +162,17 @@ struct StoredAISettings {
     }
 }
 
-/// A model that prompts are given to.
 struct AIModel {
     let provider: String
     let model: String
 
-    /// Without a name it is the provider's usual one.
+    /// Without a name, the provider's default model is used.
     init(provider: String, named name: String?) {
         self.provider = provider
         model = name.flatMap { $0.isEmpty ? nil : $0 } ?? AIModels.defaultModel(of: provider)
     }
 
-    /// Those of an account, the first first; never none.
+    /// The account's models in the order in which they are tried, or the platform's default model if it has none.
     static func all(of account: Int64, _ db: Database) throws -> [AIModel] {
         let chosen = try StoredAISettings.find(account, db)?.models ?? []
         return chosen.isEmpty ? [AIModel(provider: "platform", named: nil)] : chosen

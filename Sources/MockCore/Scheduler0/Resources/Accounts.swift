@@ -14,7 +14,7 @@ enum Accounts {
     static let systemID: Int64 = 1
     static let systemExecutionCount: Int64 = 9_999_999_999
 
-    /// A world with nothing but that account: it has every feature except team_members.
+    /// The seed of an empty world. It has only the System account, with every feature except team_members.
     static var systemSeed: JSON {
         [
             "accounts": [["id": .int(systemID), "name": "System", "executionCount": .int(systemExecutionCount)]],
@@ -25,7 +25,7 @@ enum Accounts {
         ]
     }
 
-    /// Executions a month. Read in source: server-behaviour 9.1 and 13.2, row 31.
+    /// The monthly execution quotas without and with feature 3. Read in source: server-behaviour 9.1 and 13.2, row 31.
     static let ordinaryExecutions: Int64 = 1000
     static let featuredExecutions: Int64 = 100_000
 
@@ -88,7 +88,7 @@ enum Accounts {
 
     // MARK: Execution count and tokens
 
-    /// The count is what remains. Read in source: server-behaviour 9.3.
+    /// `executionCount` is the remaining quota, not the number of runs so far. Read in source: server-behaviour 9.3.
     private static func executionCount(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
         request.api.quirkState.fewerExecutions.reportCount(request.api, account: id)
@@ -136,7 +136,7 @@ enum Accounts {
         _ = request.api.follows(.promptsCostNoToken, "the real server shows more tokens, because prompts cost none")
     }
 
-    /// Adds; a sum beyond 2^63 - 1 is refused. Answers the sum.
+    /// Adds to a column of the account and returns the sum. It throws if the sum would overflow.
     @discardableResult
     static func add(_ amount: Int64, to column: String, of id: Int64, _ request: Request) throws -> Int64 {
         let old = try request.db.count("SELECT \(column) FROM accounts WHERE id = ?", [id])
@@ -160,7 +160,7 @@ enum Accounts {
 
     // MARK: The account in the path
 
-    /// The id in the path, of an account that exists.
+    /// The account ID in the path. It throws if the account does not exist.
     static func pathAccount(_ request: Request) throws -> Int64 {
         let id = try pathID(request)
         try mustExist(id, request)
@@ -171,7 +171,8 @@ enum Accounts {
         guard try level(of: id, request.db) != nil else { throw Problem.accountUnknown }
     }
 
-    /// The id in the path; the body is looked at before the account. Read in source: server-behaviour 9.1, order of checks.
+    /// The account ID in the path. This does not check that the account exists, because the body is validated first.
+    /// Read in source: server-behaviour 9.1, order of checks.
     static func pathID(_ request: Request) throws -> Int64 {
         let text = request.parameters["id"] ?? ""
         guard let id = Int64(goUnsigned: text) else { throw Problem.accountIDNotAnInteger(text) }
@@ -181,7 +182,7 @@ enum Accounts {
         return id
     }
 
-    /// Bodies of `/accounts` are refused with 400, not 422. Read in source: server-behaviour 9.1.
+    /// Invalid bodies of `/accounts` are refused with 400, not 422. Read in source: server-behaviour 9.1.
     static func accountFields(_ request: Request) throws -> Fields {
         do {
             guard !request.call.body.isEmpty else { throw Problem.accountBodyRequired }
@@ -202,8 +203,8 @@ extension Instant {
         return self + .days(Int64(date.daysSinceEpoch - civil.date.daysSinceEpoch))
     }
 
-    /// The month, counted from this instant, in which `now` lies. It keeps the day: what began on the 31st ends on the
-    /// 28th of February and on the 31st of March.
+    /// The month that contains `now`, with months counted from this instant. The day of the month does not drift:
+    /// periods that began on 31 January end on 28 February and then on 31 March.
     func month(around now: Instant) -> (start: Instant, end: Instant) {
         let (first, last) = (Zone.utc.civil(at: self).date, Zone.utc.civil(at: now).date)
         var count = max(0, (last.year - first.year) * 12 + last.month - first.month)

@@ -3,14 +3,14 @@ import WireJSON
 
 /// The window of `GET /executions/analytics`: the instant asked for ± 6 h, cut into equal buckets, zeros included.
 ///
-/// Read in source: server-behaviour 7.2 (window, words). Documented: a point a minute.
+/// Read in source: server-behaviour 7.2 (window, messages). Documented: a point a minute.
 struct AnalyticsWindow {
     let start: Instant
     let end: Instant
     private let bucket: Int64
     private let count: Int
 
-    /// `bucket` in milliseconds.
+    /// - Parameter bucket: The length of a bucket in milliseconds.
     init(_ request: Request, bucket: Int64) throws {
         guard let dateText = request.call.query("startDate") else { throw Problem.queryMissing("startDate") }
         guard let timeText = request.call.query("startTime") else { throw Problem.queryMissing("startTime") }
@@ -43,7 +43,7 @@ struct AnalyticsWindow {
         return time
     }
 
-    /// `counts` has (bucket, state, rows).
+    /// Each element of `counts` is a bucket's index, an execution state and the number of executions.
     func json(account: Int64, counts: [(Int, Int64, Int64)]) -> JSON {
         var tally = [Int: [Int64: Int64]]()
         for (bucket, state, rows) in counts { tally[bucket, default: [:]][state] = rows }

@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/async-tasks/{requestId}` and the door to the queue behind it. Read in source: server-behaviour 5.
+/// Handles `/async-tasks/{requestId}`, and adds tasks to the queue. Read in source: server-behaviour 5.
 enum AsyncTasks {
     static let handlers: [String: Handler] = ["getAsyncTask": get]
 
@@ -11,7 +11,7 @@ enum AsyncTasks {
     static let restore = "restore-database"
     static let services = [createJob, backup, restore]
 
-    /// A task that has not ended is waited for. Documented: product decisions, Async task.
+    /// The request waits until the task has ended. Documented: product decisions, Async task.
     private static func get(_ request: Request) throws -> any HandlerReturn {
         guard var task = try StoredTask.find(request.parameters["requestId"] ?? "", request.db),
             try mayRead(task, request)
@@ -33,22 +33,23 @@ enum AsyncTasks {
             ? response : HandlerResult.wait(Wait(bound: try bound(task, request), meanwhile: response))
     }
 
-    /// 30 s while the task goes on by itself. When only the test can move it (manual pace, or a pace on a frozen clock, or
-    /// a task that is stuck), a second, so that a test can watch the states 0 and 1.
+    /// A GET waits up to 30 s for a task that progresses by itself. If only the test can move the task (a manual pace,
+    /// a delay on a frozen clock, or a stuck task), it waits one second, so that the test can see states 0 and 1.
     private static func bound(_ task: StoredTask, _ request: Request) throws -> Span {
         let api = request.api
         let isPlanned = try Timers(engine: api.engine, db: request.db).isSet(TaskQueue.timer, subject: task.id)
         return isPlanned && (api.taskPace == .immediate || !api.engine.clock.isFrozen) ? .seconds(30) : .seconds(1)
     }
 
-    /// A task belongs to its account; those of the cluster belong to account 1 and are the operator's, too.
+    /// An account may read its own tasks. The operator and admin keys may also read the cluster's, which belong to
+    /// account 1.
     /// Read in source: server-behaviour 12, task ownership.
     private static func mayRead(_ task: StoredTask, _ request: Request) throws -> Bool {
         if try task.accountID == request.accountID { return true }
         return task.accountID == Accounts.systemID && request.caller.mayNameAnyAccount
     }
 
-    /// Writes down a task for the queue; answers its request id. With an `output` the work is done already.
+    /// Stores a task and returns its request ID. A task with an `output` is stored as already completed.
     static func enqueue(
         service: String, input: JSON, output: JSON? = nil, account: Int64, _ request: Request
     ) throws -> String {
@@ -116,7 +117,7 @@ struct StoredTask {
         ]
     }
 
-    /// What the real server tells who waits for a task: that it has moved, and nothing of the row but what it was.
+    /// The real server's response to a GET that had to wait: the new state, without the output or the creation date.
     func event(_ state: TaskState) -> JSON {
         var members = json.objectValue ?? [:]
         members["state"] = JSON.int(state.rawValue)

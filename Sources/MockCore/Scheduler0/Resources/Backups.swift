@@ -4,7 +4,8 @@ import WireJSON
 
 /// `/cluster/backup` and `/cluster/restore`: real files, carried out by the task queue.
 ///
-/// Documented: README, Backup and Restore. Read in source: server-behaviour 12 (statuses, words, ownership by account 1).
+/// Documented: README, Backup and Restore.
+/// Read in source: server-behaviour 12 (statuses, messages, ownership by account 1).
 enum Backups {
     static let handlers: [String: Handler] = [
         "backupDatabase": backup, "backupDatabaseToFile": backupToFile, "restoreDatabase": restore,
@@ -15,12 +16,12 @@ enum Backups {
         try start(AsyncTasks.backup, file: try fileName(request), words: "backup initiated", request)
     }
 
-    /// As the Go client 1.4.0 calls it: `{"destPath": "…"}`.
+    /// The Go client 1.4.0 sends `{"destPath": "…"}` to this endpoint.
     private static func backupToFile(_ request: Request) throws -> HTTPResponse {
         try start(AsyncTasks.backup, file: try path(request, ["destPath"]), words: "backup initiated", request)
     }
 
-    /// `{"filePath": "…"}`, or `backupPath` from the Go client 1.4.0.
+    /// The body names the file in `filePath`. The Go client 1.4.0 uses `backupPath` instead.
     private static func restore(_ request: Request) throws -> HTTPResponse {
         let file = try path(request, ["filePath", "backupPath"])
         return try start(AsyncTasks.restore, file: file, words: "restore initiated", request)
@@ -48,7 +49,8 @@ enum Backups {
         return .success(["status": .string(words), "requestId": .string(requestID)], status: 202)
     }
 
-    /// `db-20260212-114810.db`, by the world's clock in UTC; a second backup in the same second is `…-2.db`.
+    /// A name such as `db-20260212-114810.db`, from the world's time in UTC.
+    /// A second one in that second ends in `-2.db`.
     private static func fileName(_ request: Request) throws -> String {
         let digits = request.now.rfc3339().prefix(19).filter(\.isNumber)
         let name = "db-\(digits.prefix(8))-\(digits.dropFirst(8))"
@@ -57,7 +59,7 @@ enum Backups {
         return earlier == 0 ? "\(name).db" : "\(name)-\(earlier + 1).db"
     }
 
-    /// The last backup or restore. Documented: sdk-behaviour 2 (Go client 1.4.0).
+    /// Reports the progress of the latest backup or restore. Documented: sdk-behaviour 2 (Go client 1.4.0).
     private static func progress(_ request: Request) throws -> HTTPResponse {
         let last = try request.db.first(
             """

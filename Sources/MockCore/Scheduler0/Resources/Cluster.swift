@@ -1,8 +1,8 @@
 import CivilTime
 import WireJSON
 
-/// `/cluster`: the stub of a cluster whose only live node is number 1, its leader; others are a list. Read in source:
-/// server-behaviour 11.2.
+/// A stub of `/cluster`. Node 1 is the leader and the only live node; added nodes are only listed.
+/// Read in source: server-behaviour 11.2.
 enum Cluster {
     static let handlers: [String: Handler] = [
         "listNodes": nodes, "addNode": addNode, "removeNode": removeNode,

@@ -61,15 +61,17 @@ enum Credentials {
         return .success(members.json, status: 201)
     }
 
-    /// 90 days when nothing is said, else between 5 minutes and 90 days. Read in source: server-behaviour 4.2, POST expiry.
+    /// The lifetime is 90 days by default, and is clamped to between 5 minutes and 90 days.
+    /// Read in source: server-behaviour 4.2, POST expiry.
     private static func lifetime(_ seconds: Int64?) -> Span {
         let most: Int64 = 90 * 86_400
         guard let seconds, seconds != 0 else { return .seconds(most) }
         return .seconds(min(max(seconds, 300), most))
     }
 
-    /// Admin first, then emptiness, then each word. Read in source: server-behaviour 4.2.
-    /// Documented: product decisions, Credential without scopes (API level 1.0 gets read, write, execute).
+    /// Checks the right to grant admin, then for an empty list, then each scope.
+    /// Read in source: server-behaviour 4.2. Documented: product decisions, Credential without scopes (API level 1.0
+    /// gets read, write, execute).
     private static func scopes(_ words: [String], _ request: Request) throws -> [Scope] {
         if words.contains(Scope.admin.rawValue), !request.caller.may(.admin) { throw Problem.adminGrantRefused }
         if words.isEmpty {
@@ -123,7 +125,7 @@ enum Credentials {
         return .noContent
     }
 
-    /// The last of `values` is the id.
+    /// The last of `values` is the credential's ID.
     private static func change(_ assignments: String, _ values: SQLArguments, _ request: Request) throws {
         try request.db.run("UPDATE credentials SET \(assignments) WHERE id = ?", values)
         request.api.credentials.forget()

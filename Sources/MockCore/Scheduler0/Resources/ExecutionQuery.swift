@@ -9,7 +9,7 @@ struct ExecutionQuery {
     let limit: Int64
     let offset: Int64
     let orderClause: String
-    /// What the real server would make of the query, where the rows can tell.
+    /// The differences to report, each only if more than `rows` rows match the query.
     private let differences: [(quirk: Quirk, rows: Int64, words: String)]
 
     private static let columns = [
@@ -47,7 +47,7 @@ struct ExecutionQuery {
         try Self.index(job: job, state: state, column: column)?.make(request)
     }
 
-    /// What makes this list quick; nil when it is there anyway.
+    /// The index that this query needs, or nil if the table always has it.
     private static func index(job: Int64?, state: ExecutionState?, column: String) -> ListIndex? {
         if let job, job != 0 { return .executionsOfJob }
         return state == nil ? .executions(by: column) : .executionsOfState
@@ -90,14 +90,14 @@ struct ExecutionQuery {
         return column
     }
 
-    /// As asked for, and as the real server has it: newest first unless `orderBy` stands beside an `ASC`.
+    /// The requested direction and the real server's, which is ascending only with both `orderBy` and upper-case `ASC`.
     private static func directions(_ call: HTTPRequest) -> (here: String, there: String) {
         let text = call.query("orderDirection") ?? ""
         let isThere = text == "ASC" && call.query("orderBy") != nil
         return (text.uppercased() == "ASC" ? "ASC" : "DESC", isThere ? "ASC" : "DESC")
     }
 
-    /// To be reported once it is known how many rows match.
+    /// Reports the differences that matter for a result of `total` rows.
     func reportDifferences(total: Int64, _ api: Scheduler0) {
         for difference in differences where total > difference.rows {
             _ = api.follows(difference.quirk, difference.words)

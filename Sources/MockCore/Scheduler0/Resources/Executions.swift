@@ -105,7 +105,7 @@ enum Executions {
             ["message": .string("Old execution logs cleaned up successfully for account \(account)")])
     }
 
-    /// Documented: months. Read in source: 30 days each.
+    /// The cut-off for old logs. Documented: calendar months. Read in source: 30 days each.
     private static func keptSince(months: Int64, _ account: Int64, _ request: Request) throws -> Instant {
         let (here, there) = (request.now.adding(months: -Int(months)), request.now - .days(months * 30))
         let between = try request.db.count(

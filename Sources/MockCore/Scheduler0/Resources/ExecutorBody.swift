@@ -1,7 +1,7 @@
 import Scheduler0API
 import WireJSON
 
-/// What a request says of an executor; an absent text is empty, as in Go.
+/// The fields of an executor in a request. An absent string is empty, as in Go.
 struct ExecutorBody {
     var name: String
     var description: String
@@ -38,7 +38,8 @@ struct ExecutorBody {
         aggregatesPayload = try fields.bool("payloadAggregation") ?? false
     }
 
-    /// The type, when it has all its fields. Read in source: server-behaviour 4.5, POST (order and words).
+    /// Checks the fields that the executor's type requires, and returns the type.
+    /// Read in source: server-behaviour 4.5, POST (order and messages).
     func checkedType(_ api: Scheduler0) throws -> ExecutorType {
         if name.isEmpty { throw Problem.executorFieldRequired("executor name is required") }
         let type = try knownType(api)
@@ -57,7 +58,7 @@ struct ExecutorBody {
         return type
     }
 
-    /// One of the three words; at the real server any text that contains one.
+    /// The type must be one of the three names. The real server accepts any string that contains one.
     func knownType(_ api: Scheduler0) throws -> ExecutorType {
         if let known = ExecutorType(rawValue: type) { return known }
         guard let meant = ExecutorType.allCases.first(where: { type.contains($0.rawValue) }),
@@ -67,7 +68,7 @@ struct ExecutorBody {
         return meant
     }
 
-    /// Where a cloud function is.
+    /// Requires the provider, region and URL of a cloud function.
     func checkAddress(of type: ExecutorType) throws {
         guard type == .cloudFunction else { return }
         try need(cloudProvider, "cloud provider")

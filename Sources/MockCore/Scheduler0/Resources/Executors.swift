@@ -61,7 +61,7 @@ enum Executors {
             throw Problem.executorUnknown(id)
         }
         var members = stored.members(request.api)
-        // The secrets come back this once. Read in source: server-behaviour 3.4.
+        // Only this response includes the secrets. Read in source: server-behaviour 3.4.
         for (key, value) in [
             ("cloudApiKey", body.cloudAPIKey), ("cloudApiSecret", body.cloudAPISecret),
             ("webhookSecret", body.webhookSecret),
@@ -71,7 +71,7 @@ enum Executors {
         return .success(members.json, status: 201)
     }
 
-    /// Adds an executor; answers its id.
+    /// Adds an executor and returns its ID.
     static func insert(_ body: ExecutorBody, type: ExecutorType, createdBy: String, _ request: Request) throws -> Int64
     {
         try request.db.insert(
@@ -122,8 +122,8 @@ enum Executors {
         return .success(result?.members(request.api).json ?? StoredExecutor.zero)
     }
 
-    /// Empty texts keep the stored address, method and secrets; the other fields are overwritten, absent = cleared. A
-    /// partial body keeps name, type and command: no client can mean an executor without them.
+    /// An empty address, method or secret keeps its stored value, and other absent fields are cleared. Without quirks,
+    /// the name, type and command are kept too, because no client can mean to remove them.
     /// Read in source: server-behaviour 4.5, PUT.
     private static func merged(
         _ body: ExecutorBody, into stored: StoredExecutor, _ api: Scheduler0

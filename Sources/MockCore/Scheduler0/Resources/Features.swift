@@ -16,7 +16,7 @@ enum Features {
         return Set(ids.compactMap(Feature.init(rawValue:)))
     }
 
-    /// A bare array, no paging.
+    /// The response is a plain array without paging.
     private static func list(_ request: Request) throws -> HTTPResponse {
         let created = request.api.engine.createdAt.rfc3339()
         return .success(
@@ -75,7 +75,7 @@ enum Features {
         return feature
     }
 
-    /// Feature 3 adds its executions every time and brings the account's jobs back.
+    /// Feature 3 adds its executions each time it is granted, and reactivates the account's jobs.
     private static func give(_ feature: Feature, to account: Int64, _ request: Request) throws {
         try request.db.run(
             "INSERT OR IGNORE INTO account_features (account_id, feature_id) VALUES (?, ?)",

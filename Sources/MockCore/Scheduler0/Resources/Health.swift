@@ -13,7 +13,7 @@ enum Health {
         ])
     }
 
-    /// The 18 values of a one-node leader, all texts as Go's raft library has them.
+    /// The statistics of a one-node cluster. All values are strings, as in Go's Raft library.
     private static func stats(_ request: Request, state: String) throws -> JSON {
         let api = request.api
         let index = JSON.string(String(try api.raftIndex(request.db)))

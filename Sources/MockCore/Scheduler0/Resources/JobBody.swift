@@ -3,7 +3,7 @@ import Cron
 import Scheduler0API
 import WireJSON
 
-/// What a request says of a job; nil where it says nothing (or what Go takes for nothing).
+/// The fields of a job in a request. A field is nil if it is absent, an empty string or an ID of 0, as in Go.
 struct JobBody: Hashable {
     var projectID: Int64?
     var executorID: Int64?
@@ -55,7 +55,7 @@ struct JobBody: Hashable {
     }
 }
 
-/// What a caller decides of a job, once it has passed every rule.
+/// The fields of a job that a client can set, after validation.
 struct JobValues {
     var projectID: Int64
     var executorID: Int64?
@@ -71,7 +71,7 @@ struct JobValues {
 }
 
 extension JobValues {
-    /// As the real server stores a job whose fields nobody looked at; what cannot be read never runs.
+    /// Converts a body without validating it, as the real server does for the System account. Invalid dates are unset.
     init(unchecked body: JobBody) {
         func date(_ text: String?) -> Instant? { text.flatMap(Instant.init(rfc3339:)) }
         self.init(

@@ -2,7 +2,7 @@ import ScheduleLanguage
 import WireJSON
 
 extension JobConfiguration {
-    /// As the wire has it: no nulls, empty members left out. Read in source: schedule-language 1, Job fields.
+    /// The JSON of a response, which omits null and empty fields. Read in source: schedule-language 1, Job fields.
     var json: JSON {
         var object: JSONObject = ["kind": .string(kind.rawValue)]
         func add(_ key: String, _ value: String?) {

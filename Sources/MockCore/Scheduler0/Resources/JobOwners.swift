@@ -25,7 +25,7 @@ struct JobOwners {
             [executor, request.accountID]) == 1
     }
 
-    /// The account of each id. Deleted rows are none, but for the real server.
+    /// Maps each ID to its account. A deleted row counts as missing, except under `deleted-owners-accepted`.
     private func owners(_ table: String, _ ids: [Int64], else problem: Problem) throws -> [Int64: Int64] {
         var owners: [Int64: Int64] = [:]
         var deleted: [Int64] = []

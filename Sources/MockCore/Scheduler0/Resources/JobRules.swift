@@ -5,7 +5,7 @@ import Scheduler0API
 /// The rules of a job's fields, checked in the order of the real server: spec, timezone, executor, data, start, end,
 /// retries, status.
 ///
-/// Read in source: server-behaviour 4.4, row 5. Documented: product decisions, Jobs (what the quirks take back).
+/// Read in source: server-behaviour 4.4, row 5. Documented: product decisions, Jobs (the rules that quirks change).
 struct JobRules {
     let api: Scheduler0
     let features: Set<Feature>
@@ -21,8 +21,8 @@ struct JobRules {
         try self.init(api: request.api, account: request.accountID, request.db)
     }
 
-    /// What the request says, where it says it, and whether the job is made by it: what was there before has been judged
-    /// before.
+    /// The fields that the request sent, and their JSON pointer. Some rules apply only to sent fields or only to new
+    /// jobs, because stored values were validated earlier.
     private struct Said {
         let body: JobBody
         let place: String
@@ -39,7 +39,7 @@ struct JobRules {
         }
     }
 
-    /// `body` is the whole job as it would be, `changes` what the request says of it.
+    /// `body` is the whole job after the update, and `changes` has only the fields that the request sent.
     func check(_ body: JobBody, changes: JobBody) throws -> JobValues {
         try check(body, Said(body: changes, place: "", isNew: false))
     }
@@ -68,7 +68,8 @@ struct JobRules {
 
     // MARK: Spec
 
-    /// Both readings are reported when they are not the same. Read in source: server-behaviour 6.1.
+    /// Validates a spec, and reports a difference if the real server would read it differently.
+    /// Read in source: server-behaviour 6.1.
     private func check(spec text: String, _ said: Said, isActive: Bool) throws {
         if api.timetables.isPortable(text) { return }
         let isSent = said.body.spec != nil
@@ -98,7 +99,7 @@ struct JobRules {
         try compare(text, try? api.quirks.storedCronSpec(text), secondsFirst, at: "")
     }
 
-    /// With the quirk on, it is met by a spec that the API documentation reads differently.
+    /// Counts `cron-seconds-first` as met if it changes the meaning of this spec.
     private func noteSecondsFirst(_ text: String) {
         let documented = try? api.quirks.subtracting([.cronSecondsFirst]).storedCronSpec(text)
         if documented != (try? api.quirks.storedCronSpec(text)) { api.meets(.cronSecondsFirst) }
@@ -121,7 +122,7 @@ struct JobRules {
         _ = api.follows(.cronSecondsFirst, at: place, "\(reading) and would run it \(times)\(same)")
     }
 
-    /// Both readings of a spec that leaves days out, where runs a day say little.
+    /// Describes both readings of a spec that skips days, for which a count of runs a day would mislead.
     private func days(of text: String, there: CronSpec) -> String {
         let words = SpecWords.words(text, secondsFirst: true)
         let next = there.next(after: api.engine.clock.now, in: .utc).map { "next on \($0.rfc3339().prefix(10))" }
@@ -131,7 +132,7 @@ struct JobRules {
 
     // MARK: Data and dates
 
-    /// 3072 bytes, 1 MiB with feature 2.
+    /// The limit is 3072 bytes, or 1 MiB with feature 2.
     private func check(data: String) throws {
         let isLarge = features.contains(.payloadOneMegabyte)
         let limit = isLarge ? 1_048_576 : 3072
@@ -140,7 +141,8 @@ struct JobRules {
         }
     }
 
-    /// The real server wants an offset, and takes Z for the job's own zone: in PUT also at dates that were stored.
+    /// The real server requires an offset, and reads `Z` as the job's time zone. A PUT also shifts stored dates that
+    /// way.
     /// Read in source: server-behaviour 4.4, Dates ending in `Z`.
     private func date(_ text: String?, _ name: String, in zone: Zone, _ said: Said) throws -> Instant? {
         guard let text, let instant = try Fields.date(text, field: "Job.\(name)", in: zone) else { return nil }
@@ -157,7 +159,7 @@ struct JobRules {
         case .overlap(let first, _): there = first
         case .gap(let change): there = change
         }
-        // A stored date that has passed changes nothing any more.
+        // In an update, shifting a date that has already passed would affect no run.
         let matters = said.isNew || instant > api.engine.clock.now
         let words = "the real server reads \(text) as local time: \(there)"
         return matters && api.follows(.zuluDatesAreLocal, at: place, words) ? there : instant

@@ -86,7 +86,7 @@ enum Jobs {
         return try elements.enumerated().map { try JobDecoding(api: request.api).body($1, at: "/\($0)") }
     }
 
-    /// Adds a job and plans its first run; answers the row.
+    /// Adds a job, plans its first run and returns the stored job.
     static func insert(_ values: JobValues, account: Int64, api: Scheduler0, db: Database) throws -> StoredJob {
         let now = api.engine.clock.now
         let id = try db.insert(
@@ -106,7 +106,7 @@ enum Jobs {
 
     // MARK: Change
 
-    /// A partial update: what the body does not say stays. Documented: product decisions, Jobs.
+    /// The update is partial: omitted fields keep their values. Documented: product decisions, Jobs.
     private static func update(_ request: Request) throws -> HTTPResponse {
         let json = try request.json(emptySecond: "unexpected end of JSON input")
         if json.isNull { try request.api.breakOff(.nullBreaksOff) }
@@ -224,7 +224,7 @@ enum Jobs {
         return job
     }
 
-    /// The job, a deleted one only with the quirk: `there` says what the real server does with it.
+    /// Finds a job, including a deleted one if the quirk is on. `there` describes what the real server does with that.
     private static func find(
         _ id: Int64, _ request: Request, deleted quirk: Quirk, _ condition: Differences.Condition, _ there: String
     ) throws -> StoredJob {

@@ -4,7 +4,7 @@ import WireJSON
 struct ListPage {
     let limit: Int64
     let offset: Int64
-    /// A column name from the resource's own list, never the caller's text.
+    /// The column is one of the resource's allowed names, so it is safe to interpolate into SQL.
     let orderBy: String
     let direction: String
 
@@ -30,7 +30,7 @@ struct ListPage {
         (self.limit, self.offset, orderBy, direction) = (limit, offset, "id", "DESC")
     }
 
-    /// The page of a list that may be empty: then the real server looks at neither limit nor order.
+    /// Like `init`, for the lists whose limit and order the real server does not validate while they are empty.
     /// Read in source: server-behaviour 4.1, Special.
     static func ofRows(
         _ total: Int64, _ request: Request, plural: String, columns: [String], index: (String) -> ListIndex
@@ -63,7 +63,7 @@ struct ListPage {
         return offset
     }
 
-    /// The end of the query: order, ties by id in the same direction, page.
+    /// The ORDER BY and LIMIT clauses. Ties are ordered by ID, so that pages are stable.
     var clause: String {
         let key = orderBy == "id" ? "id \(direction)" : "\(orderBy) \(direction), id \(direction)"
         return "ORDER BY \(key) LIMIT ? OFFSET ?"
@@ -79,7 +79,7 @@ struct ListPage {
 }
 
 extension Request {
-    /// How many rows of `table` the account has, without counting them.
+    /// The total of one of the account's lists. Triggers maintain it, so no rows are counted here.
     func liveCount(_ table: String, parent: Int64? = nil) throws -> Int64 {
         if let parent {
             return try db.count(

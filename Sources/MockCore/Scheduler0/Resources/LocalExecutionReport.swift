@@ -2,8 +2,9 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// One row of a local executor's report. Read in source: server-behaviour 8, Report rules; sdk-behaviour 3 (all seven members
-/// always sent, times as "" when unset).
+/// One row of a local executor's report.
+/// Read in source: server-behaviour 8, Report rules; sdk-behaviour 3 (all seven fields always sent, times as "" when
+/// unset).
 struct LocalExecutionReport {
     let jobID: Int64
     let uniqueID: String
@@ -28,7 +29,7 @@ struct LocalExecutionReport {
         nextExecution = try Self.time(fields.string("nextExecutionTime"))
     }
 
-    /// Unparsable times become no time, as observed.
+    /// An invalid time is treated as unset, as on the real server.
     private static func time(_ text: String?) throws -> Instant? {
         guard let text, !text.isEmpty else { return nil }
         return (try? Fields.date(text, field: "time", in: .utc)) ?? nil

@@ -2,8 +2,9 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// `/local-executors`. Documented: README, Managing Local Executors, and product decisions, Local executors (a pull
-/// renews the lease, is logged, and answers active jobs only). Read in source: server-behaviour 8.
+/// `/local-executors`.
+/// Documented: README, Managing Local Executors, and product decisions, Local executors (a pull renews the lease, is
+/// logged, and returns active jobs only). Read in source: server-behaviour 8.
 enum LocalExecutors {
     static let handlers: [String: Handler] = [
         "registerLocalExecutor": register, "pullLocalExecutorJobs": pull, "reportLocalExecutions": report,
@@ -12,7 +13,7 @@ enum LocalExecutors {
     private static func register(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("LocalExecutor", emptySecond: "body is nil")
         var body = try ExecutorBody(fields)
-        // Ignored here, they are set by PUT /executors/{id}. Read in source: server-behaviour 8.
+        // Registration ignores these fields; only PUT /executors/{id} sets them. Read in source: server-behaviour 8.
         (body.description, body.tags) = ("", [])
         if body.name.isEmpty { throw Problem.fieldRequired("name") }
         if body.command.isEmpty { throw Problem.fieldRequired("command") }
@@ -23,7 +24,7 @@ enum LocalExecutors {
 
     // MARK: Pull
 
-    /// A GET that writes: the lease and the log of pulls.
+    /// This GET renews the lease and logs the pull, so it needs a transaction of its own.
     private static func pull(_ request: Request) throws -> HTTPResponse {
         let executor = try find(request)
         let jobs = try jobs(of: executor.id, request)
@@ -35,7 +36,8 @@ enum LocalExecutors {
             .array(jobs.map { $0.json(request.api.quirks, startDateIfUnset: $0.dateCreated) }))
     }
 
-    /// One-time jobs leave the pull once a report with state 1 or 2 is in; ended jobs are no longer active.
+    /// The executor's active jobs that have not ended.
+    /// A one-time job is active until a run in state 1 or 2 is reported.
     private static func jobs(of executor: Int64, _ request: Request) throws -> [StoredJob] {
         try ListIndex.jobs(by: "executor_id").make(request)
         let ofExecutor = "executor_id = ? AND account_id = ? AND date_deleted IS NULL"
@@ -66,7 +68,7 @@ enum LocalExecutors {
 
     // MARK: Report
 
-    /// Rows without a job or a uniqueId are skipped; nothing is refused for being known already.
+    /// Rows without a jobId or a uniqueId are skipped, and duplicates are accepted.
     private static func report(_ request: Request) throws -> HTTPResponse {
         let json = try request.json(emptySecond: "body is nil")
         guard case .array(let elements) = json.isNull ? .array([]) : json else {
@@ -76,7 +78,7 @@ enum LocalExecutors {
         let reports = try elements.map { try LocalExecutionReport($0, request.api) }.filter(\.isComplete)
         for report in reports { try log(report, request) }
         let runs = Int64(reports.count { $0.state != ExecutionState.scheduled.rawValue })
-        // Never makes jobs inactive. Read in source: server-behaviour 8, Quota.
+        // A report never deactivates jobs, even if it uses up the quota. Read in source: server-behaviour 8, Quota.
         try Quota(api: request.api, db: request.db).take(runs, account: request.accountID)
         return .success(["committed": .int(Int64(reports.count))])
     }

@@ -1,10 +1,10 @@
 import CivilTime
 import WireJSON
 
-/// Builds a response's object member by member, with the documented and the observed way of unset values.
+/// Builds a response's object field by field, writing unset values either as documented or as the real server does.
 struct ObjectBuilder {
     private(set) var object = JSONObject()
-    /// Row 30 of the conflicts: the real server writes year 1 for an unset date and leaves empty values out.
+    /// The real server writes year 1 for an unset date and omits empty values (server-behaviour 13.2, row 30).
     let zeroDates: Bool
 
     init(_ quirks: Set<Quirk>, capacity: Int = 16) {
@@ -20,17 +20,16 @@ struct ObjectBuilder {
     mutating func add(_ key: String, _ value: Bool) { object.append(key, .bool(value)) }
     mutating func add(_ key: String, _ value: Instant) { object.append(key, .string(value.rfc3339())) }
 
-    /// A value that is null when unset.
     mutating func add(_ key: String, orNull value: String?) { object.append(key, value.map(JSON.string) ?? .null) }
     mutating func add(_ key: String, orNull value: Int64?) { object.append(key, value.map(JSON.int) ?? .null) }
 
-    /// A date that is null when unset, or year 1 at the real server.
+    /// An unset date is written as null, or as year 1 under `zero-dates`.
     mutating func add(_ key: String, orNull value: Instant?) {
         if let value { return add(key, value) }
         object.append(key, zeroDates ? .string("0001-01-01T00:00:00Z") : .null)
     }
 
-    /// A date behind a pointer: left out at the real server when unset.
+    /// An unset value is written as null. Under `zero-dates` it is omitted, like a nil pointer on the real server.
     mutating func add(_ key: String, ifSet value: Instant?) {
         if let value { add(key, value) } else if !zeroDates { object.append(key, .null) }
     }
@@ -39,7 +38,7 @@ struct ObjectBuilder {
         if let value { add(key, value) } else if !zeroDates { object.append(key, .null) }
     }
 
-    /// A value Go leaves out when it is empty.
+    /// Under `zero-dates` an empty value is omitted, as on the real server.
     mutating func add(_ key: String, ifFilled value: String) {
         if !(zeroDates && value.isEmpty) { add(key, value) }
     }

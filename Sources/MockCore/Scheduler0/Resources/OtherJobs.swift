@@ -22,7 +22,8 @@ struct OtherJobs {
 
     /// What the fault remembers between requests.
     struct State {
-        /// Rows of the account. The others resemble them, as other customers' would, so a client can parse their data.
+        /// One of the account's own rows for each list.
+        /// The invented rows resemble it, so that a client can parse their data.
         var models: [List: JSON] = [:]
         var deleted: Set<Int64> = []
     }
@@ -54,13 +55,13 @@ struct OtherJobs {
         return (Array((others + own).prefix(Int(limit))), total + Int64(ids.count))
     }
 
-    /// Nil unless the fault is on and the ID is that of another job.
+    /// Returns the invented job with this ID, or nil if the fault has none.
     func find(_ id: Int64) throws -> JSON? {
         let fault = meet { ids(of: $0).contains(id) && (state.models.keys.contains(.jobs) || !$0.needsModel) }
         return try fault.map { _ in try job(id) }
     }
 
-    /// Returns whether the ID was that of another job.
+    /// Returns whether the ID was that of an invented job.
     func delete(_ id: Int64) throws -> Bool { try find(id).map { _ in state.deleted.insert(id).inserted } == true }
 
     private func meet(where applies: (OtherJobsFault) -> Bool) -> OtherJobsFault? {

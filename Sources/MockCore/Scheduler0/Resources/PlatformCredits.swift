@@ -1,24 +1,24 @@
 import CivilTime
 import WireJSON
 
-/// What the platform's own models cost an account: a balance in millionths of a dollar, and its ledger.
+/// An account's credit for the platform's own models: a balance in millionths of a dollar, and its ledger.
 ///
-/// Read in source: server-behaviour 9.7 and 10.1. Derived: each account begins with the welcome credit, a token has the price of
-/// the platform's default model, the ledger shows the newest first. Nobody outside of the platform calls these paths, and
-/// they are not verified: they are no part of the document (see `OldPaths`).
+/// Read in source: server-behaviour 9.7 and 10.1. Derived: each account begins with the welcome credit, a token has the
+/// price of the platform's default model, and the ledger shows the newest entry first. Only the platform uses these
+/// paths and they are unverified, so the OpenAPI document omits them (see `OldPaths`).
 struct PlatformCredits {
-    /// What the real server answers, by the end of the path and the method.
+    /// The handlers by path suffix and HTTP method.
     static let paths: [String: [String: Handler]] = [
         "/credits": ["GET": { try PlatformCredits.open($0).response }],
         "/credit": ["POST": credit], "/auto-topup": ["PUT": setTopUp], "/ledger": ["GET": ledger],
     ]
 
-    /// Millionths of a dollar.
+    /// A new account's credit, in millionths of a dollar.
     private static let welcome: Int64 = 5_000_000
-    /// The newest of all accounts are kept.
+    /// The number of ledger entries to keep, for all accounts together.
     private static let most: Int64 = 100_000
 
-    /// How the balance is filled up by itself; in millionths of a dollar.
+    /// The settings for automatic top-ups, in millionths of a dollar.
     private struct TopUp {
         var isOn = false
         var threshold: Int64 = 1_000_000
@@ -39,7 +39,7 @@ struct PlatformCredits {
     private(set) var balance: Int64
     private var topUp: TopUp
 
-    /// The credits of an account, which has been given the welcome credit when this is the first look at them.
+    /// Reads an account's credits, and grants the welcome credit on first use.
     init(ofAccount account: Int64, _ request: Request) throws {
         (self.request, self.account) = (request, account)
         let row = try request.db.first(
@@ -49,10 +49,10 @@ struct PlatformCredits {
         if row == nil { try add(Entry(amount: Self.welcome, kind: "welcome")) }
     }
 
-    /// After a model of the platform has answered, even if nobody can read its response.
+    /// Charges for a response of a platform model, even if the response is unusable.
     mutating func pay(input: Int64, output: Int64, model: String, promptRequest: Int64) throws {
         guard balance > 0 else { return }
-        // 3 and 15 dollars a million tokens, 1.2 times, rounded up.
+        // A million input tokens cost $3 and a million output tokens $15. The charge is 1.2 times that, rounded up.
         let cost = ((3 * input + 15 * output) * 6 + 4) / 5
         try add(Entry(amount: -min(cost, balance), kind: "consume", model: model, promptRequest: promptRequest))
         if topUp.isOn, balance < topUp.threshold { try add(Entry(amount: topUp.amount, kind: "auto_topup")) }
@@ -82,7 +82,7 @@ struct PlatformCredits {
             """, [account, balance, topUp.isOn, topUp.threshold, topUp.amount])
     }
 
-    // MARK: The calls
+    // MARK: Handlers
 
     private static func open(_ request: Request) throws -> PlatformCredits {
         guard Int64(goUnsigned: request.parameters["id"] ?? "") != nil else { throw Problem.creditAccountInvalid }
@@ -103,7 +103,7 @@ struct PlatformCredits {
         micros.isMultiple(of: 1_000_000) ? .int(micros / 1_000_000) : .double(Double(micros) / 1_000_000)
     }
 
-    /// A key that is known already has done its work.
+    /// A request with a known idempotency key adds no credit.
     private static func credit(_ request: Request) throws -> HTTPResponse {
         var credits = try open(request)
         let entry = try read(request) { fields in

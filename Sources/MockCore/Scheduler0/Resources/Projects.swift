@@ -38,7 +38,7 @@ enum Projects {
         return .success(try StoredProject.find(id, request)?.json(request.api.quirks) ?? .null, status: 201)
     }
 
-    /// Adds a project whose name is known to be free; answers its id.
+    /// Adds a project and returns its ID. The caller must have checked that the name is free.
     static func insert(
         name: String, description: String, createdBy: String, _ request: Request
     ) throws -> Int64 {
@@ -61,7 +61,7 @@ enum Projects {
         return .success(try StoredProject.find(id, request)?.json(request.api.quirks) ?? .null)
     }
 
-    /// The jobs of a project go with it. Read in source: server-behaviour 4.3, DELETE.
+    /// Deleting a project also deletes its jobs. Read in source: server-behaviour 4.3, DELETE.
     private static func delete(_ request: Request) throws -> HTTPResponse {
         let id = try pathID(request)
         let deletedBy = try request.signature("deletedBy", empty: .invalidDeleteBody)
@@ -73,7 +73,8 @@ enum Projects {
         return .noContent
     }
 
-    /// What is wrong with the JSON is a 400 at the real server, in its decoder's words. Read in source: server-behaviour 0.4.
+    /// For projects, the real server returns its decoder's errors with 400 instead of 422.
+    /// Read in source: server-behaviour 0.4.
     private static func fields(_ request: Request) throws -> Fields {
         do {
             let json = try request.json()
@@ -99,7 +100,7 @@ enum Projects {
 }
 
 extension String {
-    /// Without blanks at either end.
+    /// The string without leading and trailing whitespace.
     var trimmed: String {
         var text = Substring(self)
         while text.first?.isWhitespace == true { text.removeFirst() }

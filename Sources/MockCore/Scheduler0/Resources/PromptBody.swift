@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// The body of a prompt. Read in source: server-behaviour 10.1, 10.3 (order and words).
+/// The body of a prompt. Read in source: server-behaviour 10.1, 10.3 (order and messages).
 struct PromptBody {
     let prompt: String
     let purposes: [String]
@@ -11,10 +11,10 @@ struct PromptBody {
     let timezone: String
     let zone: Zone
     let locale: String
-    /// Only what creates jobs has one.
+    /// Only a request that creates jobs requires this field.
     let createdBy: String?
 
-    /// A prompt that is to become jobs needs words and somebody who asks.
+    /// With `createsJobs`, the prompt must not be blank and `createdBy` is required.
     init(_ fields: Fields, createsJobs: Bool = false) throws {
         prompt = try fields.string("prompt") ?? ""
         purposes = try fields.strings("purposes") ?? []
@@ -31,8 +31,8 @@ struct PromptBody {
         timezone = name ?? "UTC"
     }
 
-    /// What the limits say: 160 for the prompt, 5 items a list, 36 for an item. Documented: characters. Read in source:
-    /// server-behaviour 10.1, row 7 (bytes, the prompt trimmed).
+    /// The limits are a length of 160 for the prompt, 5 items for each list, and a length of 36 for each item.
+    /// Documented: characters. Read in source: server-behaviour 10.1, row 7 (bytes, the prompt trimmed).
     func sizeProblem(inBytes: Bool) -> Problem? {
         func size(_ text: String) -> Int { inBytes ? text.utf8.count : text.unicodeScalars.count }
         if size(inBytes ? prompt.trimmed : prompt) > 160 { return .promptTooLong }
@@ -47,6 +47,6 @@ struct PromptBody {
         return nil
     }
 
-    /// Whether the classifier speaks this language. Read in source: schedule-language 1 (guardrail off otherwise).
+    /// The classifier supports only English. Read in source: schedule-language 1 (guardrail off otherwise).
     var isEnglish: Bool { locale.isEmpty || locale.lowercased().hasPrefix("en") }
 }

@@ -2,15 +2,14 @@ import CivilTime
 import ScheduleLanguage
 import WireJSON
 
-/// The stand-in for the language model: the schedule language of this project, and the classifier before it.
+/// Replaces the real server's classifier and language model with this project's schedule grammar.
 struct PromptEngine {
-    /// What came of a prompt.
     enum Outcome {
         case jobs([JSON], Classified)
         case refused(Classified)
     }
 
-    /// A decision with its reason, as answers carry it.
+    /// The `classification` object of a response.
     struct Classified {
         let text: String
         let decision: String
@@ -31,7 +30,7 @@ struct PromptEngine {
         var json: JSON { ["text": .string(text), "decision": .string(decision), "reason": .string(reason)] }
     }
 
-    /// At level 1.2 the classifier speaks first, as the real server does; at 1.0 a bare schedule is answered.
+    /// At level 1.2 the classifier runs first, as on the real server. At 1.0 a bare schedule phrase is accepted.
     let classifiesFirst: Bool
 
     func generate(_ body: PromptBody, now: Instant, explain: Bool) -> Outcome {

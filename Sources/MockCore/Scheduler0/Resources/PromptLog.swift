@@ -17,10 +17,10 @@ enum PromptLog {
         var error: String?
     }
 
-    /// The newest of all accounts are kept.
+    /// The number of log entries to keep, for all accounts together.
     private static let most: Int64 = 100_000
 
-    /// Answers the number of the row.
+    /// Returns the ID of the new row.
     @discardableResult
     static func add(_ entry: Entry, _ request: Request) throws -> Int64 {
         let id = try request.db.insert(
@@ -69,7 +69,7 @@ enum PromptLog {
             ["requests": .array(rows), "total": .int(total), "limit": .int(limit), "offset": .int(offset)])
     }
 
-    /// 25 when absent or useless, never more than 100.
+    /// The limit is 25 if it is absent or invalid, and at most 100.
     private static func limit(_ text: String?) -> Int64 {
         guard let limit = text.flatMap(Int64.init), limit > 0 else { return 25 }
         return min(limit, 100)

@@ -2,17 +2,20 @@ import CivilTime
 import OpenAPIContract
 import WireJSON
 
-/// What every prompt goes through: sizes, monthly quota, balance, classifier and generator, one token.
+/// Processes a prompt: checks its size, the monthly quota and the balance, classifies it, generates its jobs and
+/// charges one token.
 ///
-/// Documented: product decisions, Prompt (order; an error response costs nothing). Read in source: server-behaviour 10.1.
+/// Documented: product decisions, Prompt (order; a rejected prompt costs nothing).
+/// Read in source: server-behaviour 10.1.
 struct PromptPipeline {
     enum Result {
-        /// Without a classification when no classifier has spoken: none speaks other languages than English.
+        /// The classification is nil if the classifier is down or the prompt's locale is not English.
         case answered(jobs: [WrittenJob], PromptEngine.Classified?)
         case refused(HTTPResponse)
     }
 
-    /// A job configuration, and how long its text is: written once for the log, counted for the tokens.
+    /// A generated job configuration and its size as JSON.
+    /// The size is kept so that counting tokens need not serialise the job again.
     struct WrittenJob {
         let json: JSON
         let bytes: Int
@@ -20,7 +23,7 @@ struct PromptPipeline {
 
     let request: Request
     let quota: AIQuota
-    /// The one that answers, and those to turn to when it fails.
+    /// The first model handles the prompt, and the others are its fallbacks.
     private var models: ArraySlice<AIModel>
 
     init(_ request: Request) throws {
@@ -46,7 +49,7 @@ struct PromptPipeline {
             if costs { throw Problem.creditsExhausted }
         }
         if let problem { throw problem }
-        // Without a classifier a prompt passes. Read in source: server-behaviour 10.1, row 8.
+        // If the classifier is down, the prompt is accepted unclassified. Read in source: server-behaviour 10.1, row 8.
         let classifies = body.isEnglish && request.fault(.classifier) == nil
         let engine = PromptEngine(classifiesFirst: classifies && request.apiLevel == .v1_2)
         let explain = request.call.header("X-Mock-Explain") == "1"
@@ -70,7 +73,7 @@ struct PromptPipeline {
         }
     }
 
-    /// Models are tried in order, and the first success wins; nil when one is left.
+    /// Applies the fault `models-fail`. Models are tried in order, so this returns an error only if all of them fail.
     /// Read in source: server-behaviour 10.1, row 10; 14, row 47.
     private mutating func failure(_ body: PromptBody) throws -> HTTPResponse? {
         guard let fault = request.fault(.models) else { return nil }
@@ -93,7 +96,7 @@ struct PromptPipeline {
 
     // MARK: Sizes
 
-    /// The documents' limits and the real server's are not the same everywhere; which counts is a matter of quirks.
+    /// The documented size limits differ from the real server's, and quirks decide which apply.
     private func sizeProblem(of body: PromptBody) -> Problem? {
         let api = request.api
         if body.prompt.trimmed.isEmpty {
@@ -107,7 +110,7 @@ struct PromptPipeline {
         return api.follows(.promptLimitsInBytes, when: .status(there == nil ? 200 : 500), words) ? there : here
     }
 
-    /// Whether quota and balance are looked at first.
+    /// Whether the quota and the balance are checked before this size error is returned.
     private func comesLast(_ problem: Problem) -> Bool {
         if quota.remaining == 0 {
             let words = "the real server checks the quota first and returns 429"
@@ -155,7 +158,7 @@ struct PromptPipeline {
             ], status: 422)
     }
 
-    /// The output is the text of `providers` in the response, made from the texts of its jobs.
+    /// The logged output is the JSON of the response's `providers`, built from the jobs that are already serialised.
     private func log(_ body: PromptBody, _ jobs: [String]) throws {
         let list = "[\(jobs.joined(separator: ","))]"
         let (input, output) = (tokenCount(bytes: body.prompt.utf8.count), tokenCount(bytes: list.utf8.count))
@@ -172,13 +175,13 @@ struct PromptPipeline {
         try credits.pay(input: input, output: output, model: model, promptRequest: row)
     }
 
-    /// A plain estimate, four bytes a token.
+    /// Estimates one token for every four bytes.
     private func tokenCount(bytes: Int) -> Int64 { Int64((bytes + 3) / 4) }
 
     // MARK: Shapes of the response (product decisions, Prompt response)
 
-    /// Each element is a job configuration and, beside it, a provider's result, so that both the README of 1.0.0 and the
-    /// tests of that SDK read it.
+    /// Each element has the fields of both a job configuration and a provider's result, because the README of SDK 1.0.0
+    /// and that SDK's tests expect different shapes.
     func list(_ jobs: [WrittenJob], _ body: PromptBody) -> JSON {
         .array(
             jobs.map { job in
@@ -194,10 +197,10 @@ struct PromptPipeline {
         return .object(members)
     }
 
-    /// No time is measured: the same request gives the same bytes.
+    /// `durationMs` is always 0, so that the same request gets the same response.
     private func result(_ jobs: [WrittenJob], _ body: PromptBody) -> JSONObject {
         let input = tokenCount(bytes: body.prompt.utf8.count)
-        // Brackets around them, a comma between two.
+        // The array adds two brackets, and a comma between jobs.
         let output = tokenCount(bytes: jobs.reduce(0) { $0 + $1.bytes } + max(jobs.count, 1) + 1)
         return [
             "provider": .string(provider), "model": .string(model), "jobs": .array(jobs.map(\.json)),

@@ -2,7 +2,7 @@ public import CivilTime
 import ScheduleLanguage
 public import WireJSON
 
-/// The schedule generator alone, without account, quota or log: what the command `prompt` prints.
+/// The output of the `prompt` command, which runs the schedule generator without an account, a quota or a log.
 public struct PromptPreview: Sendable {
     /// The job configurations as `POST /prompt` has them, or the object of its 422.
     public let json: JSON

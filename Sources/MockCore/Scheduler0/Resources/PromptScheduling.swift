@@ -28,7 +28,7 @@ enum PromptScheduling {
         }
     }
 
-    /// Where the jobs are to go, as far as the request says it.
+    /// The executor and the project that the request names for the new jobs, if any.
     private struct Wish {
         let executorID: Int64?
         let projectID: Int64?
@@ -83,7 +83,8 @@ enum PromptScheduling {
         return try bestMatch(of: all, for: body.prompt)
     }
 
-    /// In place of a model: the executor whose name, description and tags share most words with the prompt.
+    /// The mock has no language model, so it picks the executor whose name, description and tags share the most words
+    /// with the prompt.
     private static func bestMatch(
         of executors: [StoredExecutor], for prompt: String
     ) throws -> (executor: StoredExecutor, by: String, reason: String?) {
@@ -125,7 +126,7 @@ enum PromptScheduling {
         return (found, true)
     }
 
-    /// Recurrence none: a job without spec at its start or next run; otherwise the cron with its bounds.
+    /// A recurrence of `none` makes a one-time job at the start date or next run. Any other uses the cron expression.
     private static func insert(
         _ configuration: JSON, project: Int64, executor: Int64, _ createdBy: String, _ request: Request
     ) throws -> StoredJob {

@@ -1,14 +1,14 @@
 import ScheduleLanguage
 import WireJSON
 
-/// Scripted answers of the AI calls, for sentences that the grammar does not read: another language, a model's odd idea.
-/// The first that matches wins; without a match the grammar answers.
+/// Scripted responses of the AI endpoints, for results that the grammar cannot produce, such as those for another
+/// language. The first match wins, and the grammar handles a prompt without a match.
 ///
 /// Documented: product decisions, `PUT /__admin/prompts`.
 struct PromptScript {
     static let none = PromptScript(ControlValues(["answers": []]))
 
-    /// `{"answers": [{"prompt": "Envía un informe*", "jobs": […]}, {"prompt": "*", "decision": "clarify", "message": "…"}]}`
+    /// The script as it was set, such as `{"answers": [{"prompt": "Envía un informe*", "jobs": […]}]}`.
     let json: JSON
     private let answers: [ControlValues]
 
@@ -17,7 +17,7 @@ struct PromptScript {
         answers = setting.list("answers")
     }
 
-    /// What the document of the control API cannot say.
+    /// Requires either jobs or a decision in each entry, which the control API's schema does not check.
     func check() throws(ControlError) {
         for (index, answer) in answers.enumerated() where answer.has("jobs") == answer.has("decision") {
             throw .body("answers[\(index)] needs either jobs or a decision", hint: "leave the other out")
@@ -31,7 +31,7 @@ struct PromptScript {
             return .refused(PromptEngine.Classified(text: prompt, decision: decision, reason: message))
         }
         let jobs = answer.list("jobs").map { job -> JSON in
-            // What every configuration has, unless the script says otherwise.
+            // These are defaults, which the script's own fields override.
             let recurrence = Self.recurrence(job.text("cronExpression") ?? "")
             var members: JSONObject = [
                 "kind": "REMINDER", "recurrence": .string(recurrence.rawValue), "timezone": .string(timezone),
@@ -43,7 +43,7 @@ struct PromptScript {
         return .jobs(jobs, PromptEngine.Classified(text: prompt, decision: "allow", reason: reason))
     }
 
-    /// What comes nearest to a cron expression of five fields.
+    /// The recurrence that best describes a five-field cron expression.
     private static func recurrence(_ cron: String) -> JobConfiguration.Recurrence {
         let fields = cron.split(separator: " ")
         guard fields.count == 5 else { return .none }
@@ -53,7 +53,7 @@ struct PromptScript {
         return Int(fields[0]) == nil ? .everyMinute : .everyHour
     }
 
-    /// Whether `text` is as `pattern` says, where `*` stands for anything; case does not count.
+    /// Matches case-insensitively, with `*` as a wildcard for any text.
     static func matches(_ text: String, _ pattern: String) -> Bool {
         var parts = pattern.lowercased().split(separator: "*", omittingEmptySubsequences: false)[...]
         var rest = text.lowercased()[...]

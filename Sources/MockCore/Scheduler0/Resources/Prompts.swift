@@ -4,7 +4,7 @@ import WireJSON
 /// `/prompt`, `/ai/prompt` and their `classify`. Documented: README, AI-Powered Job Creation; product decisions, Prompt.
 /// Read in source: server-behaviour 10.1, 10.2.
 enum Prompts {
-    /// `POST /prompt`, the only one of them that clients of level 1.0 call.
+    /// The operation of `POST /prompt`, the only prompt endpoint that clients of level 1.0 use.
     static let oldOperation = "createJobConfigurations"
 
     static let handlers: [String: Handler] = [
@@ -28,7 +28,8 @@ enum Prompts {
         }
     }
 
-    /// Nothing on the wire tells the clients apart. Documented: sdk-behaviour 7.2.
+    /// The mock cannot choose the level itself, because both SDK versions send the same request.
+    /// Documented: sdk-behaviour 7.2.
     private static let levelHint =
         "POST /prompt returned a list, as Python 1.0.0 expects; Python 1.2.0 needs --api-level 1.2"
 

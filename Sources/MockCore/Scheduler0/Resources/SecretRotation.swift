@@ -1,8 +1,8 @@
 import WireJSON
 
-/// `POST /account/rotate-secret` and the older `POST /credentials/rotate-secret`: the real server seals every secret at
-/// rest anew. Here secrets lie open in a world's own file, so a rotation changes the server's key and counts what the
-/// real one would seal. Keys and secrets of clients stay valid.
+/// Handles `POST /account/rotate-secret` and the older `POST /credentials/rotate-secret`. The real server re-encrypts
+/// every stored secret. The mock stores them unencrypted, so it only changes the server's key and counts the rows.
+/// Clients' keys and secrets stay valid.
 ///
 /// Documented: README, Managing Credentials. Read in source: server-behaviour 12.
 enum SecretRotation {

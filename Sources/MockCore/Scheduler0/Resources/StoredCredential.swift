@@ -59,7 +59,7 @@ struct StoredCredential {
             [id, account], StoredCredential.init)
     }
 
-    /// Never with the secret. Read in source: server-behaviour 3.1.
+    /// The credential's fields in a response, without the secret. Read in source: server-behaviour 3.1.
     func members(_ quirks: Set<Quirk>) -> ObjectBuilder {
         var members = ObjectBuilder(quirks)
         members.add("id", id)

@@ -36,7 +36,7 @@ struct StoredExecution {
         dateCreated = row[11]
     }
 
-    /// What a local executor reported, else the name of the run, which all rows of one run share.
+    /// The ID that a local executor reported, or else a computed ID that all rows of one run share.
     var uniqueID: String {
         reportedID
             ?? RunName(
@@ -44,7 +44,7 @@ struct StoredExecution {
             ).text
     }
 
-    /// Read in source: server-behaviour 3.5 (order of members).
+    /// Read in source: server-behaviour 3.5 (order of fields).
     func json(_ quirks: Set<Quirk>) -> JSON {
         var members = ObjectBuilder(quirks, capacity: 12)
         members.add("id", id)
@@ -63,7 +63,7 @@ struct StoredExecution {
     }
 }
 
-/// The name of a run: hex of project, job, the run before and this one, then the digest of nothing.
+/// A run's `uniqueId`: its project, job, previous time and due time in hex, followed by the SHA-256 of empty input.
 /// Read in source: server-behaviour 6.3, uniqueId.
 struct RunName {
     let project: Int64

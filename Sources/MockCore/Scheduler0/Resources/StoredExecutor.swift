@@ -58,7 +58,6 @@ struct StoredExecutor {
         dateModified = row[21]
     }
 
-    /// The executor of this account that is not deleted.
     static func find(
         _ id: Int64, account: Int64, in db: Database, evenDeleted: Bool = false
     ) throws -> StoredExecutor? {
@@ -67,8 +66,8 @@ struct StoredExecutor {
             [id, account, evenDeleted], StoredExecutor.init)
     }
 
-    /// The executor of the request's account. Of a deleted one the real server has only lost the row in the lists:
-    /// `there` says what it would do.
+    /// Finds an executor of the request's account. The real server only hides a deleted executor from lists, and
+    /// `there` describes what it would do with one.
     static func find(_ id: Int64, _ request: Request, evenDeleted there: String) throws -> StoredExecutor? {
         guard let found = try find(id, account: request.accountID, in: request.db, evenDeleted: true) else {
             return nil
@@ -77,7 +76,8 @@ struct StoredExecutor {
             ? found : nil
     }
 
-    /// Never with the secrets. Read in source: server-behaviour 3.4 (order of members; null when unset).
+    /// The executor's fields in a response, without the secrets.
+    /// Read in source: server-behaviour 3.4 (order of fields; null when unset).
     func members(_ api: Scheduler0) -> ObjectBuilder {
         let quirks = api.quirks
         var members = ObjectBuilder(quirks, capacity: 24)
@@ -103,7 +103,7 @@ struct StoredExecutor {
         return members
     }
 
-    /// What the real server answers for an executor that does not exist. Read in source: server-behaviour 4.5, GET.
+    /// What the real server returns for an executor that does not exist. Read in source: server-behaviour 4.5, GET.
     static let zero: JSON = [
         "id": 0, "name": "", "type": "", "cloudProvider": "", "region": "", "cloudResourceUrl": "",
         "dateCreated": "0001-01-01T00:00:00Z", "accountId": 0, "dateModified": nil, "createdBy": "",

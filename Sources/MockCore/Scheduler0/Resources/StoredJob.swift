@@ -2,7 +2,7 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// A row of `jobs`, with what its schedule knows of the last run.
+/// A row of `jobs`, joined with the time of its last run.
 @dynamicMemberLookup
 struct StoredJob {
     let id: Int64
@@ -43,7 +43,7 @@ struct StoredJob {
         lastRun = row[18]
     }
 
-    /// A job that has just been made, or one that is not stored, for a test call.
+    /// Builds a job without reading a row, for one that was just inserted or is never stored.
     init(id: Int64, accountID: Int64, values: JobValues, dateCreated: Instant) {
         self.id = id
         self.accountID = accountID
@@ -61,13 +61,13 @@ struct StoredJob {
         try find(id, in: db, evenDeleted: evenDeleted).flatMap { $0.accountID == account ? $0 : nil }
     }
 
-    /// Read in source: server-behaviour 3.3 (order of members; no spec or data when there is none). Documented: unset dates are
-    /// null.
+    /// Read in source: server-behaviour 3.3 (order of fields; no spec or data when there is none).
+    /// Documented: unset dates are null.
     ///
-    /// A job for a local executor is always given a real start date: the official command-line client would
-    /// otherwise step its schedule from year 1 (sdk-behaviour 5, trap b).
+    /// A job for a local executor is always given a real start date: the official command-line client would otherwise
+    /// step its schedule from year 1 (sdk-behaviour 5, trap b).
     ///
-    /// `lastExecution` is shown in place of the last run, also by the real server, which does not know that.
+    /// `lastExecution` overrides the time of the last run, even under `last-execution-unset`.
     func json(_ quirks: Set<Quirk>, startDateIfUnset: Instant? = nil, lastExecution: Instant? = nil) -> JSON {
         var members = ObjectBuilder(quirks, capacity: 19)
         members.add("id", id)

@@ -39,7 +39,7 @@ struct StoredProject {
         ) { $0[0] }
     }
 
-    /// Read in source: server-behaviour 3.2 (order of members).
+    /// Read in source: server-behaviour 3.2 (order of fields).
     func json(_ quirks: Set<Quirk>) -> JSON {
         var members = ObjectBuilder(quirks)
         members.add("id", id)

@@ -22,7 +22,7 @@ enum Suggestion {
         }
     }
 
-    /// No quota, no credits.
+    /// This endpoint uses neither quota nor credits.
     private static func sendTimes(_ request: Request) throws -> HTTPResponse {
         let json = try request.json()
         let number = try request.api.raftIndex(request.db)

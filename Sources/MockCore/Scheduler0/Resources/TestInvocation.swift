@@ -25,7 +25,7 @@ enum TestInvocation {
         return try call(executor, invocation, request)
     }
 
-    /// Scripted or simulated at once; otherwise the server sends the webhook and the world responds afterwards.
+    /// A scripted or simulated outcome is returned at once. Otherwise the response waits for the webhook's result.
     private static func call(
         _ executor: StoredExecutor, _ invocation: Invocation, _ request: Request
     ) throws -> any HandlerReturn {
@@ -60,7 +60,7 @@ enum TestInvocation {
         return age
     }
 
-    /// The job as given, with timezone UTC and status active unless said otherwise; nothing is stored.
+    /// Builds the request's job without storing it. By default it is active and its time zone is UTC.
     private static func job(_ fields: Fields, _ request: Request, executor: Int64) throws -> StoredJob {
         let json = fields.value("job") ?? [:]
         let given = try Fields(json, structName: "Job")
@@ -77,7 +77,7 @@ enum TestInvocation {
     }
 }
 
-/// A test call before its outcome is known.
+/// A test invocation before its outcome is known.
 private struct Invocation: Sendable {
     let executorID: Int64
     let executorType: ExecutorType

@@ -42,7 +42,7 @@ extension StateTable {
         name: "nodes", table: "nodes",
         columns: [amount("id", nil), column("nodeAddress", .text), column("clientAddress", .text)], order: "id")
 
-    /// In millionths of a dollar.
+    /// Amounts are in millionths of a dollar.
     private static let aiCredits = StateTable(
         name: "aiCredits", table: "ai_credits",
         columns: [

@@ -150,7 +150,7 @@ final class SeedRows {
             ?? (lists.contains("accounts") ? 1 : Self.quickstartID)
     }
 
-    /// For a seed without accounts. The first account it uses gets the quickstart credential and executor.
+    /// Creates an account for a seed that lists none. The first one gets the quickstart credential and executor.
     private func provideAccount(_ id: Int64) throws {
         let isFirst = borrowed.isEmpty
         if isFirst { try borrow(["accounts", "accountFeatures"], for: nil) }

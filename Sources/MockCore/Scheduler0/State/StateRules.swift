@@ -3,7 +3,7 @@ import Cron
 import Scheduler0API
 import WireJSON
 
-/// What a row of a seed must keep beyond the types of its members.
+/// Validates the rows of a seed beyond the types of their fields.
 struct StateRules {
     let reader: StateReader
     let db: Database
@@ -43,8 +43,8 @@ struct StateRules {
         }
     }
 
-    /// The places in the list of hand-written webhook executors whose every run would fail. Exported state always has
-    /// the field and a creation date.
+    /// The indices of hand-written webhook executors whose every run would fail.
+    /// Exported state always has the field and a creation date.
     func executorsWithoutURL(in source: StateSource) throws -> [Int] {
         var places: [Int] = []
         _ = try source.rows(of: "executors") { index, row in

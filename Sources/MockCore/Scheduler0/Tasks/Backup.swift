@@ -27,7 +27,7 @@ struct Backup {
             let copy = try Database(path: path)
             try DataFile.check(copy, api.engine.store.schema)
             try db.copy(to: copy)
-            // One file, whole in itself: no log beside it.
+            // A backup must be a single file, without a write-ahead log.
             try copy.script("PRAGMA journal_mode = DELETE")
             try queue.end(task, .success, output: "Backup completed (local only), path: \(path)")
         } catch {
@@ -35,7 +35,7 @@ struct Backup {
         }
     }
 
-    /// Checks the file first: what is no backup changes nothing.
+    /// The file is validated first, so that an invalid backup changes nothing.
     func restore(_ task: StoredTask) throws {
         let path = folder.url(file(task)).path
         guard FileManager.default.fileExists(atPath: path) else {
@@ -52,8 +52,8 @@ struct Backup {
         }
     }
 
-    /// Whether `copy` is a whole world of this version: the very tables, indexes and triggers of this one (but for those
-    /// of lists), unharmed, with what a world cannot do without.
+    /// Whether `copy` has this version's exact schema (apart from list indexes), passes SQLite's integrity check, and
+    /// has the values and the account that every world needs.
     private func isWorld(_ copy: Database) throws -> Bool {
         guard try Self.objects(copy) == Self.objects(db), try api.engine.store.schema.isCurrent(copy),
             try copy.first("PRAGMA quick_check(1)", [], { $0[0] as String }) == "ok"
@@ -79,7 +79,8 @@ struct Backup {
         var description: String { "it has no data in a format that this version reads" }
     }
 
-    /// The restored world knows of the task that restored it, and that the backup it came from was completed.
+    /// Marks both tasks as completed in the restored data, which lacks the restore's and has the backup's as
+    /// unfinished.
     private func adopt(_ task: StoredTask) throws {
         try db.run(
             "UPDATE tasks SET state = 2, output = 'Backup completed' WHERE service = ? AND state < 2",

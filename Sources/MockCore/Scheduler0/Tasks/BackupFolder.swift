@@ -4,7 +4,7 @@
     import Foundation
 #endif
 
-/// The folder backups live in. A file of it is named by a plain relative path; nothing outside can be reached.
+/// The folder for backups. Check a client's path with `contains`, so that no file outside it is read or written.
 struct BackupFolder {
     private let root: URL
 

@@ -4,12 +4,12 @@ import WireJSON
 /// How async tasks move from state to state. Documented: product decisions, `PUT /__admin/tasks`.
 enum TaskPace: Hashable {
     case immediate
-    /// That long in each of the states 0 and 1.
+    /// A task stays this long in each of the states 0 and 1.
     case after(Span)
-    /// Only by a control call.
+    /// Only a control request changes a task's state.
     case manual
 
-    /// As the control API's document has it.
+    /// Reads a value of the control API's schema `TaskPace`.
     init(_ setting: ControlValues) {
         switch setting.text("mode") {
         case "after": self = .after(setting.span("delay") ?? .zero)
@@ -26,7 +26,7 @@ enum TaskPace: Hashable {
         }
     }
 
-    /// When a task that entered a state at `instant` leaves it; nil: only by a control call.
+    /// When a task leaves a state that it entered at `instant`, or nil if only a control request can move it.
     func due(from instant: Instant) -> Instant? {
         switch self {
         case .immediate: instant

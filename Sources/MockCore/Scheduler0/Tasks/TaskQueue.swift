@@ -2,17 +2,19 @@ import CivilTime
 import Scheduler0API
 import WireJSON
 
-/// The queue behind POST /jobs, backup and restore: 0 → 1 → 2 or 3. Read in source: server-behaviour 5.
+/// The queue behind POST /jobs, backup and restore. A task goes from state 0 to 1, and ends in 2 (success) or 3
+/// (failure).
+/// Read in source: server-behaviour 5.
 struct TaskQueue {
     let api: Scheduler0
     let db: Database
 
-    /// The timer that takes a task on.
+    /// The name of the timer that moves a task to its next state.
     static let timer = "task"
 
     private var now: Instant { api.engine.clock.now }
 
-    /// Takes a task one step on, by the clock.
+    /// Moves a task to its next state when its timer is due.
     func advance(task id: Int64) throws {
         guard let task = try db.first("SELECT \(StoredTask.columns) FROM tasks WHERE id = ?", [id], StoredTask.init)
         else { return try setDue(id, nil) }
@@ -56,7 +58,7 @@ struct TaskQueue {
         try Timers(engine: api.engine, db: db).set(Self.timer, subject: task, at: due)
     }
 
-    /// Does the work; whatever happens, the task ends.
+    /// Does the task's work and ends it in success or failure, unless the fault `task-stuck` applies.
     func carryOut(_ task: StoredTask) throws {
         let fault = api.engine.meet(TaskFault.self, [.task: [.string(task.service)]])?.effect
         var repeats = false
@@ -74,7 +76,7 @@ struct TaskQueue {
         }
     }
 
-    /// All jobs of the batch or none, and the end of the task in the same transaction: a crash leaves it to do again.
+    /// Creates all jobs and ends the task in one transaction, so that after a crash the task can safely run again.
     private func createJobs(_ task: StoredTask, twice: Bool) throws {
         do {
             try api.engine.transaction(db) {
@@ -99,7 +101,7 @@ struct TaskQueue {
         return try elements.map { try JobBody($0, goType: "models.Job") }
     }
 
-    /// What was right when it was asked for may no longer be.
+    /// Validates the jobs again, because their project or account may have changed since the request.
     private func values(_ task: StoredTask) throws -> [JobValues] {
         let rules = try JobRules(api: api, account: task.accountID, db)
         return try bodies(task).map { try check($0, rules, account: task.accountID) }
@@ -114,7 +116,7 @@ struct TaskQueue {
         return values
     }
 
-    /// Creates the jobs; answers what the task says of them.
+    /// Creates the jobs and returns them as the task's output.
     func create(_ jobs: [JobValues], account: Int64) throws -> JSON {
         let now = api.quirks.contains(.lastExecutionUnset) ? now : nil
         return .array(
@@ -129,7 +131,7 @@ struct TaskQueue {
         try end(task, .failed, output: output.text)
     }
 
-    /// Read in source: the output of a success is the jobs as JSON text, of a failure a text with Message and Type.
+    /// Read in source: on success the output is the jobs as a JSON string, and on failure one with Message and Type.
     func end(_ task: StoredTask, _ state: TaskState, output: String) throws {
         try db.run(
             "UPDATE tasks SET state = ?, output = ?, date_modified = ? WHERE id = ?",

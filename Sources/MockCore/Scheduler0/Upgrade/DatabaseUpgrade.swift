@@ -24,7 +24,7 @@ struct DatabaseUpgrade {
         do {
             let converted = try Format1.convert(path: path, schema)
             try keepCopy(of: file)
-            // The secrets are no longer encrypted.
+            // The converted file has unencrypted secrets, so only its owner may read it.
             for name in [path, "\(path)-wal"] where FileManager.default.fileExists(atPath: name) {
                 // Only the owner may change the mode, and some file systems have none.
                 try? FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: name)
