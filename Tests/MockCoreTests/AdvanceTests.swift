@@ -4,7 +4,8 @@ import SeededTesting
 import Testing
 import WireJSON
 
-/// The law of time and the bounds of an advance. Documented: product decisions, Time.
+/// Checks that advancing the clock is deterministic, and that invalid advances are rejected.
+/// Documented: product decisions, Time.
 @Suite struct AdvanceTests {
     /// A busy world: retries, slow outcomes, aggregation, quota, one-time jobs, zones, a task on the clock.
     private func busyWorld() throws -> TestWorld {
@@ -33,7 +34,7 @@ import WireJSON
 
     /// advance(a) then advance(b) leaves the same state as advance(a + b), to the byte.
     @Test(arguments: 1...8)
-    func stepsDoNotMatter(_ seed: UInt64) throws {
+    func manySmallAdvancesEqualOneLargeAdvance(_ seed: UInt64) throws {
         var numbers = SeededGenerator(seed: seed)
         let total: Int64 = 8 * 3600
         let whole = try busyWorld()
@@ -50,7 +51,7 @@ import WireJSON
         #expect(stepped.control("GET", "state").text == expected)
     }
 
-    @Test func theSameCallsGiveTheSameBytes() throws {
+    @Test func theSameRequestsGiveIdenticalStateAndResponses() throws {
         let one = try busyWorld()
         let other = try busyWorld()
         #expect(one.control("GET", "state").text == other.control("GET", "state").text)
@@ -64,7 +65,7 @@ import WireJSON
         ("x", 400),
         (#"{"to":"10000-01-01T00:00:00Z"}"#, 400),
     ])
-    func aWrongAdvanceMovesNothing(_ body: String, _ status: Int) throws {
+    func anInvalidAdvanceLeavesTheClockUnchanged(_ body: String, _ status: Int) throws {
         let test = try TestWorld { $0.seed = .empty }
         let before = test.control("GET", "clock").text
         do {
@@ -77,7 +78,7 @@ import WireJSON
         }
     }
 
-    @Test func tooLongAnAdvanceIsRefusedWithTheNumber() throws {
+    @Test func anAdvanceAboveMaxEventsIsRejectedWithItsEventCount() throws {
         let test = try TestWorld { $0.maxEvents = 100 }
         test.job(["spec": "* * * * *"])
         #expect(throws: ControlError.self) { try test.advance(by: "PT2H") }
@@ -106,8 +107,7 @@ import WireJSON
         #expect(test.log(job).count == before.count + 2)
     }
 
-    /// A clock frozen in the past keeps house in that past.
-    @Test func afterTheClockWasSetTheNextMidnightIsThatOfTheNewTime() throws {
+    @Test func settingTheClockMovesTheNightlyCleanupToTheNextMidnight() throws {
         let test = try TestWorld { $0.clock = .real }
         let clock = test.control("PUT", "clock", ["mode": "frozen", "now": "2020-05-05T05:05:05Z"]).json
         #expect(clock["nextDue"] == .null)

@@ -28,7 +28,7 @@ import WireJSON
         [("Authorization", "Basic dXNlcm5hbWU6cGFzc3dvcmQ="), ("X-Peer", "other")],
         [("X-API-Key", "' OR 1=1 --"), ("X-Secret-Key", "x"), ("X-Account-ID", "123")],
     ])
-    func whoCannotBeRecognisedIsRefused(_ headers: [(String, String)]) {
+    func missingOrWrongCredentialsGet401(_ headers: [(String, String)]) {
         let response = test.call("GET", "/projects", as: headers + [("X-Account-ID", "123")])
         #expect(response.status == 401)
         #expect(response.data == "unauthorized request - cannot determine authentication type")
@@ -39,7 +39,7 @@ import WireJSON
         #expect(test.call("GET", "/projects", as: headers).status == 200)
     }
 
-    @Test func anExpiredCredentialIsNamedSo() {
+    @Test func anExpiredCredentialGets401WithItsOwnMessage() {
         let (_, headers) = credential(["read"], expiresIn: 300)
         test.wall = test.wall + .seconds(299)
         #expect(test.call("GET", "/projects", as: headers).status == 200)
@@ -49,7 +49,7 @@ import WireJSON
         #expect(response.data == "credential expired")
     }
 
-    @Test func anArchivedOrDeletedCredentialNoLongerOpens() {
+    @Test func anArchivedOrDeletedCredentialGets401() {
         let archived = credential(["read"])
         #expect(test.call("POST", "/credentials/\(archived.id)/archive", ["archivedBy": "t"]).status == 204)
         #expect(test.call("GET", "/projects", as: archived.headers).status == 401)

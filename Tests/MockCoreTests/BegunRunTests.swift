@@ -3,8 +3,8 @@ import MockCore
 import Testing
 import WireJSON
 
-/// A run that has begun (on its way, waiting for its outcome or for a retry) comes to its end, whatever happens to its
-/// job meanwhile. Documented: product decisions, Rows, Retries, Quota (one for each run).
+/// A run that has begun is completed even if its job changes while it waits for a webhook, an outcome or a retry.
+/// Documented: product decisions, Rows, Retries, Quota (one for each run).
 @Suite struct BegunRunTests {
     private let test: TestWorld
 
@@ -27,7 +27,7 @@ import WireJSON
     private var remaining: JSON? { test.call("GET", "/accounts/123/execution-count").data["executionCount"] }
 
     @Test(arguments: ["PT0S", "PT2S"])
-    func aChangeLeavesARetryAlone(_ pause: String) throws {
+    func updatingAJobKeepsItsPendingRetry(_ pause: String) throws {
         let job = job([["result": "failure"]])
         try test.advance(by: pause)
         change(job, ["data": "new"])
@@ -42,7 +42,7 @@ import WireJSON
     }
 
     @Test(arguments: [["spec": "0 * * * *"], ["startDate": "2026-01-01T00:00:00Z"]] as [JSONObject])
-    func aChangeLeavesASlowOutcomeAlone(_ members: JSONObject) throws {
+    func updatingAJobKeepsItsDelayedOutcome(_ members: JSONObject) throws {
         let job = job([["result": "success", "delay": "PT30S"]], members)
         try test.advance(by: "PT2S")
         change(job, ["data": "new"])
@@ -74,7 +74,7 @@ import WireJSON
         #expect(test.log(job)[3].hasPrefix("success v2 last 01T01:00:00"))
     }
 
-    @Test func aRunOnItsWayIsFollowedByWhatTheChangedJobSays() throws {
+    @Test func anUpdateDuringADeliveryAppliesToTheNextRun() throws {
         let job = test.job(["spec": "0 * * * *", "executorId": .int(test.webhook())])
         let delivery = try #require(test.world.takeDeliveries().first)
         change(job, ["startDate": "2026-02-01T00:00:00Z"])
@@ -82,7 +82,7 @@ import WireJSON
         #expect(test.explain(job)["next"]?[0] == "2026-02-01T00:00:00Z")
     }
 
-    @Test func aSnapshotTakenMeanwhileDeliversAgain() throws {
+    @Test func aSnapshotTakenDuringADeliveryResendsItWhenRestored() throws {
         let job = test.job(["spec": "0 * * * *", "executorId": .int(test.webhook())])
         let first = try #require(test.world.takeDeliveries().first)
         #expect(test.control("PUT", "snapshots/busy").status == 201)
@@ -102,7 +102,7 @@ import WireJSON
         #expect(test.log(job)[1].hasPrefix("failed v1"))
     }
 
-    @Test func aJobThatIsOverCannotBeSwitchedOn() throws {
+    @Test func aCompletedOrEndedJobCannotBeReactivated() throws {
         let once = test.job(["startDate": "2026-01-01T00:00:00Z"])
         let ended = test.job(["spec": "0 * * * *", "endDate": "2026-01-01T02:30:00Z"])
         try test.advance(by: "PT2H10M")

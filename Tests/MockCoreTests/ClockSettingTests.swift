@@ -11,7 +11,7 @@ import WireJSON
         return response.json
     }
 
-    /// The usual first step of a test: jobs of a seed, then a clock of the test's own.
+    /// Tests commonly begin this way: the seed creates jobs, and then the test sets its own time.
     @Test func jobsThatHaveNotRunFollowAClockSetBack() throws {
         let test = try TestWorld { $0.clock = .real }
         let hourly = test.job(["spec": "30 * * * *"])
@@ -22,7 +22,7 @@ import WireJSON
         #expect(try test.advance(by: "PT4H")["fired"] == 6)
     }
 
-    @Test func noResetOfTheCountIsFurtherThanAMonth() throws {
+    @Test func theQuotaRenewsWithinAMonthAfterTheClockIsSetBack() throws {
         let test = try TestWorld()
         _ = set(test, "2025-06-15T00:00:00Z")
         #expect(count(test)["nextResetDate"] == "2025-07-15T00:00:00Z")
@@ -35,13 +35,13 @@ import WireJSON
 
     private func count(_ test: TestWorld) -> JSON { test.call("GET", "/accounts/123/execution-count").data }
 
-    @Test func nothingDueIsLeftBehindByAClockSetForward() throws {
+    @Test func settingTheClockForwardLeavesNoOverdueRun() throws {
         let test = try TestWorld()
         test.job(["spec": "0 * * * *", "startDate": "2026-01-01T01:00:00Z"])
         #expect(set(test, "2026-03-01T00:30:00Z")["nextDue"] == "2026-03-01T01:00:00Z")
     }
 
-    @Test func everyKeepsItsStepWhenTheJobIsChangedOrLate() throws {
+    @Test func anIntervalJobDoesNotDriftWhenUpdatedOrDelayed() throws {
         let test = try TestWorld { $0.clock = .real }
         let job = test.job(["spec": "@every 1m", "executorId": .int(test.webhook())])
         test.wall += .seconds(20)

@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// A cluster in trouble. Read in source: server-behaviour 2.6, 11.2, 14 rows 1 to 3.
+/// Checks the cluster faults. Read in source: server-behaviour 2.6, 11.2, 14 rows 1 to 3.
 @Suite struct ClusterTests {
     private let test: TestWorld
 
@@ -29,7 +29,7 @@ import WireJSON
         #expect(write().data == "service is unavailable - node is the leader but cannot accept requests yet")
     }
 
-    @Test func aStartingNodeAnswersNothing() {
+    @Test func aStartingNodeReturns503EvenForTheHealthCheck() {
         become("starting")
         for path in ["/healthcheck", "/projects"] {
             #expect(test.call("GET", path).status == 503)
@@ -37,7 +37,7 @@ import WireJSON
         }
     }
 
-    @Test func aFollowerSendsWritesToTheLeaderWithoutTheQuery() {
+    @Test func aFollowerRedirectsWritesToTheLeaderAndServesReads() {
         become("follower", ["leader": "http://leader:7070"])
         let response = write()
         #expect(response.status == 302)
@@ -50,7 +50,7 @@ import WireJSON
         #expect(test.call("GET", "/projects").data["total"] == 1)
     }
 
-    @Test func authenticationComesBeforeTheLeader() {
+    @Test func authenticationComesBeforeTheLeaderCheck() {
         become("no-leader")
         #expect(test.call("POST", "/projects", [:], as: []).status == 401)
     }

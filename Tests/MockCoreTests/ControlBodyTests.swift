@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// What is wrong in the body of a control call is refused with its place, and changes nothing.
+/// An invalid body of a control request gets an error that names the field, and changes nothing.
 @Suite struct ControlBodyTests {
     @Test(arguments: [
         ("clock", #"{"mode":"frozen","nwo":"2026-01-01T00:00:00Z"}"#, "unknown member \"nwo\""),
@@ -43,7 +43,7 @@ import WireJSON
         ("sinks/a", #"{"answers":[{"status":200},{}]}"#, "answers[1].status is missing: a status from 200 to 599"),
         ("faults/follower", #"{"laeder":"x"}"#, "unknown member \"laeder\""),
     ])
-    func isRefusedWithItsPlace(_ path: String, _ body: String, _ error: String) throws {
+    func anInvalidBodyGets400ThatNamesTheField(_ path: String, _ body: String, _ error: String) throws {
         let test = try TestWorld()
         let before = test.control("GET", "state").text
         let response = test.control("PUT", path, try JSON.parse(body))
@@ -71,7 +71,7 @@ import WireJSON
         #expect(refusal?.error == error)
     }
 
-    @Test func aScriptSaysWhatFollowsIt() throws {
+    @Test func thenIsLiveWithoutAScriptAndDefaultsToSuccessInOne() throws {
         let test = try TestWorld()
         let path = "executors/456/outcomes"
         #expect(test.control("GET", path).json["then"] == "live")
@@ -82,7 +82,7 @@ import WireJSON
         ("GET", "reset"), ("DELETE", "clock"), ("GET", "clock/advance"), ("POST", "state"), ("PUT", "local-executors"),
         ("DELETE", "jobs/1/schedule"), ("PATCH", "faults"), ("PATCH", "sinks/a"),
     ])
-    func aWrongMethodOnAKnownPathIsToldFromAnUnknownPath(_ method: String, _ path: String) throws {
+    func aWrongMethodGets405AndAnUnknownPathGets404(_ method: String, _ path: String) throws {
         let test = try TestWorld()
         #expect(test.control(method, path).status == 405)
         #expect(test.control(method, path + "/nowhere/else").status == 404)

@@ -3,22 +3,21 @@ import OpenAPIContract
 import Testing
 import WireJSON
 
-/// What follows from the document of the control API alone.
+/// Checks the routing and validation that come from the control API's OpenAPI document.
 @Suite struct ControlDocumentTests {
-    /// Health, worlds and record are the server's own; they are tested there.
+    /// MockServer handles the operations with these tags, so they cannot be tested here.
     private static let tagsOfTheServer: [JSON] = ["Server", "Logs", "Sweep"]
     /// These need a server: for a second caller, or to read a file.
     private static let operationsOfTheServer = ["endAdvance", "reloadSeed"]
 
-    @Test func nothingInItGoesUnchecked() throws {
+    @Test func theDocumentParsesWithoutFindings() throws {
         let document = try OpenAPIDocument(parsing: ControlDocument.builtIn.bytes)
         #expect(document.findings == [])
         #expect(document.operations.count > 25)
     }
 
-    /// Each operation is called with the examples of the document: none may be refused for what it says, and none may be
-    /// without a handler.
-    @Test func everyOperationTakesItsExamples() throws {
+    /// Each operation must have a handler and accept the example bodies in the OpenAPI document.
+    @Test func everyOperationAcceptsItsExamples() throws {
         let json = try JSON.parse(try ControlDocument.builtIn.bytes)
         for (path, item) in try #require(json["paths"]?.objectValue) {
             for (method, operation) in item.objectValue ?? [:] {
@@ -52,14 +51,14 @@ import WireJSON
         ("POST", "advance", "/__admin/clock/advance? "),
         ("GET", "frobnicate", "GET /__admin/openapi.json lists all routes"),
     ])
-    func aMisspeltPathIsToldTheNearest(_ method: String, _ path: String, _ hint: String) throws {
+    func aMisspeltPathGetsASuggestion(_ method: String, _ path: String, _ hint: String) throws {
         let response = try TestWorld().control(method, path)
         #expect(response.status == 404)
         #expect(response.json["error"] == .string("unknown control API path /__admin/\(path)"))
         #expect(response.json["hint"]?.stringValue?.contains(hint) == true, "\(response.text)")
     }
 
-    @Test func aMisspeltNameIsToldTheNearest() throws {
+    @Test func aMisspeltFieldOrParameterGetsASuggestion() throws {
         let test = try TestWorld()
         let member = test.control("PUT", "clock", ["mode": "frozen", "nwo": "2026-01-01T00:00:00Z"])
         #expect(member.json["hint"] == "did you mean now? expected one of mode, now, rate")
@@ -70,7 +69,7 @@ import WireJSON
             ])
     }
 
-    @Test func parametersAndBodiesAreWhatTheDocumentSays() throws {
+    @Test func parametersAndBodiesAreValidatedAgainstTheDocument() throws {
         let test = try TestWorld()
         func error(_ method: String, _ path: String, _ body: JSON? = nil, count: String? = nil) -> JSON? {
             let response = test.control(method, path, body, query: count.map { [(name: "count", value: $0)] } ?? [])

@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Files that are no data file of ours are refused and left as they are.
+/// A file that is not one of this program's databases is rejected and left unchanged.
 @Suite struct DataFileTests {
     private func refusal(_ path: String) throws -> String {
         do {
@@ -17,7 +17,7 @@ import WireJSON
     private func path() throws -> String { try #require(StateTests.database(true)) }
 
     @Test(arguments: ["x", String(repeating: "precious ", count: 500)])
-    func aTextIsNoDatabase(_ text: String) throws {
+    func aTextFileIsRejectedAndLeftUnchanged(_ text: String) throws {
         let path = try path()
         try Data(text.utf8).write(to: URL(fileURLWithPath: path))
         #expect(try refusal(path) == "cannot open the database FILE: it is not a database")
@@ -35,7 +35,7 @@ import WireJSON
         #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == before)
     }
 
-    @Test func aLaterVersionsFileIsNotTouched() throws {
+    @Test func aDatabaseOfANewerVersionIsRejected() throws {
         let path = try path()
         _ = try TestWorld(database: path)
         try StateTests.sqlite("INSERT INTO grdb_migrations VALUES ('9 later')", at: path)
@@ -53,20 +53,20 @@ import WireJSON
         #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == before)
     }
 
-    @Test func aFolderIsNoDatabase() throws {
+    @Test func aFolderIsRejectedAsADatabase() throws {
         let path = try path()
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
         #expect(try refusal(path) == "cannot open the database FILE: unable to open database file")
     }
 
-    @Test func anEmptyFileBecomesOne() throws {
+    @Test func anEmptyFileIsAcceptedAsANewDatabase() throws {
         let path = try path()
         try Data().write(to: URL(fileURLWithPath: path))
         #expect(try refusal(path) == "accepted")
     }
 
-    /// Where a backup goes, no other database is written over, and no link leads out of the folder.
-    @Test func aBackupWritesOverNothingButABackup() throws {
+    /// A backup must neither overwrite another program's database nor follow a link out of the backup folder.
+    @Test func aBackupOverwritesOnlyAnotherBackup() throws {
         let test = try TestWorld()
         let folder = URL(fileURLWithPath: test.world.options.backupDirectory)
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

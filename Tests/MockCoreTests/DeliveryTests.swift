@@ -39,7 +39,7 @@ import WireJSON
         #expect(second["lastExecutionStatus"] == "success")
     }
 
-    @Test func anAggregatingExecutorGetsTheJobsOfASecondTogether() throws {
+    @Test func anAggregatingExecutorGetsSimultaneousRunsInOneWebhook() throws {
         let executor = test.webhook(["payloadAggregation": true])
         let jobs = (0..<3).map { _ in test.job(["startDate": "2026-01-01T01:00:00Z", "executorId": .int(executor)]) }
         let sent = try deliveries(after: "PT1H")
@@ -50,7 +50,7 @@ import WireJSON
         #expect(jobs.allSatisfy { test.log($0).last?.hasPrefix("success") == true })
     }
 
-    @Test func aFailedDeliveryIsAFailedRow() throws {
+    @Test func aFailedDeliveryIsLoggedAsAFailedExecution() throws {
         let job = test.job(["startDate": "2026-01-01T01:00:00Z", "executorId": .int(test.webhook())])
         let report = try test.advance(by: "PT1H") { _ in false }
         #expect(report["failed"] == 1)
@@ -69,7 +69,7 @@ import WireJSON
         #expect(test.log(job).filter { $0.hasPrefix("success") }.count == 1)
     }
 
-    @Test func whatAWebhookCreatesRunsOnTheWay() throws {
+    @Test func aJobCreatedByAReceiverRunsInTheSameAdvance() throws {
         test.job(["startDate": "2026-01-01T01:00:00Z", "executorId": .int(test.webhook())])
         var second: Int64 = 0
         try test.advance(by: "PT5H") { _ in

@@ -2,9 +2,9 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Points of the evidence that no other test has, each at its section of server-behaviour.
+/// Checks the facts in server-behaviour that no other suite covers. The headings give its section numbers.
 @Suite struct EvidenceTests {
-    /// The real server's ways, but for tasks: who makes a job here wants to know its id at once.
+    /// The profile `server` without `task-events-first`, so that the first read of a task returns the new job's ID.
     private func real() throws -> TestWorld {
         try TestWorld {
             $0.profile = .server
@@ -18,7 +18,7 @@ import WireJSON
 
     // MARK: Jobs (3.3, 4.4, 6.4, 6.5)
 
-    @Test func theOutputOfTheTaskAloneKnowsALastExecution() throws {
+    @Test func lastExecutionDateIsSetInTheTaskOutputButNotInTheJob() throws {
         let test = try real()
         let job: JSON = [
             "projectId": 123, "executorId": 456, "timezone": "UTC", "spec": "0 0 9 * * *", "createdBy": "t",
@@ -45,7 +45,7 @@ import WireJSON
     }
 
     @Test(arguments: [(false, nil), (true, "0001-01-01T00:00:00Z")] as [(Bool, String?)])
-    func theFirstDeliverySaysScheduled(_ isReal: Bool, _ date: String?) throws {
+    func theFirstWebhookHasTheLastStatusScheduled(_ isReal: Bool, _ date: String?) throws {
         let test = isReal ? try real() : try TestWorld()
         test.soundJob()
         var payloads: [JSON] = []
@@ -57,7 +57,7 @@ import WireJSON
         #expect(payloads[0]["lastExecutionDateTime"]?.stringValue == date)
     }
 
-    @Test func aWebhookThatFailsIsCalledBySquaresOrOnce() throws {
+    @Test func retryMaxTwoSendsNineWebhooksForARecurringJobAndThreeForAOneTimeJob() throws {
         for (spec, calls) in [("0 0 9 * * *", 9), (nil, 3)] as [(JSON, Int)] {
             let test = try real()
             let job = test.soundJob(["spec": spec, "retryMax": 2])
@@ -71,7 +71,7 @@ import WireJSON
         }
     }
 
-    @Test func aDeletedExecutorGoesOn() throws {
+    @Test func aDeletedExecutorStillRunsJobsAndCanBeUpdated() throws {
         let test = try real()
         test.soundJob()
         #expect(test.call("DELETE", "/executors/456", ["deletedBy": "t"]).status == 204)
@@ -82,7 +82,7 @@ import WireJSON
 
     // MARK: Executors (4.5, 8)
 
-    @Test func aTestCallHasADateAndNoErrorWhenItWorks() throws {
+    @Test func aSuccessfulTestInvocationHasADateAndNoError() throws {
         let test = try TestWorld { $0.deliveries = .simulated }
         let result = test.call("POST", "/executors/456/test-invoke").data
         #expect(result["success"] == true)
@@ -110,7 +110,7 @@ import WireJSON
     @Test(arguments: [
         ("DELETE", "/credentials/1"), ("DELETE", "/projects/123"), ("POST", "/credentials/1/archive"),
     ])
-    func withoutABodyTheseSayInvalid(_ call: (String, String)) throws {
+    func deletingOrArchivingWithoutABodyGetsInvalidRequestBody(_ call: (String, String)) throws {
         let response = try TestWorld().call(call.0, call.1)
         #expect(response.status == 400)
         #expect(response.data == "Invalid request body")
@@ -118,7 +118,7 @@ import WireJSON
 
     // MARK: Prompts (9.4, 10)
 
-    @Test func afterTheQuotaWasCheckedEveryAnswerHasItsHeaders() throws {
+    @Test func errorsAfterTheQuotaCheckHaveRateLimitHeaders() throws {
         let test = try real()
         func ask(_ path: String, _ body: JSON, as headers: [(String, String)] = TestWorld.key) -> String {
             let response = test.call("POST", path, body, as: headers)
@@ -139,11 +139,11 @@ import WireJSON
     }
 
     @Test(arguments: [("/ai/prompt", 500), ("/ai/prompt/classify", 200), ("/ai/schedule", 400)])
-    func blanksAreAPromptHereAndThere(_ path: String, _ status: Int) throws {
+    func aBlankPromptGetsADifferentStatusFromEachEndpoint(_ path: String, _ status: Int) throws {
         #expect(try real().call("POST", path, ["prompt": "  ", "createdBy": "t"]).status == status)
     }
 
-    @Test func theCreatorOfAScheduleComesBeforeItsZone() throws {
+    @Test func schedulingChecksCreatedByBeforeTheZoneAndJobsBeforeTheExecutor() throws {
         let test = try TestWorld()
         let body: JSON = ["prompt": "daily", "timezone": "Mars"]
         #expect(test.call("POST", "/ai/schedule", body).data == "createdBy is required")
@@ -153,7 +153,7 @@ import WireJSON
             test.call("POST", "/ai/schedule", nothing).data == "the prompt did not produce any schedulable jobs")
     }
 
-    @Test func whatWasNotDoneIsLeftOut() throws {
+    @Test func schedulingOmitsTheMatchReasonAndClassificationOfSkippedSteps() throws {
         let test = try TestWorld()
         let body: JSON = ["prompt": "remind me every day at 9", "createdBy": "t", "executorId": 456, "locale": "fr"]
         let made = test.call("POST", "/ai/schedule", body).data.objectValue ?? [:]
@@ -175,7 +175,7 @@ import WireJSON
 
     // MARK: The cluster (11, 12)
 
-    @Test func theDumpsAreThoseOfTheRealServer() throws {
+    @Test func clusterDumpsHaveTheRealServersFields() throws {
         let test = try TestWorld()
         let job = test.soundJob()
         func dump(_ name: String) -> JSON { test.call("GET", "/cluster/dump/\(name)").data }
@@ -187,7 +187,7 @@ import WireJSON
         #expect(dump("job-executions-cache") == [:])
     }
 
-    @Test func aMissingParameterComesBeforeABadOne() throws {
+    @Test func aMissingParameterIsReportedBeforeAnInvalidOne() throws {
         let test = try TestWorld()
         func refusal(_ path: String) -> JSON { test.call("POST", "/cluster/\(path)").data }
         #expect(refusal("add-node?nodeId=x") == "nodeAddress query parameter is required")
@@ -196,7 +196,7 @@ import WireJSON
                 == "invalid seedNodeId: strconv.ParseUint: parsing \"x\": invalid syntax")
     }
 
-    @Test func theTaskOfABackupHasTheWordForInput() throws {
+    @Test func aBackupTaskShowsTheStringBackupAsItsInput() throws {
         let test = try TestWorld()
         let request = test.call("POST", "/cluster/backup").data["requestId"]?.stringValue ?? ""
         #expect(test.call("GET", "/async-tasks/\(request)").data["input"] == "backup")

@@ -22,18 +22,18 @@ import WireJSON
             (["startDate": "2025-06-01T00:00:00Z"], "completed"),
             (["spec": "0 0 30 2 *"], "impossible"),
         ] as [(JSONObject, JSON)])
-    func aJobWithNothingToComeHasItsReason(_ members: JSONObject, _ reason: JSON) {
+    func aJobWithoutANextRunReportsTheReason(_ members: JSONObject, _ reason: JSON) {
         let explained = test.explain(test.job(members))
         #expect(explained["next"] == [])
         #expect(explained["reason"] == reason)
     }
 
-    @Test func theReasonMayBeTheExecutorOrTheAccount() throws {
+    @Test func aMissingLeaseOrAUsedUpQuotaIsReportedAsTheReason() throws {
         let pulled = test.job(["spec": "0 9 * * *", "executorId": .int(local)])
         #expect(test.explain(pulled)["reason"] == "no_lease")
         test.call("GET", "/local-executors/\(local)/jobs")
         #expect(test.explain(pulled)["reason"] == .null)
-        // A thousand runs are what an account has.
+        // Twenty minutes of this job use up the account's quota of 1,000 runs.
         let busy = test.job(["spec": "* * * * * *"])
         try test.advance(by: "PT20M")
         #expect(test.explain(busy)["reason"] == "quota")

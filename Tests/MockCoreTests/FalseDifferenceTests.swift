@@ -97,7 +97,7 @@ import WireJSON
     }
 
     @Test(arguments: ["documented", "server"])
-    func anExpiredKeyIsRefusedByBothAlsoOnceItIsArchived(profile: String) throws {
+    func anExpiredAndArchivedKeyGets401WithoutADifference(profile: String) throws {
         let seed: JSON = [
             "extends": "quickstart", "settings": ["profile": .string(profile)],
             "credentials": [["apiKey": "api-key", "expiresAt": "+1h"]],

@@ -22,7 +22,7 @@ import WireJSON
         (0..<count).map { _ in test.call("GET", path).status }
     }
 
-    @Test func theNextCallFailsAndThenAllIsWell() {
+    @Test func aOneTimeFaultFailsOnlyTheNextMatchingRequest() {
         on("status", ["times": 1, "where": ["method": "post", "path": "/api/v1/jobs"]])
         #expect(test.call("GET", "/jobs").status == 200)
         let body: JSON = [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *", "executorId": 456]]
@@ -41,12 +41,12 @@ import WireJSON
         (#"{"where":{"path":"/jobs"}}"#, "......"), (#"{"where":{"path":"/pro*"}}"#, "xxxxxx"),
         (#"{"where":{"operation":"listProjects","method":"GET"}}"#, "xxxxxx"),
     ])
-    func conditionsSayWhichCallsAreHit(_ setting: String, _ hits: String) throws {
+    func conditionsSelectTheRequestsThatFail(_ setting: String, _ hits: String) throws {
         on("status", try JSON.parse(setting))
         #expect(statuses(6).map { $0 == 503 ? "x" : "." }.joined() == hits)
     }
 
-    @Test func chanceFollowsFromTheSeedOfTheWorld() throws {
+    @Test func randomFaultsAreDeterminedByTheRandomSeed() throws {
         func hits(_ seed: UInt64) throws -> [Int] {
             let world = try TestWorld { $0.randomSeed = seed }
             _ = world.control("PUT", "faults/status", ["chance": 0.5])
@@ -58,7 +58,7 @@ import WireJSON
         #expect((15...45).contains(first.count { $0 == 503 }))
     }
 
-    @Test func aFaultLastsAsLongAsTheClockOfTheWorldSays() throws {
+    @Test func aFaultExpiresByTheWorldsClock() throws {
         on("status", ["for": "PT10M"])
         #expect(statuses(1) == [503])
         try test.advance(by: "PT10M")
@@ -66,7 +66,7 @@ import WireJSON
         #expect(fault("status")?["left"] == 0)
     }
 
-    @Test func oneFaultCanBeOnTwice() {
+    @Test func oneFaultCanBeActiveUnderTwoNames() {
         on("projects", ["fault": "status", "status": 500, "where": ["path": "/projects/{id}"]])
         on(
             "jobs",
@@ -81,7 +81,7 @@ import WireJSON
         #expect(statuses(1, "/projects/123") == [500])
     }
 
-    @Test func faultsAreKeptByWhatKeepsTheWorld() throws {
+    @Test func faultsSurviveSnapshotsAndStateExportButNotAReset() throws {
         on("status", ["times": 3])
         _ = statuses(1)
         #expect(test.control("PUT", "snapshots/a").status == 201)
@@ -96,7 +96,7 @@ import WireJSON
         #expect(statuses(1) == [200])
     }
 
-    /// A test may put its faults before its clock.
+    /// A test may switch its faults on before it sets its clock, which reloads the seed.
     @Test func settingTheClockOfAFreshWorldKeepsItsFaults() {
         on("status", ["for": "PT1M"])
         let clock = test.control("PUT", "clock", ["mode": "frozen", "now": "2024-05-01T00:00:00Z"])
@@ -140,7 +140,7 @@ import WireJSON
         ),
         ("follower", #"{"leader":"elsewhere"}"#, #"leader "elsewhere" is not"#, ""),
     ])
-    func whatCouldNeverApplyIsRefused(_ name: String, _ setting: String, _ error: String, _ hint: String) throws {
+    func anInvalidFaultIsRejected(_ name: String, _ setting: String, _ error: String, _ hint: String) throws {
         let response = test.control("PUT", "faults/\(name)", try JSON.parse(setting))
         #expect(response.status == 400)
         #expect(response.json["error"]?.stringValue?.hasPrefix(error) == true, "\(response.text)")
@@ -148,7 +148,7 @@ import WireJSON
         #expect(test.control("GET", "faults").json["faults"] == [])
     }
 
-    @Test func noFaultIsSwitchedWhileTheClockMoves() throws {
+    @Test func faultsCannotBeChangedDuringAnAdvance() throws {
         try test.world.beginAdvance(Array(#"{"by":"P1D"}"#.utf8), wall: test.wall)
         #expect(test.control("PUT", "faults/status").status == 409)
         #expect(test.control("DELETE", "faults").status == 409)

@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Documented: product decisions, Time. The clock stands at 2026-01-01T00:00:00Z.
+/// Documented: product decisions, Time. The clock is frozen at 2026-01-01T00:00:00Z.
 @Suite struct FiringTests {
     private let test: TestWorld
 
@@ -118,7 +118,7 @@ import WireJSON
         #expect(test.explain(job)["next"] == [])
     }
 
-    @Test func everyFollowsTheStartDateElseTheCreation() throws {
+    @Test func anIntervalCountsFromTheStartDateOrElseFromCreation() throws {
         let anchored = test.job(["spec": "@every 90m", "startDate": "2025-12-31T23:00:00Z"])
         let free = test.job(["spec": "@every 90m"])
         #expect(test.explain(anchored)["next"]?[0] == "2026-01-01T00:30:00Z")

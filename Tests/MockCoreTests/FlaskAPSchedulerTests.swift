@@ -11,7 +11,7 @@ struct FlaskAPSchedulerTests {
         "id": "test_job", "func": "mymodule:my_function", "trigger": "interval", "seconds": 30, "name": "Test Job",
     ]
 
-    @Test func `the samples of the document work`() throws {
+    @Test func `the samples in the API documentation work`() throws {
         let world = try TestWorld()
         #expect(world.flask("GET", "")["running"] == true)
         #expect(world.flask("POST", "/jobs", interval)["next_run_time"] == "2026-01-01T00:00:30+00:00")
@@ -56,7 +56,7 @@ struct FlaskAPSchedulerTests {
         #expect(schedule["next"]?[0] == "2026-01-01T00:03:00Z")
     }
 
-    @Test func `a job stands in the schedule and runs when it is reported to`() throws {
+    @Test func `a job is listed in the schedule and can be run manually`() throws {
         let world = try TestWorld()
         let daily = world.job(["spec": "1 0 * * *"])
         _ = world.flask("POST", "/jobs", interval)
@@ -71,7 +71,7 @@ struct FlaskAPSchedulerTests {
     }
 
     /// Observed: flask-apscheduler 12.
-    @Test func `a scheduler that was stopped once calls nothing any more at the real server`() throws {
+    @Test func `a restarted scheduler calls no functions under the server profile`() throws {
         let outcomes: [(Profile, JSON, [String])] = [(.documented, 2, ["scheduler-never-recovers"]), (.server, 0, [])]
         for (profile, fired, reported) in outcomes {
             let world = try TestWorld { $0.profile = profile }
@@ -101,7 +101,7 @@ struct FlaskAPSchedulerTests {
         #expect(next == ["2026-03-28T08:00:00Z", "2026-03-29T07:00:00Z", "2026-03-30T07:00:00Z"])
     }
 
-    @Test func `a whole world and its parts are one, and come back from the state document`() throws {
+    @Test func `a split advance and a reloaded state give the same state as one advance`() throws {
         func prepared() throws -> TestWorld {
             let world = try TestWorld()
             _ = world.flask("POST", "/jobs", interval)
@@ -156,7 +156,7 @@ struct FlaskAPSchedulerTests {
         #expect(world.flask("GET", "/jobs")[0]?["next_run_time"] == "2026-01-01T00:00:30+00:00")
     }
 
-    @Test func `a function that is missing is refused, and its calls can be read`() throws {
+    @Test func `a missing function is rejected, and calls of other functions are logged`() throws {
         let world = try TestWorld()
         _ = world.control("PUT", "functions/tasks:gone", ["result": "missing"])
         let job: JSON = ["id": "a", "func": "tasks:gone", "trigger": "interval"]
@@ -183,7 +183,7 @@ struct FlaskAPSchedulerTests {
             ["trigger": "cron", "next_run_time": "2020-01-01", "jitter": -7],
             ["trigger": "cron", "month": 6, "week": 1],
         ] as [JSON])
-    func `what hangs the real server is answered`(options: JSON) throws {
+    func `triggers that hang the real server do not hang the mock`(options: JSON) throws {
         let world = try TestWorld()
         var job = options.objectValue ?? [:]
         job["id"] = "a"
@@ -196,7 +196,7 @@ struct FlaskAPSchedulerTests {
 }
 
 extension TestWorld {
-    /// Calls the second API below `/scheduler`; the response has to keep its document.
+    /// Sends a request to the Flask-APScheduler API under `/scheduler`. A contract violation fails the test.
     func flask(_ method: String, _ path: String, _ body: JSON? = nil, status: Int = 200) -> JSON {
         let call = HTTPRequest(method: method, path: "/scheduler\(path)", body: body?.serialized() ?? [])
         let response = world.handleFlask(call, wall: wall)

@@ -2,10 +2,10 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Jobs in the hand of the operator: `/__admin/jobs`.
+/// Checks changing and running jobs through `/__admin/jobs`.
 @Suite struct JobControlTests {
-    /// What is left out stays, whatever the real server's API asks for; and nobody's client has met a difference.
-    @Test(arguments: [Profile.documented, .server]) func aJobIsPausedWithOneMember(_ profile: Profile) throws {
+    /// The real server's PUT requires more fields. The control API must not, and must report no difference for it.
+    @Test(arguments: [Profile.documented, .server]) func pausingAJobNeedsOnlyItsStatus(_ profile: Profile) throws {
         let test = try TestWorld { $0.profile = profile }
         let made = test.control(
             "POST", "jobs", ["spec": "0 0 9 * * *", "startDate": "2026-01-02T09:00:00+00:00", "timezone": "UTC"])
@@ -15,8 +15,7 @@ import WireJSON
         #expect(test.control("GET", "differences").json["differences"] == [])
     }
 
-    /// A retry is due later than its run.
-    @Test func theFirstOfTheNextRunsIsToCome() throws {
+    @Test func aPendingRetryIsListedAsTheNextRun() throws {
         let test = try TestWorld()
         let job = test.job(["spec": "0 9 * * *", "executorId": .int(test.webhook()), "retryMax": 2])
         try test.advance(by: "PT9H2S") { _ in false }
@@ -25,7 +24,7 @@ import WireJSON
         #expect(next == test.control("GET", "schedule").json["runs"]?[0]?["at"])
     }
 
-    @Test func aRunWithoutACallSaysWhyItFailed() throws {
+    @Test func aManualRunWithoutAWebhookReportsWhyItFailed() throws {
         let test = try TestWorld()
         let executor = test.webhook()
         let job = test.job(["spec": "0 9 * * *", "executorId": .int(executor)])
@@ -37,8 +36,8 @@ import WireJSON
         #expect(test.control("POST", "jobs/\(job)/run").json["reason"] == "its executor was deleted")
     }
 
-    /// Whoever pastes a hint means the world that gave it.
-    @Test func hintsNameTheirWorld() throws {
+    /// A path that a user pastes from a hint must lead to the same world.
+    @Test func pathsInHintsIncludeTheWorldsPrefix() throws {
         let test = try TestWorld {
             $0.clock = .real
             $0.baseURL = "http://127.0.0.1:7070/worlds/a"
@@ -48,8 +47,7 @@ import WireJSON
         #expect(refusal.json["hint"]?.stringValue?.contains("PUT /worlds/a/__admin/clock") == true, "\(refusal.text)")
     }
 
-    /// Each attempt of a webhook is paid, as each scripted one is.
-    @Test func retriesOfWebhooksArePaidWhereAttemptsAre() throws {
+    @Test func webhookRetriesCountAgainstTheQuotaUnderAttemptsArePaid() throws {
         let test = try TestWorld { $0.quirks = ["attempts-are-paid": true] }
         let left = { test.call("GET", "/accounts/123/execution-count").data["executionCount"]?.intValue ?? 0 }
         let before = left()

@@ -3,14 +3,14 @@ import MockCore
 import Testing
 import WireJSON
 
-/// What the page shows of jobs, and makes of them.
+/// Checks the control operations with which the web UI lists, creates and changes jobs.
 @Suite struct JobListTests {
     private func row(_ test: TestWorld, _ id: Int64) throws -> JSON {
         let rows = try #require(test.control("GET", "jobs").json["jobs"]?.arrayValue)
         return try #require(rows.first { $0["id"] == .int(id) })
     }
 
-    @Test func aJobIsMadeWithoutAKeyAndTellsWhatItDoes() throws {
+    @Test func aJobCreatedWithoutAKeyShowsItsScheduleAndLastRun() throws {
         let test = try TestWorld()
         let made = test.control("POST", "jobs", ["spec": "30 9 * * 1-5", "data": "tea", "timezone": "Europe/Berlin"])
         #expect(made.status == 201)
@@ -21,7 +21,7 @@ import WireJSON
         #expect(try row(test, 1)["last"] == ["at": "2026-01-01T08:30:00Z", "state": "success", "attempts": 1])
     }
 
-    @Test func whatTheAPIRefusesIsRefusedInItsWords() throws {
+    @Test func anInvalidJobIsRejectedWithTheAPIsMessage() throws {
         let test = try TestWorld()
         let refused = test.control("POST", "jobs", ["spec": "61 9 * * *"])
         #expect(refused.status == 400 || refused.status == 422)
@@ -31,7 +31,7 @@ import WireJSON
         #expect(try TestWorld { $0.seed = .empty }.control("POST", "jobs", ["spec": "0 9 * * *"]).status == 409)
     }
 
-    @Test func aJobCanBePausedResumedAndMovedToAnotherPlan() throws {
+    @Test func aJobCanBePausedResumedAndRescheduled() throws {
         let test = try TestWorld()
         let job = test.job(["spec": "0 9 * * *"])
         #expect(test.control("PUT", "jobs/\(job)", ["status": "inactive"]).json["reason"] == "inactive")
@@ -48,12 +48,12 @@ import WireJSON
         ("30 0 9 * * *", "30 0 9 * * *", false), ("*/10 * * * * *", "every 10 seconds", false),
         ("0 9 13 * 5", "0 9 13 * 5", false),
     ])
-    func specsAreSaidInWords(_ spec: String, _ words: String, _ asServer: Bool) throws {
+    func specsAreDescribedInEnglishWherePossible(_ spec: String, _ words: String, _ asServer: Bool) throws {
         let test = try TestWorld { if asServer { $0.profile = .server } }
         #expect(test.control("POST", "jobs", ["spec": .string(spec)]).json["words"] == .string(words))
     }
 
-    @Test func jobsOfTheSecondAPIAreThereToo() throws {
+    @Test func flaskJobsAreListedAndCanBePaused() throws {
         let test = try TestWorld()
         let body = #"{"id":"a b","func":"m:f","trigger":"interval","seconds":5400}"#
         let call = HTTPRequest(method: "POST", path: "/scheduler/jobs", body: Array(body.utf8))
@@ -84,13 +84,13 @@ import WireJSON
         return test.control("GET", "timeline", query: query).json
     }
 
-    @Test func runsThatAreCloseAreOneMark() throws {
+    @Test func closeRunsWithTheSameOutcomeMergeIntoOneMark() throws {
         let test = try TestWorld()
         let job = test.job(["spec": "*/5 8-17 * * *", "executorId": .int(test.webhook()), "retryMax": 1])
         var calls = 0
         try test.advance(by: "PT12H") { _ in
             calls += 1
-            // The first run fails for good, the second at its first attempt.
+            // The first run fails both attempts, and the second run fails only its first.
             return calls > 3
         }
         let day = timeline(test, "2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z", step: 600_000)
@@ -105,8 +105,7 @@ import WireJSON
         #expect(timeline(test, "2026-01-01T00:00:00Z", "2026-01-02T00:00:00Z", step: 1000, jobs: "9")["lanes"] == [])
     }
 
-    /// Too many to look at each; their ends are right all the same.
-    @Test func whatRunsEachSecondEndsWhereItEnds() throws {
+    @Test func denseRunsHaveExactBoundsButNoCount() throws {
         let test = try TestWorld()
         test.job(["spec": "* * 8-9 * * *"])
         let marks = timeline(test, "2026-01-01T00:00:00Z", "2026-01-03T00:00:00Z", step: 3_600_000)["lanes"]?[0]?[
@@ -118,7 +117,7 @@ import WireJSON
             ])
     }
 
-    @Test func idleTimeAndSummerTimeAreTold() throws {
+    @Test func idlePeriodsAndClockChangesAreReported() throws {
         let test = try TestWorld()
         test.job(["spec": "0 9 * * *", "timezone": "Europe/Berlin"])
         let spring = timeline(test, "2026-03-28T00:00:00Z", "2026-03-31T00:00:00Z", step: 60_000)
@@ -127,7 +126,7 @@ import WireJSON
         #expect(test.control("GET", "timeline", query: [(name: "to", value: "2025-01-01T00:00:00Z")]).status == 400)
     }
 
-    @Test func callsOfFunctionsAreRunsToo() throws {
+    @Test func flaskFunctionCallsAppearAsRuns() throws {
         let test = try TestWorld()
         _ = test.flask("POST", "/jobs", ["id": "tea", "func": "m:f", "trigger": "interval", "hours": 1])
         try test.advance(by: "PT2H")
@@ -140,8 +139,7 @@ import WireJSON
         #expect(marks.map { $0["runs"] } == [2, 1, 2])
     }
 
-    /// A world that was put back has another past.
-    @Test func anotherPastIsReadAnew() throws {
+    @Test func restoringASnapshotRestoresItsPastRuns() throws {
         let test = try TestWorld()
         test.job(["spec": "0 * * * *"])
         #expect(test.control("PUT", "snapshots/a").status == 201)
@@ -159,12 +157,12 @@ import WireJSON
 }
 
 @Suite struct SentenceTests {
-    @Test func theWordsThatWereReadAreMarkedWhereTheyStand() throws {
+    @Test func recognisedPhrasesAreReturnedWithTheirOffsets() throws {
         let test = try TestWorld()
         let read = test.control(
             "POST", "sentence", ["text": "🫖 tea every weekday at 9am", "timezone": "Europe/Berlin"]
         ).json
-        // As JavaScript counts: the teapot is two.
+        // Offsets are in UTF-16 units, as in JavaScript, so the teapot counts as two.
         #expect(
             read["spans"] == [
                 ["from": 7, "to": 20, "means": "Monday to Friday"], ["from": 21, "to": 27, "means": "09:00"],
@@ -172,20 +170,20 @@ import WireJSON
         #expect(read["cronExpression"] == "0 9 * * 1-5")
         #expect(read["next"]?[0] == "2026-01-01T08:00:00Z")
         #expect(read["next"]?.arrayValue?.count == 5)
-        // What is answered can be made a job as it is.
+        // The returned job can be created without changes.
         let job = try #require(read["jobs"]?[0])
         #expect(test.control("POST", "jobs", job).json["next"] == "2026-01-01T08:00:00Z")
         #expect(job["spec"] == "0 0 9 * * 1-5")
     }
 
-    @Test func aSingleRunHasNoCron() throws {
+    @Test func aOneTimeSentenceGivesAJobWithOneRun() throws {
         let test = try TestWorld()
         let read = test.control("POST", "sentence", ["text": "remind me tomorrow at 3pm"]).json
         #expect(read["next"] == ["2026-01-02T15:00:00Z"])
         #expect(test.control("POST", "jobs", read["jobs"]?[0]).json["next"] == "2026-01-02T15:00:00Z")
     }
 
-    @Test func aCronIsReadAsItIs() throws {
+    @Test func aCronSpecIsAcceptedInPlaceOfASentence() throws {
         let read = try TestWorld().control("POST", "sentence", ["text": "30 9 * * 1-5"]).json
         #expect(read["spans"] == [["from": 0, "to": 12, "means": "at 09:30 on weekdays"]])
         #expect(read["next"]?[0] == "2026-01-01T09:30:00Z")
@@ -196,7 +194,7 @@ import WireJSON
         "every weekday at 9am", "every 5 minutes", "every hour", "at 9am and 5:30pm every day", "tomorrow at 3pm",
         "30 9 * * 1-5", " 30  9 1 * * ", "0 30 9 * * *", "@daily", "@every 90m",
     ])
-    func itsJobsRunAsOnTheRealServer(text: String) throws {
+    func jobsFromASentenceRunAsPreviewedAndCauseNoDifference(text: String) throws {
         let test = try TestWorld()
         let read = test.control("POST", "sentence", ["text": .string(text), "timezone": "Europe/Berlin"]).json
         let jobs = try #require(read["jobs"]?.arrayValue)
@@ -205,7 +203,7 @@ import WireJSON
         #expect(test.control("GET", "differences").json["differences"] == [])
     }
 
-    @Test func whatNoCronSaysIsRefusedWithTheReason() throws {
+    @Test func aScheduleThatCronCannotExpressGets422WithAReason() throws {
         let refused = try TestWorld().control("POST", "sentence", ["text": "every other Friday"])
         #expect(refused.status == 422)
         #expect(refused.json["error"]?.stringValue?.isEmpty == false)

@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// A list is as quick in every order: once it was asked for, an index serves it. Seen from outside, in the data file.
+/// Each order of a list gets an index on first use. The tests inspect the database file from another process.
 @Suite struct ListIndexTests {
     private static let live = "AND date_deleted IS NULL"
     private static let lists: [(path: String, table: String, live: String, orders: [String: String])] = [
@@ -69,7 +69,7 @@ import WireJSON
         for plan in plans { #expect(plan.hasPrefix("SEARCH") && plan.contains("INDEX"), "\(plan)") }
     }
 
-    /// Firing pays for every index of the log.
+    /// Every index of the execution log slows down firing.
     @Test func theLogIsNotIndexedByItsDateTwice() throws {
         let file = try #require(StateTests.database(true))
         let test = try TestWorld(database: file)

@@ -81,8 +81,8 @@ import WireJSON
         #expect(test.call("GET", "/executions/totals").data["success"] == 2)
     }
 
-    /// Poll every minute, report every five, over two days of virtual time.
-    @Test func theLoopOfTheCommandLineClientComesOutRight() throws {
+    /// The client pulls every minute and reports every five, for two days of virtual time.
+    @Test func aPullAndReportLoopLogsEveryRunAndNoFailure() throws {
         let job = test.job(["spec": "0 */2 * * *", "startDate": "2026-01-01T02:00:00Z", "executorId": .int(executor)])
         var rows: [JSON] = []
         for minute in 1...(2 * 24 * 60) {
@@ -114,8 +114,8 @@ import WireJSON
         #expect(test.call("GET", "/executions").data["total"] == 0)
     }
 
-    /// A row about a job of another account does not tell which project that job belongs to.
-    @Test func aReportTellsNothingOfAnotherAccountsJobs() throws {
+    /// Reporting a run of another account's job must not reveal that job's project.
+    @Test func aReportRevealsNothingAboutAnotherAccountsJobs() throws {
         let test = try TestWorld()
         let job = test.job(["spec": "0 9 * * *"])
         let other = TestWorld.theOperator + [("X-Account-ID", "456")]

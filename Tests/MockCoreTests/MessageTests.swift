@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Every refusal with its status and exact words: the table of server-behaviour parts 4 to 12.
+/// Checks the exact status and message of the error responses in server-behaviour parts 4 to 12.
 @Suite struct MessageTests {
     struct Row: Sendable, CustomTestStringConvertible {
         let method: String
@@ -21,7 +21,7 @@ import WireJSON
     @Test(
         arguments: lists + credentials + projects + jobs + executors + local + executions + accounts + prompts + cluster
     )
-    func isRefusedInTheseWords(_ row: Row) throws {
+    func anInvalidRequestGetsItsExactStatusAndMessage(_ row: Row) throws {
         let test = try TestWorld()
         let response = test.call(row.method, row.path, raw: row.body ?? "")
         #expect(response.status == row.status)

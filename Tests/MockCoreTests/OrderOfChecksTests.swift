@@ -16,13 +16,13 @@ import WireJSON
         ]
     }
 
-    @Test func anUnknownPathIsNotFoundBeforeAnybodyIsAsked() {
+    @Test func anUnknownPathGets404BeforeAuthentication() {
         let response = test.call("GET", "/nothing", as: [])
         #expect(response.status == 404)
         #expect(response.text == "404 page not found\n")
     }
 
-    @Test func aWrongMethodIsRefusedBeforeAnybodyIsAsked() {
+    @Test func aWrongMethodGets405BeforeAuthentication() {
         let response = test.call("PATCH", "/projects", as: [])
         #expect(response.status == 405)
         #expect(response.headers.contains { $0.name == "Allow" && $0.value == "GET, HEAD, POST" })
@@ -51,7 +51,7 @@ import WireJSON
         #expect(named.data == "invalid x-account-id header")
     }
 
-    @Test func emptyComesBeforeSyntaxComesBeforeFields() {
+    @Test func aBodyIsCheckedForPresenceThenSyntaxThenFields() {
         #expect(test.call("POST", "/projects").data == "request body required")
         #expect(test.call("POST", "/projects", raw: "{").status == 422)
         #expect(test.call("POST", "/projects", [:]).data == "createdBy is required")
@@ -64,7 +64,7 @@ import WireJSON
         #expect(test.call("GET", "/healthcheck", as: []).status == 200)
     }
 
-    @Test func anAdminKeyMayNameAnyAccountAndNoOther() {
+    @Test func onlyAnAdminKeyMayNameAnotherAccount() {
         let second = Array(TestWorld.key.prefix(2)) + [("X-Account-ID", "456")]
         #expect(test.call("GET", "/projects", as: second).data["total"] == 0)
         let stranger = Array(readOnly.prefix(2)) + [("X-Account-ID", "456")]

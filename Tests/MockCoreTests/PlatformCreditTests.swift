@@ -23,7 +23,7 @@ import WireJSON
 
     private func ask() -> HTTPResponse { test.call("POST", "/ai/prompt", ["prompt": "remind me every day at 9"]) }
 
-    @Test func aPromptIsPaidAndTheLedgerHasIt() {
+    @Test func aPromptIsChargedAndRecordedInTheLedger() {
         #expect(credits("GET", "credits")["balance_usd"] == 5)
         #expect(ask().status == 200)
         let balance = credits("GET", "credits")["balance_micros"]?.intValue ?? 0
@@ -35,7 +35,7 @@ import WireJSON
         #expect(rows?[1]?["kind"] == "welcome")
     }
 
-    @Test func withoutCreditsAPromptIsRefusedAndAnOwnKeyHelps() {
+    @Test func withoutCreditsAPromptGets402UnlessTheAccountHasAProviderKey() {
         setBalance(1)
         #expect(ask().status == 200)
         let refused = ask()
@@ -49,7 +49,7 @@ import WireJSON
         #expect(ask().status == 200)
     }
 
-    @Test func theBalanceIsFilledUpOnceForAKey() {
+    @Test func aTopUpIsAppliedOncePerIdempotencyKey() {
         setBalance(0)
         let body: JSON = ["amount_usd": 2.5, "idempotency_key": "a", "stripe_payment_intent_id": "pi"]
         for _ in 1...2 { #expect(credits("POST", "credit", body)["balance_micros"] == 2_500_000) }
@@ -59,7 +59,7 @@ import WireJSON
         #expect(credits("PATCH", "credit", status: 405) == .null)
     }
 
-    @Test func itFillsUpByItself() {
+    @Test func aBalanceBelowTheThresholdIsToppedUpAutomatically() {
         setBalance(900_000)
         #expect(credits("PUT", "auto-topup", ["enabled": true])["auto_topup_amount_usd"] == 10)
         #expect(ask().status == 200)
@@ -67,7 +67,7 @@ import WireJSON
         #expect(credits("GET", "credits")["balance_micros"]?.intValue ?? 0 > 10_000_000)
     }
 
-    @Test func onlyAnAdministratorMaySeeThem() {
+    @Test func creditsRejectAnonymousCallersOtherAccountsAndInvalidIDs() {
         #expect(test.call("GET", "/internal/accounts/123/credits", as: []).status == 401)
         let foreign = test.call("GET", "/internal/accounts/456/credits")
         #expect(foreign.status == 403)

@@ -19,7 +19,7 @@ import WireJSON
 
     private func ask(_ prompt: String) -> HTTPResponse { test.call("POST", "/prompt", ["prompt": .string(prompt)]) }
 
-    @Test func aScriptedSentenceGetsItsAnswer() {
+    @Test func aMatchingPromptGetsTheScriptedResponse() {
         let job = ask("envía un informe cada lunes").data[0]
         #expect(job?["cronExpression"] == "0 9 * * 1")
         #expect(job?["subject"] == "informe")
@@ -36,20 +36,20 @@ import WireJSON
         #expect(made.data["jobs"]?[0]?["spec"] == "0 9 * * 1")
     }
 
-    @Test func otherSentencesAreReadAsEver() {
+    @Test func unscriptedPromptsGoToTheGrammar() {
         #expect(ask("every Monday at 9am").data[0]?["cronExpression"] == "0 9 * * 1")
         #expect(test.control("DELETE", "prompts").status == 204)
         #expect(ask("envía un informe cada lunes").status == 422)
     }
 
-    /// A model's odd idea is what the test wants to see: the response is not held against the document.
-    @Test func anOddAnswerIsGivenAsItIs() {
+    /// A test may script a model's malformed output, so the response is not validated against the OpenAPI document.
+    @Test func aMalformedScriptedJobIsReturnedWithoutValidation() {
         _ = test.control("PUT", "prompts", ["answers": [["prompt": "*", "jobs": [["kind": "PARTY", "when": 7]]]]])
         #expect(ask("party").data[0]?["kind"] == "PARTY")
         #expect(ask("party").data[0]?["when"] == 7)
     }
 
-    @Test func anAnswerIsEitherJobsOrADecision() {
+    @Test func aScriptEntryNeedsEitherJobsOrADecision() {
         for answer in [["prompt": "*"], ["prompt": "*", "jobs": [], "decision": "reject"]] as [JSON] {
             let refused = test.control("PUT", "prompts", ["answers": [answer]])
             #expect(refused.json["error"] == "answers[0] needs either jobs or a decision")

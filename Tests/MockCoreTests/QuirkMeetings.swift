@@ -3,12 +3,12 @@ import Testing
 import WireJSON
 
 extension TestWorld {
-    /// The names of the differences told so far.
+    /// The names of the differences reported so far.
     var differences: [String] {
         control("GET", "differences").json["differences"]?.arrayValue?.compactMap { $0["name"]?.stringValue } ?? []
     }
 
-    /// A job that means the same to documents and real server; answers its id.
+    /// Creates a job that runs alike under both profiles, and returns its ID.
     @discardableResult
     func soundJob(_ members: JSONObject = [:]) -> Int64 {
         var body: JSONObject = ["executorId": 456, "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"]
@@ -47,7 +47,7 @@ extension TestWorld {
         call("POST", "/local-executors", ["name": "l", "command": "true", "createdBy": "t"]).data["id"] ?? 0
     }
 
-    /// Account 123 with other values in its row, or other rows beside it.
+    /// Changes fields of account 123 and replaces whole tables, by editing the state document.
     private func change(_ account: JSONObject, _ tables: JSONObject = [:]) {
         var state = control("GET", "state").json.objectValue ?? [:]
         state["accounts"] = .array(
@@ -60,14 +60,14 @@ extension TestWorld {
         #expect(control("PUT", "state", .object(state)).status == 204)
     }
 
-    /// The operator, in an account.
+    /// The headers of the operator acting in an account.
     private static func theOperator(in account: String) -> [(String, String)] {
         theOperator + [("X-Account-ID", account)]
     }
 
     private func credential() -> JSON { call("POST", "/credentials", ["createdBy": "t", "scopes": ["read"]]).data }
 
-    /// Does what meets the quirk; answers what a client sees of it.
+    /// Runs a scenario that the quirk affects, and returns what a client sees.
     func meet(_ quirk: Quirk) throws -> String {
         switch quirk {
         // Time

@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Each quirk, met once without it and once with it.
+/// Runs each quirk's scenario with the quirk off and on.
 @Suite struct QuirkTests {
     private func world(_ quirk: Quirk, isOn: Bool) throws -> TestWorld {
         try TestWorld {
@@ -14,7 +14,7 @@ import WireJSON
 
     /// Flask quirks are tested with that API, and those that only warn in `IntegrationTests/e2e/test_observed.py`.
     @Test(arguments: Quirk.allCases.filter { $0.facts.evidence != .flask && !$0.isWarningOnly })
-    func changesTheOutcomeAndIsToldWhereItIsOff(_ quirk: Quirk) throws {
+    func aQuirkChangesTheOutcomeWhenOnAndIsReportedWhenOff(_ quirk: Quirk) throws {
         let documented = try world(quirk, isOn: false)
         let real = try world(quirk, isOn: true)
         let (here, there) = (try documented.meet(quirk), try real.meet(quirk))
@@ -26,7 +26,7 @@ import WireJSON
         if ![.zeroDates, .lastExecutionUnset].contains(quirk) { #expect(real.world.metQuirks == [quirk]) }
     }
 
-    @Test func aClientThatWritesForBothIsToldNothing() throws {
+    @Test func aPortableClientGetsNoDifferences() throws {
         let test = try TestWorld { $0.deliveries = .simulated }
         let project = test.call("POST", "/projects", ["name": "p", "description": "d", "createdBy": "t"]).data
         let job = test.soundJob(["projectId": project["id"] ?? 0])
@@ -39,7 +39,7 @@ import WireJSON
         #expect(test.differences == [])
     }
 
-    @Test func anAnswerNamesItsDifferences() throws {
+    @Test func aResponseNamesItsDifferences() throws {
         let test = try TestWorld()
         let response = test.call("GET", "/executors/99")
         #expect(response.headers.first { $0.name == "X-Mock-Differs" }?.value == "unknown-executor-is-zero")
@@ -65,8 +65,7 @@ import WireJSON
                 """)
     }
 
-    /// What both refuse, whatever the words, is no difference.
-    @Test func refusedHereAndThereIsNoDifference() throws {
+    @Test func aRequestThatBothServersRejectAlikeIsNoDifference() throws {
         let test = try TestWorld()
         let body: JSON = [["projectId": 123, "timezone": "Mars", "spec": "0 9 * * *", "retryMax": 5]]
         let response = test.call("POST", "/jobs", body)
@@ -75,9 +74,9 @@ import WireJSON
     }
 }
 
-/// `settings`: what can be changed while a world runs.
+/// Checks `/__admin/settings`, which changes a running world's options.
 @Suite struct SettingsTests {
-    @Test func whatIsLeftOutStays() throws {
+    @Test func omittedSettingsKeepTheirValuesUntilAReset() throws {
         let test = try TestWorld()
         #expect(
             test.control("GET", "settings").text
@@ -92,8 +91,8 @@ import WireJSON
         #expect(test.call("GET", "/executors/99").status == 404)
     }
 
-    /// Documented: product decisions, section 5 (settings are of the world).
-    @Test func theyAreKeptWithTheWorld() throws {
+    /// Documented: product decisions, section 5 (settings belong to the world).
+    @Test func settingsAreKeptInSnapshotsTheDatabaseAndTheState() throws {
         let path = StateTests.database(true)
         let settings: JSON = ["apiLevel": "1.2", "quirks": ["cron-seconds-first": true]]
         let shown =
@@ -119,7 +118,7 @@ import WireJSON
         #expect(other.control("GET", "settings").json["apiLevel"] == "1.0")
     }
 
-    @Test func theyOutlastTheClockOfAFreshWorld() throws {
+    @Test func settingTheClockOfAFreshWorldKeepsItsSettings() throws {
         let test = try TestWorld()
         _ = test.control("PUT", "settings", ["profile": "server"])
         _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2020-05-05T00:00:00Z"])
@@ -136,7 +135,7 @@ import WireJSON
         #expect(test.call("GET", "/projects/123").status == 200)
     }
 
-    @Test func plansFollow() throws {
+    @Test func changingAQuirkReplansExistingJobs() throws {
         let test = try TestWorld { $0.deliveries = .simulated }
         let job = test.soundJob(["spec": "0 9 * * *"])
         #expect(test.explain(job, count: 2)["next"] == ["2026-01-01T09:00:00Z", "2026-01-02T09:00:00Z"])
@@ -151,14 +150,14 @@ import WireJSON
             (["quirks": ["zero-dates": 1]], "quirks.zero-dates is not true or false"),
             (["level": "1.2"], "unknown member \"level\""),
         ] as [(JSON, String)])
-    func whatIsWrongIsTold(body: JSON, error: String) throws {
+    func anInvalidSettingGets400WithTheReason(body: JSON, error: String) throws {
         let test = try TestWorld()
         let response = test.control("PUT", "settings", body)
         #expect(response.status == 400)
         #expect(response.json["error"] == .string(error))
     }
 
-    @Test func aSpecThatWouldMeanNothingKeepsTheSettings() throws {
+    @Test func settingsThatWouldInvalidateAJobsSpecAreRejected() throws {
         let test = try TestWorld { $0.deliveries = .simulated }
         test.soundJob(["spec": "0 9 * * MON"])
         let response = test.control("PUT", "settings", ["profile": "server"])

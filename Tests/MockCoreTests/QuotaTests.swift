@@ -49,7 +49,7 @@ import WireJSON
         #expect(test.get(job)["status"] == "inactive")
     }
 
-    @Test func everyMonthTheCountIsGivenAnew() throws {
+    @Test func theQuotaIsRenewedEveryMonth() throws {
         test.job(["startDate": "2026-01-01T01:00:00Z"])
         try test.advance(by: "P1D")
         #expect(remaining == 1)
@@ -59,15 +59,15 @@ import WireJSON
         #expect(overview["nextResetDate"] == "2026-03-01T00:00:00Z")
     }
 
-    /// A dry run knows that the months to come bring new executions, and that what has run out stays so.
-    @Test(arguments: ["0 * * * *", "*/20 * * * *"]) func aForecastSeesWhatTheMonthsBring(_ spec: String) throws {
+    /// The hourly job needs the monthly renewal. The other uses up its quota first, and must stay stopped.
+    @Test(arguments: ["0 * * * *", "*/20 * * * *"]) func aDryRunAccountsForQuotaRenewals(_ spec: String) throws {
         #expect(test.call("PUT", "/accounts/123/execution-count", ["count": 1000]).status == 200)
         test.job(["spec": .string(spec)])
         let foretold = test.control("POST", "clock/advance", ["by": "P60D", "dryRun": true]).json["fired"]
         #expect(try test.advance(by: "P60D")["fired"] == foretold)
     }
 
-    @Test func anAccountOfThe31stKeepsItsDay() throws {
+    @Test func anAccountCreatedOnThe31stRenewsAtEachMonthsEnd() throws {
         _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2026-01-31T00:00:00Z"])
         let resets = [
             ("2026-02-28T00:00:00Z", "P28D"), ("2026-03-31T00:00:00Z", "P31D"), ("2026-04-30T00:00:00Z", "P30D"),
@@ -86,7 +86,7 @@ import WireJSON
         #expect(test.log(job).isEmpty)
     }
 
-    @Test func reportsOfLocalExecutorsArePaidForWithoutRefusal() throws {
+    @Test func localReportsUseUpTheQuotaButAreAcceptedBeyondIt() throws {
         let executor = test.call("POST", "/local-executors", ["name": "n", "command": "c", "createdBy": "t"]).data["id"]
         let job = test.job(["spec": "0 * * * *", "executorId": executor ?? 0])
         let report: JSON = .array(
@@ -96,7 +96,7 @@ import WireJSON
         #expect(remaining == 0)
     }
 
-    @Test func aCountThatWouldGrowBeyondTheLargestNumberStays() throws {
+    @Test func aFeatureThatWouldOverflowTheQuotaIsRejected() throws {
         let test = try TestWorld()
         #expect(test.call("PUT", "/accounts/456/execution-count", ["count": .int(Int64.max - 1000)]).status == 200)
         #expect(test.call("PUT", "/accounts/456/feature", ["featureId": 3]).status == 400)
@@ -122,8 +122,8 @@ import WireJSON
         return try #require(response.headers.first { $0.name == "X-RateLimit-Remaining" }?.value)
     }
 
-    /// What remains is the limit less the log of this month, whatever happened to the log.
-    @Test func whatRemainsFollowsTheLog() throws {
+    /// The count is cached, so it must be rebuilt after a restore, a reset, a state load and a new month.
+    @Test func theRemainingPromptQuotaMatchesThePromptLog() throws {
         let test = try TestWorld()
         #expect(test.call("DELETE", "/accounts/123/features/all").status == 200)
         #expect(try (0..<3).map { _ in try prompt(test) } == ["1000", "999", "998"])

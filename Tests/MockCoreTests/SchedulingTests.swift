@@ -15,7 +15,7 @@ import WireJSON
         return test.call("POST", "/ai/schedule", .object(body), as: caller)
     }
 
-    @Test func theBalanceComesBeforeTheExecutor() {
+    @Test func theBalanceAndThePromptAreCheckedBeforeTheExecutor() {
         #expect(schedule("Run the backup every day at 9am", as: second).status == 402)
         test.call("PUT", "/accounts/456/tokens/add", ["amount": 1])
         #expect(schedule("What is the capital of France?", as: second).status == 422)
@@ -33,7 +33,7 @@ import WireJSON
         #expect(test.call("GET", "/accounts/123/tokens").data["tokens"] == 999)
     }
 
-    @Test func theJobFiresAtTheInstantTheAnswerNames() throws {
+    @Test func aJobFromAPromptIsPlannedForItsNextRunAt() throws {
         let answer = test.call(
             "POST", "/prompt", ["prompt": "Send weekly reports every Monday at 9 AM", "timezone": "America/New_York"])
         let configuration = answer.data[0] ?? [:]

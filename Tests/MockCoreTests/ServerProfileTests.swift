@@ -2,7 +2,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// What the profile `server` answers where the documents and the real server differ; each row is seen at the real one.
+/// Checks the responses of the profile `server` where the real server departs from the API documentation.
 /// Read in source: server-behaviour 2.7, 4.1, 4.2, 4.3, 4.5, 9.1 and 13.2.
 @Suite struct ServerProfileTests {
     private func world() throws -> TestWorld { try TestWorld { $0.profile = .server } }
@@ -18,20 +18,20 @@ import WireJSON
         ("PUT", "/projects/123", #"{"modifiedBy":"t"}"#, 400, "description field is required"),
         ("DELETE", "/executors/99", #"{"deletedBy":"t"}"#, 400, "account id is required"),
     ])
-    func isRefusedAsTheRealServerDoes(_ row: (String, String, String, Int, String)) throws {
+    func errorsHaveTheRealServersStatusAndMessage(_ row: (String, String, String, Int, String)) throws {
         let response = try world().call(row.0, row.1, raw: row.2)
         #expect(response.status == row.3)
         #expect(response.data == .string(row.4))
     }
 
-    @Test func anEmptyBodyOfAnAccountIsAnEmptyObject() throws {
+    @Test func creatingAnAccountWithoutABodyGetsAnEmptyErrorObject() throws {
         let response = try world().call("POST", "/accounts", as: TestWorld.theOperator)
         #expect(response.status == 400)
         #expect(response.data == [:])
     }
 
     @Test(arguments: ["/ai/settings", "/account/ai-settings", "/ai/prompt-requests", "/local-executors/456/jobs"])
-    func aMissingAccountIsAFaultOfTheHandlerWhereNoMiddlewareAsks(_ path: String) throws {
+    func aMissingAccountHeaderGets500WhereTheHandlerReadsIt(_ path: String) throws {
         let seen = try world().call("GET", path, as: TestWorld.theOperator)
         #expect(seen.status == 500)
         #expect(seen.data == "account ID not found in context")
@@ -40,7 +40,7 @@ import WireJSON
         #expect(documented.data == "x-account-id header is required")
     }
 
-    @Test func aNewSecretHasOneName() throws {
+    @Test func aNewCredentialHasNoApiSecretField() throws {
         let body: JSON = ["createdBy": "t", "scopes": ["read"]]
         #expect(try world().call("POST", "/credentials", body).data["apiSecret"] == nil)
         #expect(try TestWorld().call("POST", "/credentials", body).data["apiSecret"] != nil)
@@ -61,8 +61,8 @@ import WireJSON
         #expect(test.call("GET", "/ai/settings").data["openai_api_key"] == "•")
     }
 
-    /// A spec that only the real server's cron takes comes back with the state.
-    @Test func aStateComesBack() throws {
+    /// This spec is valid only if its first field is the second.
+    @Test func aStateWithASecondsFirstSpecLoadsUnchanged() throws {
         let test = try world()
         let body: JSON = [
             ["projectId": 123, "executorId": 456, "timezone": "UTC", "spec": "0 59 23 * *", "createdBy": "t"]

@@ -5,11 +5,11 @@ import WireJSON
 @testable import MockCore
 @testable import MockEngine
 
-/// Stores in memory share connections and pages; nobody can tell from what they hold.
+/// Stores in memory share connections and pages, which must never affect their contents.
 @Suite struct SharedConnectionTests {
     private struct Undone: Error {}
 
-    /// With connections that no other test has.
+    /// Each test has its own `Blank`, and so its own pool of connections.
     private let blank: Blank
 
     init() throws {
@@ -25,8 +25,8 @@ import WireJSON
         try db.all("SELECT text FROM notes ORDER BY id") { $0[0] }
     }
 
-    /// Their headers are the same to the byte, which is all that SQLite looks at before it trusts its cache.
-    @Test func storesWithAsManyCommitsAreToldApart() throws {
+    /// The two databases have identical headers, which is all that SQLite checks before it trusts its page cache.
+    @Test func storesWithEqualCommitCountsKeepTheirOwnRows() throws {
         let (one, other) = (try Store(path: nil, blank), try Store(path: nil, blank))
         try one.access { try add("one", $0) }
         try other.access { try add("other", $0) }
@@ -34,8 +34,8 @@ import WireJSON
         #expect(try other.access(notes) == ["other"])
     }
 
-    /// As many changes to their definitions, too.
-    @Test func storesWithOtherIndexesAreToldApart() throws {
+    /// Each store has had one schema change, so SQLite's schema cookie cannot distinguish them.
+    @Test func storesWithDifferentIndexesKeepTheirOwnSchemas() throws {
         let stores = try (0...Connections.mostIdle + 2).map { _ in try Store(path: nil, blank) }
         for (number, store) in stores.enumerated() {
             try store.access { try $0.script("CREATE INDEX index\(number) ON notes(text)") }
@@ -64,8 +64,8 @@ import WireJSON
         withExtendedLifetime(held) {}
     }
 
-    /// More than SQLite's cache holds, so that it has written to the pages before it is undone.
-    @Test func aLongTransactionIsUndone() throws {
+    /// The transaction is larger than SQLite's cache, so pages are written before the rollback.
+    @Test func aLargeTransactionRollsBackCompletely() throws {
         let store = try Store(path: nil, blank)
         try store.access { try add("kept", $0) }
         #expect(throws: Undone.self) {
@@ -80,8 +80,8 @@ import WireJSON
         #expect(try store.view().first("PRAGMA integrity_check") { $0[0] as String } == "ok")
     }
 
-    /// Held against lists, in a file and in memory, by several threads that have the same connections.
-    @Test func whateverIsDoneInWhateverOrder() async throws {
+    /// Several threads share one pool, and each compares its stores, on disk and in memory, with plain arrays.
+    @Test func randomConcurrentOperationsKeepEachStoresContents() async throws {
         try await withThrowingDiscardingTaskGroup { group in
             for seed: UInt64 in 1...4 { group.addTask { try doAtRandom(seed: seed) } }
         }
@@ -125,10 +125,10 @@ import WireJSON
         }
     }
 
-    @Test func aWorldAmongOthersIsAsOneAloneInAFile() throws {
+    @Test func aWorldThatSharesConnectionsBehavesLikeOneInAFile() throws {
         func live(_ test: TestWorld, between: () -> Void) throws -> [String] {
             between()
-            // Still untouched: the seed is loaded anew at that instant.
+            // Another world's writes must leave this one untouched, so that setting the clock reloads its seed.
             _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2026-03-01T00:00:00Z"])
             between()
             let job = test.job(["spec": "*/5 * * * *", "executorId": .int(test.webhook()), "retryMax": 2])

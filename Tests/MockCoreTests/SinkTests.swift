@@ -21,7 +21,7 @@ import WireJSON
         return (response.json["received"]?.arrayValue ?? []).compactMap { $0["body"]?.stringValue }
     }
 
-    @Test func theNewestAreShownOrThoseSinceOne() throws {
+    @Test func aSinkListsItsNewestRequestsOrThoseAfterAnID() throws {
         for number in 1...5 { _ = post("\(number)") }
         #expect(bodies([("limit", "2")]) == ["4", "5"])
         #expect(bodies([("since", "1"), ("limit", "2")]) == ["2", "3"])
@@ -38,8 +38,7 @@ import WireJSON
         #expect(test.control("GET", "sinks/a").json["received"]?[0]?["id"] == 2)
     }
 
-    /// A sink that is filled with large bodies keeps the newest.
-    @Test func theOldestMakeRoom() throws {
+    @Test func aFullSinkEvictsItsOldestRequests() throws {
         let large = String(repeating: "x", count: 4 << 20)
         for number in 0..<10 { _ = post("\(number)\(large)") }
         let kept = bodies().map { $0.prefix(1) }

@@ -25,7 +25,7 @@ import WireJSON
         #expect(process.terminationStatus == 0)
     }
 
-    /// What each query answers: the last column of every row.
+    /// Runs the queries in another process, and returns the last column of every row.
     static func query(_ queries: [String], at path: String) throws -> [String] {
         let process = Process()
         let output = Pipe()
@@ -60,7 +60,7 @@ import WireJSON
     }
 
     @Test(arguments: [false, true])
-    func stateComesBackToTheByteAndGoesOnAlike(_ isFile: Bool) throws {
+    func aLoadedStateIsIdenticalAndAdvancesIdentically(_ isFile: Bool) throws {
         let one = try TestWorld(database: Self.database(isFile))
         try fill(one)
         let state = one.control("GET", "state")
@@ -83,8 +83,8 @@ import WireJSON
         #expect(test.job(["spec": "0 9 * * *"]) == 1)
     }
 
-    /// Worlds use the connections of those that have ended.
-    @Test func aNewWorldHasNothingOfOneThatEnded() throws {
+    /// A new world reuses the connections of worlds that have ended.
+    @Test func aNewWorldInheritsNoDataFromAnEarlierOne() throws {
         let seed = try TestWorld().control("GET", "state").text
         for _ in 1...20 {
             let test = try TestWorld()
@@ -95,7 +95,7 @@ import WireJSON
     }
 
     @Test(arguments: [false, true])
-    func aSnapshotCanBeGoneBackTo(_ isFile: Bool) throws {
+    func aSnapshotCanBeRestoredAndDeleted(_ isFile: Bool) throws {
         let test = try TestWorld(database: Self.database(isFile))
         try fill(test)
         let saved = test.control("GET", "state").text
@@ -164,7 +164,7 @@ import WireJSON
         #expect(test.control("GET", "state").text == before)
     }
 
-    @Test func aStateIsASeedOfTheVerySameWorld() throws {
+    @Test func aStateUsedAsASeedRecreatesTheWorld() throws {
         let one = try TestWorld()
         try fill(one)
         _ = one.control("PUT", "faults/no-leader", ["times": 3])
@@ -175,9 +175,8 @@ import WireJSON
         #expect(other.control("GET", "faults").json["faults"]?[0]?["left"] == 2)
     }
 
-    /// What was in flight when a world was saved is delivered again when it is gone back to, as after a crash.
     @Test(arguments: ["snapshot", "state"])
-    func aRunInFlightIsNotLostOnTheWayBack(_ how: String) throws {
+    func aRunSavedInFlightIsDeliveredAfterARestore(_ how: String) throws {
         let test = try TestWorld()
         let job = test.job(["spec": "0 1 * * *", "executorId": .int(test.webhook())])
         try test.world.beginAdvance(Array(#"{"by":"P1D"}"#.utf8), wall: test.wall)
@@ -214,7 +213,7 @@ import WireJSON
         try first.world.beginAdvance(Array(#"{"by":"PT3H"}"#.utf8), wall: first.wall)
         _ = first.world.stepAdvance()
         #expect(first.world.takeDeliveries().count == 1)
-        // The process ends here: the delivery is on its way and will never be settled.
+        // This simulates a crash: the first world's delivery is in flight and is never settled.
         let second = try TestWorld(database: path)
         #expect(second.control("GET", "clock").json["now"] == "2026-01-01T01:00:00Z")
         let again = second.world.takeDeliveries()
@@ -230,7 +229,7 @@ import WireJSON
         #expect(second.call("GET", "/accounts/123/execution-count").data["executionCount"] == 997)
     }
 
-    /// The last execution of the month is on its way when the process ends: it is not lost.
+    /// The run that used up the quota is in flight at the crash, and must still be delivered.
     @Test func theLastExecutionOfAnAccountSurvivesACrash() throws {
         let path = Self.database(true)
         let first = try TestWorld(database: path)
@@ -266,12 +265,12 @@ import WireJSON
     }
 
     @Test(arguments: [false, true])
-    func aBackupReallyRestores(_ isFile: Bool) throws {
+    func restoringABackupBringsBackADeletedJob(_ isFile: Bool) throws {
         let test = try TestWorld(database: Self.database(isFile))
         test.job(["spec": "0 9 * * *"])
         let backup = test.call("POST", "/cluster/backup", as: TestWorld.theOperator)
         #expect(backup.status == 202)
-        // A list in an order the backup knows nothing of.
+        // In a file, this list creates an index that the backup lacks, which must not prevent the restore.
         #expect(test.call("GET", "/jobs?orderBy=spec").status == 200)
         test.call("DELETE", "/jobs/1", ["deletedBy": "t"])
         let restore = test.call(
@@ -284,7 +283,7 @@ import WireJSON
         #expect(test.call("GET", "/cluster/backup-restore-progress").data["status"] == "completed")
     }
 
-    @Test func aMissingOrFalseBackupChangesNothing() throws {
+    @Test func restoringAMissingOrInvalidBackupChangesNothing() throws {
         let test = try TestWorld()
         test.job(["spec": "0 9 * * *"])
         let folder = URL(fileURLWithPath: test.world.options.backupDirectory)

@@ -8,10 +8,10 @@ import WireJSON
 @testable import MockCore
 @testable import MockEngine
 
-/// The store fails, once, at its n-th commit or after its n-th batch of work, for every n that a day of ordinary life has.
-/// After each the world is what it would have been without: nothing acknowledged is lost, nothing is sent twice.
+/// Repeats one scenario, each time failing a different commit or interrupting a different statement. The final state
+/// and the webhooks must equal those of a run without a failure.
 @Suite struct StoreFaultTests {
-    /// Counts down to the commit that is refused.
+    /// Counts SQLite's callbacks down to the one that fails.
     private final class Fuse: Sendable {
         let left: Atomic<Int>
         let hasBlown = Atomic<Bool>(false)
@@ -38,8 +38,7 @@ import WireJSON
         return Unmanaged<Fuse>.fromOpaque(fuse).takeUnretainedValue().burn() ? 1 : 0
     }
 
-    /// Six hours of jobs, webhooks, retries, a task on the clock and a deletion; a call that fails is made again, as clients
-    /// do.
+    /// Runs six hours of jobs with webhooks, retries and a deletion. A failed request is retried, as a client would.
     private func live(_ way: Way, failingAt n: Int) throws -> Outcome {
         let test = try TestWorld(database: StateTests.database(true))
         let fuse = Fuse(n)
@@ -100,14 +99,14 @@ import WireJSON
             _ = sqlite3_commit_hook(db.connection, nil, nil)
             sqlite3_progress_handler(db.connection, 0, nil, nil)
         }
-        // One line in the log for a fault, and one when it is over.
+        // The log gets at most one line for the failure and one for the recovery.
         #expect(test.world.failures.count <= 2, "\(test.world.failures)")
         return Outcome(state: test.control("GET", "state").text, sent: sent, hasFailed: failed)
     }
 
-    @Test func aFaultAtAnyCommitChangesNothingButTime() throws { try compare(.commit, step: 1) }
+    @Test func aFailedCommitLosesNoDataAndRepeatsNoWebhook() throws { try compare(.commit, step: 1) }
 
-    @Test func anInterruptionAnywhereChangesNothingButTime() throws { try compare(.interrupt, step: 7) }
+    @Test func anInterruptedStatementLosesNoDataAndRepeatsNoWebhook() throws { try compare(.interrupt, step: 7) }
 
     private func compare(_ way: Way, step: Int) throws {
         let reference = try live(way, failingAt: .max)

@@ -5,7 +5,7 @@ import OpenAPIContract
 import Testing
 import WireJSON
 
-/// A world with a clock of its own and short ways to call it. Every response is held against the document.
+/// A world with a frozen clock and helpers for requests. Responses are validated against the OpenAPI document.
 final class TestWorld {
     enum Step {
         case api(HTTPRequest)
@@ -32,7 +32,7 @@ final class TestWorld {
     static let key = [("X-API-Key", "api-key"), ("X-Secret-Key", "api-secret"), ("X-Account-ID", "123")]
     static let theOperator = [("Authorization", "Basic dXNlcm5hbWU6cGFzc3dvcmQ="), ("X-Peer", "cmd")]
 
-    /// Calls the API with the quickstart's key; a broken contract fails the test.
+    /// Sends an API request, by default with the quickstart key. A contract violation fails the test.
     @discardableResult
     func call(
         _ method: String, _ target: String, _ body: JSON? = nil, as headers: [(String, String)] = TestWorld.key,
@@ -59,7 +59,7 @@ final class TestWorld {
         return response
     }
 
-    /// A call of the control API; a response that its document does not allow fails the test.
+    /// Sends a control request. A contract violation fails the test.
     func control(
         _ method: String, _ path: String, _ body: JSON? = nil, query: [(name: String, value: String)] = []
     ) -> HTTPResponse {
@@ -83,7 +83,7 @@ final class TestWorld {
         }
     }
 
-    /// Advances the frozen clock; every delivery ends as `outcome` says.
+    /// Advances the frozen clock. `outcome` returns whether a delivery succeeds.
     @discardableResult
     func advance(by: String, outcome: (Delivery) -> Bool = { _ in true }) throws -> JSON {
         steps.append(.advance(by: by))
@@ -99,7 +99,7 @@ final class TestWorld {
 }
 
 extension World {
-    /// Starts an advance of the clock; throws why it is refused.
+    /// Starts an advance, and throws its error response if it is rejected.
     func beginAdvance(_ body: [UInt8], wall: Instant) throws(ControlError) {
         let call = HTTPRequest(method: "POST", path: "/clock/advance", body: body)
         let answer = control(try ControlDocument.builtIn.read(call), wall: wall)
@@ -111,7 +111,7 @@ extension World {
 }
 
 extension HandlerResult {
-    /// What there is to say without waiting.
+    /// The response that is available without waiting, if there is one.
     var now: HTTPResponse? {
         switch self {
         case .response(let response): response

@@ -27,7 +27,7 @@ import WireJSON
         #expect(try JSON.parse(task["input"]?.stringValue ?? "")[0]?["spec"] == "0 9 * * *")
     }
 
-    @Test func onTheClockATaskStaysInEachStateForItsDelay() throws {
+    @Test func aDelayedTaskStaysInEachStateForItsDelay() throws {
         #expect(test.control("PUT", "tasks", ["mode": "after", "delay": "PT5S"]).status == 200)
         let id = post()
         #expect(state(id) == 0)
@@ -39,7 +39,7 @@ import WireJSON
         #expect(test.call("GET", "/jobs").data["total"] == 1)
     }
 
-    @Test func byHandATaskGoesWhereItIsTold() {
+    @Test func aManualTaskMovesToTheRequestedStateUntilItEnds() {
         #expect(test.control("PUT", "tasks", ["mode": "manual"]).status == 200)
         let id = post()
         #expect(state(id) == 0)
@@ -61,7 +61,7 @@ import WireJSON
         #expect(test.call("GET", "/jobs").data["total"] == 0)
     }
 
-    @Test func aTaskWhoseProjectIsGoneFailsWhole() throws {
+    @Test func aTaskWithADeletedProjectFailsAndCreatesNoJob() throws {
         let project =
             test.call("POST", "/projects", ["name": "n", "description": "d", "createdBy": "t"]).data["id"] ?? 0
         _ = test.control("PUT", "tasks", ["mode": "manual"])
@@ -86,7 +86,7 @@ import WireJSON
         #expect(test.call("GET", "/async-tasks/\(id)", as: second).status == 404)
     }
 
-    @Test func aWaitingGetIsToldToWaitAndHowLong() throws {
+    @Test func readingAnUnfinishedTaskWaitsWithATimeout() throws {
         _ = test.control("PUT", "tasks", ["mode": "manual"])
         let id = post()
         let call = HTTPRequest(

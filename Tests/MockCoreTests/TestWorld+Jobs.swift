@@ -4,7 +4,7 @@ import Testing
 import WireJSON
 
 extension TestWorld {
-    /// Makes a job and answers its id.
+    /// Creates a job and returns its ID.
     @discardableResult
     func job(_ members: JSONObject) -> Int64 {
         var body: JSONObject = ["projectId": 123, "timezone": "UTC", "createdBy": "t"]
@@ -16,7 +16,8 @@ extension TestWorld {
         return (try? JSON.parse(task["output"]?.stringValue ?? ""))?[0]?["id"]?.intValue ?? 0
     }
 
-    /// The execution log of a job, oldest first: state, last, next, version, created.
+    /// The execution log of a job, oldest first.
+    /// Each line has the state, version, last run, next run and creation time.
     func log(_ job: Int64) -> [String] {
         let page = call("GET", "/executions?jobId=\(job)&limit=1000&orderBy=dateCreated&orderDirection=ASC").data
         return (page["executions"]?.arrayValue ?? []).map { row in
@@ -35,7 +36,7 @@ extension TestWorld {
         control("GET", "jobs/\(job)/schedule", query: [(name: "count", value: String(count))]).json
     }
 
-    /// A webhook executor of the test's own.
+    /// Creates a webhook executor and returns its ID.
     func webhook(_ members: JSONObject = [:]) -> Int64 {
         var body: JSONObject = [
             "name": "hook", "type": "webhook_url", "webhookUrl": "http://127.0.0.1:1/hook", "webhookMethod": "put",

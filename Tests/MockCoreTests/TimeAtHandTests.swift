@@ -3,7 +3,8 @@ import MockCore
 import Testing
 import WireJSON
 
-/// See what comes, go there, know why it ended. Documented: product decisions, `clock`, `schedule`, `jobs/<id>/run`.
+/// Checks forecasts, advances to the next run, manual runs and the ticking clock.
+/// Documented: product decisions, `clock`, `schedule`, `jobs/<id>/run`.
 @Suite struct TimeAtHandTests {
     private let test: TestWorld
 
@@ -20,7 +21,7 @@ import WireJSON
         }
     }
 
-    @Test func theClockGoesToTheNextRuns() throws {
+    @Test func advancingByNextStopsAtTheNthRunTime() throws {
         test.job(["spec": "0 9 * * *"])
         test.job(["spec": "30 9 * * *"])
         test.job(["spec": "30 9 * * 4"])
@@ -31,7 +32,7 @@ import WireJSON
         #expect(day["fired"] == 3)
     }
 
-    @Test func withoutARunThereIsNoNext() throws {
+    @Test func advancingByNextGets409WithoutAPlannedRun() throws {
         let refusal = #expect(throws: ControlError.self) { try advance(["next": 1]) }
         #expect(refusal?.status == 409)
         #expect(refusal?.error == "no job has a next run")
@@ -59,7 +60,7 @@ import WireJSON
     }
 
     /// The account has a thousand runs: a dry run that promised more would be wrong.
-    @Test func theEndOfAQuotaIsForeseenAndTold() throws {
+    @Test func aUsedUpQuotaIsForecastAndItsStoppedJobsAreReported() throws {
         let minutely = test.job(["spec": "* * * * *"])
         let daily = test.job(["spec": "0 23 * * *"])
         let would = test.control("POST", "clock/advance", ["by": "P1D", "dryRun": true]).json
@@ -71,7 +72,7 @@ import WireJSON
             ])
     }
 
-    @Test func whoHasNoNextRunAnyMoreIsTold() throws {
+    @Test func anAdvanceReportsTheJobsThatEndedDuringIt() throws {
         let once = test.job(["startDate": "2026-01-01T05:30:00Z"])
         let ending = test.job(["spec": "0 * * * *", "endDate": "2026-01-01T02:30:00Z"])
         test.job(["spec": "0 * * * *"])
@@ -92,8 +93,8 @@ import WireJSON
         #expect(two?.arrayValue?.count == 2)
     }
 
-    /// Deliveries of the core: what the edge does with them is tested there.
-    @Test func aJobRunsNowAndItsPlanStays() throws {
+    /// The job has no executor, because sending a manual run's webhook needs a server.
+    @Test func aManualRunLeavesTheScheduleUnchanged() throws {
         let job = test.job(["spec": "0 9 * * *", "retryMax": 3])
         let plan = test.explain(job)
         let ran = test.control("POST", "jobs/\(job)/run").json
@@ -104,7 +105,7 @@ import WireJSON
         #expect(test.call("GET", "/accounts/123/execution-count").data["executionCount"] == 999)
     }
 
-    @Test func aRunThatFailsIsNotTriedAgain() throws {
+    @Test func aFailedManualRunIsNotRetried() throws {
         let executor = test.webhook()
         let job = test.job(["spec": "0 9 * * *", "retryMax": 3, "executorId": .int(executor)])
         _ = test.control("PUT", "executors/\(executor)/outcomes", ["outcomes": [["result": "failure"]]])
@@ -113,7 +114,7 @@ import WireJSON
         #expect(test.log(job).count { $0.hasPrefix("failed") } == 1)
     }
 
-    @Test func someJobsCannotBeRun() throws {
+    @Test func aLocalOrUnknownJobCannotBeRunManually() throws {
         let local = test.call("POST", "/local-executors", ["name": "l", "command": "c", "createdBy": "t"]).data["id"]
         let job = test.job(["spec": "0 9 * * *", "executorId": local ?? 0])
         #expect(test.control("POST", "jobs/\(job)/run").status == 409)
@@ -121,12 +122,12 @@ import WireJSON
         test.call("PUT", "/accounts/123/execution-count", ["count": 5])
     }
 
-    @Test func aClockTicksFasterThanTheWall() throws {
+    @Test func aTickingClockRunsAtItsRate() throws {
         test.job(["spec": "0 * * * *"])
         let set = test.control("PUT", "clock", ["mode": "ticking", "now": "2026-06-01T08:30:00Z", "rate": 60]).json
         #expect(set["nextDue"] == "2026-06-01T09:00:00Z")
         #expect(set["rate"] == 60)
-        // Half an hour there is half a minute here.
+        // At rate 60, the half hour until the run takes 30 seconds of wall-clock time.
         #expect(test.world.nextWakeUp == test.wall + .seconds(30))
         test.wall += .seconds(60)
         test.world.tick(wall: test.wall)
@@ -135,8 +136,8 @@ import WireJSON
         #expect(test.control("PUT", "clock", ["mode": "frozen"]).json["now"] == "2026-06-01T09:30:00Z")
     }
 
-    /// The usual first step of a test: a clock of its own, then the rest.
-    @Test func theSeedOfAFreshWorldIsOfTheTimeThatIsSet() throws {
+    /// Setting the clock is usually a test's first step, and reloads the seed only until something else is written.
+    @Test func settingTheClockOfAFreshWorldRedatesItsSeed() throws {
         func created() -> JSON? { test.call("GET", "/projects/123").data["dateCreated"] }
         _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2020-05-05T00:00:00Z"])
         #expect(created() == "2020-05-05T00:00:00Z")

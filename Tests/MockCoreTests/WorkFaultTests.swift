@@ -3,7 +3,7 @@ import MockCore
 import Testing
 import WireJSON
 
-/// Faults of what the API does behind its responses. Documented: product decisions, section 8.
+/// Checks the faults of runs, tasks and the AI endpoints. Documented: product decisions, section 8.
 @Suite struct WorkFaultTests {
     private let test: TestWorld
 
@@ -14,7 +14,7 @@ import WireJSON
         #expect(response.status == 200, "\(response.text)")
     }
 
-    /// Advances; answers what was sent, as job, attempt, faults.
+    /// Advances the clock, and describes each webhook as `JOB.ATTEMPT FAULTS`.
     private func sent(by span: String, _ outcome: Bool = true) throws -> [String] {
         var sent: [String] = []
         try test.advance(by: span) { delivery in
@@ -48,7 +48,7 @@ import WireJSON
         #expect(test.log(job).filter { $0.hasPrefix("success") }.count == 2)
     }
 
-    @Test func aLateRunComesLater() throws {
+    @Test func aLateRunIsDelayedButLogsItsScheduledTime() throws {
         let job = daily()
         on("late-run", ["by": "PT2H", "times": 1])
         #expect(try sent(by: "PT10H59M") == [])
@@ -58,7 +58,7 @@ import WireJSON
         #expect(try sent(by: "PT22H") == ["\(job).1 "])
     }
 
-    @Test func aLostResultIsNoResult() throws {
+    @Test func aLostResultIsNeitherLoggedNorRetried() throws {
         let job = daily(["retryMax": 3])
         on("lost-result", ["times": 1])
         #expect(try sent(by: "P1D", false) == ["\(job).1 lost-result"])
@@ -66,7 +66,7 @@ import WireJSON
         #expect(try sent(by: "P1D") == ["\(job).1 "])
     }
 
-    @Test func theJobsOfTheSecondAPIHaveThemToo() throws {
+    @Test func faultsAlsoApplyToFlaskRunsAndRequests() throws {
         let body = #"{"id":"tick","func":"app:tick","trigger":"interval","minutes":10}"#
         let call = HTTPRequest(method: "POST", path: "/scheduler/jobs", body: Array(body.utf8))
         #expect(test.world.handleFlask(call, wall: test.wall).status == 200)
@@ -82,7 +82,7 @@ import WireJSON
 
     // MARK: Tasks
 
-    @Test func aTaskFailsAsItIsTold() {
+    @Test func aTaskFailsWithTheFaultsOutputAndCreatesNoJob() {
         on("task-fails", ["output": "no tea", "times": 1])
         let body: JSON = [["projectId": 123, "timezone": "UTC", "spec": "0 9 * * *", "executorId": 456]]
         let task = test.call("POST", "/jobs", body).data.stringValue ?? ""
@@ -139,7 +139,7 @@ import WireJSON
     }
 
     /// Read in source: server-behaviour 14, row 47.
-    @Test func whenAModelFailsTheNextOneAnswers() {
+    @Test func whenAModelFailsTheNextOneResponds() {
         let models: JSON = [
             ["provider": "platform", "model": "global.anthropic.claude-sonnet-4-5-20250929-v1:0"],
             ["provider": "openai", "model": "gpt-5"],
@@ -157,9 +157,9 @@ import WireJSON
 
     // MARK: All
 
-    /// Each fault is switched on as the catalogue has it, and a busy day is led: none may find nothing to do.
+    /// Each fault is switched on with its defaults, and must apply at least once during a day of varied activity.
     @Test(arguments: FaultEntry.all.map(\.name))
-    func noFaultOfTheCatalogueIsIdle(_ name: String) throws {
+    func everyFaultInTheCatalogueCanApply(_ name: String) throws {
         let job = daily(["spec": "45 23 * * *"])
         on(name)
         _ = test.call("POST", "/projects", ["name": "n", "description": "d", "createdBy": "t"])
