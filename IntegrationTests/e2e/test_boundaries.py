@@ -119,7 +119,7 @@ def exercise(world):
 
 
 @pytest.mark.parametrize("prefix", DOCUMENTS)
-def test_requests(world, prefix):
+def test_extreme_values_in_requests_cause_no_internal_error(world, prefix):
     document = json.loads((ROOT / DOCUMENTS[prefix]).read_text())
     cases = {
         (method.upper(), f"{prefix}{target}?{urlencode(query)}", json.dumps(body))
@@ -161,7 +161,7 @@ def state_variants(value, place=""):
         yield from ((f"{place}={new}", new) for new in DURATIONS[:2])
 
 
-def test_state_document(world):
+def test_extreme_values_in_a_state_are_loaded_or_rejected(world):
     accepted = 0
     for place, state in state_variants(world.admin("GET", "state")):
         print(place)
@@ -175,7 +175,7 @@ def test_state_document(world):
     assert accepted >= 100
 
 
-def test_quotas_at_their_limit(server):
+def test_quotas_at_their_limit_do_not_overflow(server):
     world = RawWorld(f"{server.start().url}/worlds/quotas")
     assert list(world.api("PUT", "accounts/123/prompt-count", {"count": MAX}).values()) == [MAX]
     for _ in range(2):
@@ -184,13 +184,13 @@ def test_quotas_at_their_limit(server):
     world.round_trip()
 
 
-def test_longest_interval_from_the_last_year(world):
+def test_the_longest_interval_from_the_last_year_runs_once(world):
     world.flask_job("far", days=999_999_999, start_date="9999-01-01T00:00:00Z")
     assert world.admin("GET", "jobs/flask:far/schedule")["next"] == ["9999-01-01T00:00:00Z"]
 
 
 @pytest.mark.parametrize("retries", [2**32, MAX])
-def test_unchecked_retries_of_the_system_account(retries):
+def test_unchecked_retries_of_the_system_account_do_not_overflow(retries):
     with Server(now=NOW, profile="server") as server:
         world = RawWorld(server.url, account=1)
         named = {"name": "n", "description": "d", "createdBy": "test"}

@@ -119,12 +119,12 @@ def test_the_curl_line_repeats_the_request(check):
 
 
 @pytest.mark.parametrize("dump", [json.dumps, yaml.safe_dump])
-def test_openapi_documents(check, dump):
+def test_a_users_openapi_document_is_applied(check, dump):
     check(0, har(entry(), entry(f"{ORIGIN}/api/v1/ping")), "--openapi", dump(document({})).encode("utf-8-sig"))
     assert "expected array" in check(1, GREEN, "--openapi", dump(document({"type": "array"})).encode("utf-16"))
 
 
-def test_schemas_that_refer_to_each_other(check):
+def test_schemas_that_refer_to_each_other_do_not_hang(check):
     links = [{"$ref": f"#/components/schemas/S{index % 20}"} for index in range(26)]
     schemas = {f"S{index}": {"properties": dict(zip("abcde", links[index + 1:]))} for index in range(20)}
     linked = document(links[0], **schemas)
@@ -132,14 +132,14 @@ def test_schemas_that_refer_to_each_other(check):
     check(0, GREEN, "--openapi", linked, timeout=30)
 
 
-def test_baselines(check):
+def test_baseline_files_are_validated(check):
     cause = {"cause": "status 418 is not documented", "comment": "known"}
     check(0, json.dumps(RED).encode("utf-16"), "--baseline", json.dumps({"accepted": [cause]}).encode("utf-16"))
     assert "/operations: unknown field" in check(2, RED, "--baseline", {"accepted": [{**cause, "operations": []}]})
 
 
 @pytest.mark.parametrize(("option", "limit"), [("--har", 256), ("--openapi", 64), ("--baseline", 16)])
-def test_unreadable_files(check, tmp_path, option, limit):
+def test_an_unreadable_file_exits_2_with_the_reason(check, tmp_path, option, limit):
     assert "file2: line 2, column 8: not JSON" in check(2, GREEN, option, b'{\n"a": 1,}')
     assert "gzip archive" in check(2, GREEN, option, gzip.compress(b"{}"))
     assert "zip archive" in check(2, GREEN, option, b"PK\3\4")
@@ -160,7 +160,7 @@ def test_unreadable_files(check, tmp_path, option, limit):
     ("exec --now tomorrow -- true", "such as 2026-01-01"),
     ("exec --lease-ttl 5 -- true", "1h30m"),
 ])
-def test_invalid_options(cli, line, message):
+def test_an_invalid_option_exits_2_with_the_reason(cli, line, message):
     result = cli(*line.split())
     assert result.returncode == 2
     assert message in result.stderr
@@ -179,7 +179,7 @@ def test_harmless_options_without_effect_are_warnings(cli):
         assert "warning: --" in result.stderr
 
 
-def test_dates_durations_and_urls_in_options(cli):
+def test_options_accept_common_forms_of_dates_durations_and_urls(cli):
     with Server(now="2026-01-01", lease_ttl="1d") as server:
         assert server.world().call("GET", "clock")["now"] == "2026-01-01T00:00:00Z"
         assert cli("healthcheck", "--url", f"{server.url}/api/v1").returncode == 0

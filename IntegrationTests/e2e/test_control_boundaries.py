@@ -88,7 +88,7 @@ def world():
 
 
 @pytest.mark.parametrize(("method", "path", "examples"), list(free_form_operations()))
-def test_numbers_in_free_form_objects(world, real_calls, method, path, examples):
+def test_extreme_numbers_in_free_form_objects_cause_no_crash(world, real_calls, method, path, examples):
     bodies = examples + [body for *call, body in real_calls if call == [method, path]]
     # Which code reads a number of a trial depends on the variant, so each variant gets every number.
     cases = {(body.get("variant"), field): body for body in bodies for field in sorted(numeric_fields(body))}
@@ -104,7 +104,7 @@ def test_numbers_in_free_form_objects(world, real_calls, method, path, examples)
     assert accepted
 
 
-def test_the_parameters_of_every_fault(world):
+def test_extreme_fault_parameters_are_accepted_or_rejected(world):
     schemas = DOCUMENT["components"]["schemas"]["FaultSetting"]["properties"]
     world.job("0 * * * * *")
     world.admin("PUT", "snapshots/start")

@@ -101,7 +101,7 @@ def requesting(path):
     (["--scheduler0-mock-fail-on-ignored"], *IGNORED),
     (["--scheduler0-mock-min-coverage=99"], *COVERAGE),
 ])
-def test_an_option_of_pytest(tmp_path, assert_reason, options, path, words):
+def test_reports_say_why_a_pytest_option_failed_the_run(tmp_path, assert_reason, options, path, words):
     write_test(tmp_path, requesting(path))
     assert_reason(run_pytest(tmp_path, *options, *PYTEST_FLAGS), words)
 
@@ -111,7 +111,7 @@ def test_an_option_of_pytest(tmp_path, assert_reason, options, path, words):
     ([STRICT], "scheduler0_mock(strict=False)", None),
     ([STRICT], "xfail", None),
 ])
-def test_a_marker_of_pytest(tmp_path, assert_reason, options, marker, words):
+def test_reports_say_why_a_marker_failed_the_run(tmp_path, assert_reason, options, marker, words):
     write_test(tmp_path, requesting(DIFFERENCE[0]), f"@pytest.mark.{marker}")
     assert_reason(run_pytest(tmp_path, *options, *PYTEST_FLAGS), words)
 
@@ -125,18 +125,18 @@ OWN_SERVER = "from scheduler0_mock import Server\n    with Server() as server: "
     (STRICT, f"{OWN_SERVER}app.os.kill(server.pid, 9)", "ended before its findings were read"),
     (SWEEP, "app.create_job_and_ignore_errors(scheduler0_mock.url); assert scheduler0_mock.jobs()", "503"),
 ])
-def test_a_test_under_pytest(tmp_path, assert_reason, option, body, words):
+def test_reports_say_why_a_test_failed_the_run(tmp_path, assert_reason, option, body, words):
     write_test(tmp_path, body)
     assert_reason(run_pytest(tmp_path, option, *PYTEST_FLAGS), words)
 
 
-def test_strict_mode_on_an_external_server(tmp_path, assert_reason):
+def test_reports_name_a_strict_failure_on_an_external_server(tmp_path, assert_reason):
     write_test(tmp_path, requesting(DIFFERENCE[0]))
     with mock() as url:
         assert_reason(run_pytest(tmp_path, STRICT, f"--scheduler0-mock-url={url}", *PYTEST_FLAGS), DIFFERENCE[1])
 
 
-def test_strict_mode_under_exec(cli, tmp_path, assert_reason):
+def test_reports_name_a_strict_failure_under_exec(cli, tmp_path, assert_reason):
     write_test(tmp_path, requesting(DIFFERENCE[0]))
     assert_reason(cli("exec", *FLAGS, "--", sys.executable, "-m", "pytest", STRICT), DIFFERENCE[1])
 
@@ -157,11 +157,11 @@ def test_only_our_own_commands_reach_the_log_of_pytest(tmp_path):
     ("--fail-on-ignored", *IGNORED),
     ("--min-coverage=99", *COVERAGE),
 ])
-def test_an_option_of_exec(cli, assert_reason, option, path, words):
+def test_reports_say_why_an_exec_option_failed_the_run(cli, assert_reason, option, path, words):
     assert_reason(cli("exec", option, *FLAGS, "--", sys.executable, "app.py", path), words)
 
 
-def test_a_command_that_fails_beside_a_breach_also_in_the_merged_report(cli, tmp_path, assert_reason):
+def test_a_failed_command_is_named_beside_a_violation_and_after_a_merge(cli, tmp_path, assert_reason):
     script = f"{sys.executable} app.py {ROUTE[0]}; exit 7"
     assert_reason(cli("exec", "--strict-requests", *FLAGS, "--", "sh", "-c", script), "exited with code 7", code=7)
     (tmp_path / "r.md").unlink()
@@ -181,7 +181,7 @@ assert app.requests.get(url + "/__admin/jobs").json()["total"] == 1
     ("exit(1)", "fails without any variant", 2),
     ("pass", "nothing to sweep", 2),
 ], ids=["finding", "failing", "idle"])
-def test_the_sweep_of_a_command(cli, assert_reason, script, words, code):
+def test_reports_say_why_the_sweep_of_a_command_failed(cli, assert_reason, script, words, code):
     assert_reason(cli("sweep", "--budget=2", "--all", *FLAGS, "--", sys.executable, "-c", script), words, code)
 
 
@@ -197,12 +197,12 @@ def broken_health(url):
     (["--only=health", "--baseline=accepted.json", "--write-baseline"], None),
     (["--only=path-ids", "--min-coverage=99"], COVERAGE[1]),
 ])
-def test_the_contract_suite(cli, assert_reason, options, words):
+def test_reports_say_why_the_contract_suite_failed(cli, assert_reason, options, words):
     with mock() as url, broken_health(url) as front:
         assert_reason(cli("contract", "--base-url", front.url, *KEY, *options, *FLAGS), words)
 
 
-def test_an_interrupted_contract_suite(program, tmp_path, assert_reason):
+def test_reports_say_that_the_contract_suite_was_interrupted(program, tmp_path, assert_reason):
     is_under_way = threading.Event()
 
     def respond(request):
@@ -236,7 +236,7 @@ def cluster():
 
 
 @TRAFFIC
-def test_a_har_file(cli, tmp_path, cluster, assert_reason, options, path, words):
+def test_reports_say_why_a_har_file_failed(cli, tmp_path, cluster, assert_reason, options, path, words):
     response = Request("GET", f"/api/v1{path}", HEADERS).send(cluster)
     content = {"mimeType": "application/json", "text": response.body.decode()}
     entries = [entry(), entry(path, status=response.status, content=content)]
@@ -245,7 +245,7 @@ def test_a_har_file(cli, tmp_path, cluster, assert_reason, options, path, words)
 
 
 @TRAFFIC
-def test_the_proxy(program, tmp_path, cluster, assert_reason, options, path, words):
+def test_reports_say_why_the_proxy_failed(program, tmp_path, cluster, assert_reason, options, path, words):
     command = [program, "proxy", "--target", cluster, "--listen=127.0.0.1:0", *options, *FLAGS]
     with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as proxy:
         try:

@@ -26,14 +26,14 @@ def report(world, query=""):
     return world.call("GET", f"test/summary{query}")["text"]
 
 
-def test_an_unused_world(scheduler0_mock):
+def test_an_unused_world_shows_its_clock_and_url(scheduler0_mock):
     assert report(scheduler0_mock).splitlines() == [
         "clock: frozen, 2026-01-01T00:00:00Z; no upcoming run",
         f"requests: none; a client reaches this world at {scheduler0_mock.url}",
     ]
 
 
-def test_requests_webhooks_and_faults(scheduler0_mock):
+def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
     world = scheduler0_mock
     world.fault("status", status=503, times=1)
     for _ in range(2):
@@ -75,7 +75,7 @@ def test_users_text_stays_text_and_the_report_stays_short(scheduler0_mock):
 
 
 @pytest.mark.scheduler0_mock(now="2020-01-01")
-def test_an_application_on_the_wall_clock(scheduler0_mock):
+def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
     world = scheduler0_mock
     send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2020-01-02", "endDate": "2099-01-01"}])
     assert "clocks differ" not in report(world)
@@ -87,7 +87,7 @@ def test_an_application_on_the_wall_clock(scheduler0_mock):
 
 
 @pytest.mark.scheduler0_mock(profile="server")
-def test_the_quirks_that_a_test_met(scheduler0_mock):
+def test_the_quirks_that_a_test_met_are_listed(scheduler0_mock):
     def met():
         lines = report(scheduler0_mock).partition("that the test met:\n")[2].splitlines()
         return [line.split(":")[0].strip() for line in lines[::2]]
@@ -100,7 +100,7 @@ def test_the_quirks_that_a_test_met(scheduler0_mock):
     assert met() == []
 
 
-def test_an_exhausted_quota(scheduler0_mock):
+def test_an_exhausted_quota_is_named(scheduler0_mock):
     send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": "* * * * * *"}])
     scheduler0_mock.settings(deliveries="simulated")
     scheduler0_mock.advance(days=2)
@@ -117,7 +117,7 @@ def test_an_exhausted_quota(scheduler0_mock):
         ("1.2", "/ai/prompt", "Every Monday at 9am", 422, False),
     ],
 )
-def test_a_prompt_that_only_level_1_0_accepts(scheduler0_mock, level, path, prompt, status, is_reported):
+def test_a_prompt_that_only_level_1_0_accepts_gets_advice(scheduler0_mock, level, path, prompt, status, is_reported):
     scheduler0_mock.settings(api_level=level)
     assert send(scheduler0_mock, "POST", f"/api/v1{path}", {"prompt": prompt, "createdBy": "test"})[0] == status
     remedies = [each.instead for each in scheduler0_mock.differences() if each.name == "api-level"]
@@ -125,7 +125,7 @@ def test_a_prompt_that_only_level_1_0_accepts(scheduler0_mock, level, path, prom
 
 
 @pytest.mark.parametrize("path", ["/sub/__admin/reset", "/sub/api/v1/jobs", "/sub/__sink/a"])
-def test_a_slash_in_a_worlds_name(scheduler0_mock, path):
+def test_a_slash_in_a_worlds_name_is_explained(scheduler0_mock, path):
     status, body = send(scheduler0_mock, "POST", path)
     assert (status, '/sub\\" is not a valid world name' in body, "none of them /" in body) == (404, True, True), body
 

@@ -84,7 +84,7 @@ def example(tmp_path):
     return tmp_path
 
 
-def test_the_packages_own_tests():
+def test_the_packages_own_tests_pass():
     assert "--- PASS: TestStrictMode" in succeed(ROOT / "go", "go", "test", "-count=1", "-v")
 
 
@@ -109,12 +109,12 @@ def test_exec_provides_the_server_and_the_defaults(module):
 
 
 @pytest.mark.parametrize(("program", "message"), [("/missing", "Install it with"), ("false", "failed to start")])
-def test_a_server_that_cannot_start(module, program, message):
+def test_a_server_that_cannot_start_is_reported(module, program, message):
     code, output = run(module, "go", "test", SCHEDULER0_MOCK_BINARY=program)
     assert (code, output.count(message)) == (1, 3), output
 
 
-def test_the_manuals_sample(module):
+def test_the_manuals_sample_passes(module):
     (module / "app_test.go").write_text(
         'package app\nimport ("net/http"; "os"; "strings"; "testing"; "time"; "scheduler0mock")\n'
         + "".join(samples("go")) + """

@@ -66,7 +66,7 @@ def through(proxy, login="me:p%40ss"):
 
 
 @pytest.mark.parametrize("proxy_uses_tls", [False, True])
-def test_contract_passes_all_three(cli, gateway, tmp_path, proxy_uses_tls):
+def test_contract_passes_proxy_mtls_and_token(cli, gateway, tmp_path, proxy_uses_tls):
     with receiver(tunnel_to(gateway.server_port), proxy_uses_tls and tls_context(tmp_path / "server.pem")) as proxy:
         result = cli(*CONTRACT, "--base-url", "https://staging.test", *access(), env=through(proxy))
     assert result.returncode == 0, result.stdout + result.stderr
@@ -100,7 +100,7 @@ def test_a_refusing_proxy_is_named_and_loopback_bypasses_it(cli, gateway):
 
 
 @pytest.mark.parametrize(("token", "status"), [(TOKEN, 200), ("expired-sesame", 403)])
-def test_proxy_passes_all_three_and_masks_the_header(program, gateway, tmp_path, token, status):
+def test_proxy_passes_every_guard_and_masks_the_token(program, gateway, tmp_path, token, status):
     command = [program, "proxy", "--listen", "127.0.0.1:0", "--target", "https://staging.test", *access(token)]
     with (
         receiver(tunnel_to(gateway.server_port)) as proxy,

@@ -60,7 +60,7 @@ def add_jobs(world, url="https://app.invalid/hooks/remind?v=2", count=1, **field
             for n in range(start, min(count, start + 50))])
 
 
-def test_the_guide(scheduler0_mock, app, tmp_path):
+def test_the_guides_commands_work(scheduler0_mock, app, tmp_path):
     add_jobs(scheduler0_mock)
     export, serve, commands = blocks("sh")
     shell = {"cwd": tmp_path, "text": True, "env": {**os.environ, "KEY": "api-key", "SECRET": "api-secret"}}
@@ -153,7 +153,7 @@ def test_an_advance_counts_only_its_own_runs(scheduler0_mock, cli, app):
     assert re.search(r"n: 0 +1 +success", output) and "The table counts" not in output, output
 
 
-def test_worlds_tokens_json_and_errors(cli):
+def test_commands_take_world_token_and_json_options_and_explain_errors(cli):
     with Server(admin_token="t") as server:
         url = ["--url", server.url]
         assert "--admin-token" in cli("jobs", *url).stderr
@@ -174,7 +174,7 @@ def test_worlds_tokens_json_and_errors(cli):
     assert result.returncode == 2 and "scheduler0-mock serve" in result.stderr
 
 
-def test_tail(scheduler0_mock, program, app):
+def test_tail_prints_events_as_they_happen(scheduler0_mock, program, app):
     command = [program, "tail", "--url", scheduler0_mock.url]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as tail:
         deadline = threading.Timer(30, tail.kill)

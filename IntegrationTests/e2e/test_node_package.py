@@ -82,15 +82,15 @@ def tools():
     return succeed(ROOT, "node/test/debian-tools").splitlines()[-1]
 
 
-def test_the_packages_own_tests():
+def test_the_packages_own_tests_pass():
     assert re.search(r"# pass [1-9]\d\n# fail 0", succeed(ROOT / "node", "node", "--test", "--test-reporter=tap"))
 
 
-def test_its_version_is_the_servers(cli):
+def test_the_package_has_the_servers_version(cli):
     assert json.loads((ROOT / "node/package.json").read_text())["version"] in cli("--version").stdout
 
 
-def test_the_manuals_sample_with_the_package_from_a_folder(tmp_path):
+def test_the_manuals_sample_passes_with_the_package_from_a_folder(tmp_path):
     (tmp_path / "package.json").write_text("{}")
     (install,) = [sample for sample in samples("sh") if "npm install" in sample]
     succeed(tmp_path, "sh", "-ec", install.replace("../scheduler0-mock", str(ROOT)))
@@ -98,7 +98,7 @@ def test_the_manuals_sample_with_the_package_from_a_folder(tmp_path):
     assert "# pass 1" in succeed(tmp_path, "node", "--test", "--test-reporter=tap")
 
 
-def test_the_manuals_suite(project):
+def test_the_manuals_suite_passes(project):
     hooks = 'import { after, before, beforeEach, it } from "node:test";'
     (project / "a.test.js").write_text(IMPORTS + hooks + samples("js")[2])
     assert "# pass 1" in succeed(project, "node", "--test", "--test-reporter=tap")
@@ -130,13 +130,13 @@ for (const options of [{}, { apiLevel: "1.2", profile: "documented" }]) {
 
 
 @pytest.mark.parametrize(("program", "message"), [("/missing", "Install it with"), ("false", "failed to start")])
-def test_a_server_that_cannot_start(project, program, message):
+def test_a_server_that_cannot_start_is_reported(project, program, message):
     (project / "a.test.js").write_text(IMPORTS + "await newWorld();")
     code, output = run(project, "node", "a.test.js", SCHEDULER0_MOCK_BINARY=program)
     assert (code, message in output) == (1, True), output
 
 
-def test_jest(project, tools):
+def test_jest_runs_the_sample_and_reports_a_failed_tests_world(project, tools):
     (project / "a.test.js").write_text(samples("js")[1] + SCHEDULE_REPORT + """
 import { jest } from "@jest/globals";
 import { newWorld } from "scheduler0-mock";
@@ -161,7 +161,7 @@ test("fails", () => withWorld(async (world) => expect(await world.jobs()).toHave
     assert "did not exit" not in output
 
 
-def test_the_type_declarations(project, tools):
+def test_the_type_declarations_compile(project, tools):
     # Debian has Node's own types only in its package of Node.
     (project / "node.d.ts").write_text(
         'declare module "node:http" { export type RequestListener = (request: { url: string }, response: {}) => void }')

@@ -104,7 +104,7 @@ def test_the_types_fit_both_kinds_of_module(project):
     succeed(project, "node", TOOLS / "bin/tsc", *options, *files)
 
 
-def test_the_manuals_sample_under_ts_jest(project):
+def test_the_manuals_sample_passes_under_ts_jest(project):
     (sample,) = [each for each in samples("js") if "expect(" in each]
     (project / "manual.test.ts").write_text(sample + """
 declare const test: Function, expect: Function;

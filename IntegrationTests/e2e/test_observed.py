@@ -107,7 +107,7 @@ def test_dates_are_decoded_strictly(real, documented, date, ending):
         assert (documented.create(**{field: date})[0] == 422) == (documented.differs == "")
 
 
-def test_fields_of_the_wrong_type(real, documented):
+def test_fields_of_the_wrong_type_get_gos_messages(real, documented):
     assert real.create(id="x") == (422, "json: cannot unmarshal string into Go struct field Job.id of type uint64")
     assert real.create(endDate=5) == (422, "Time.UnmarshalJSON: input is not a JSON string")
     assert real.create(id=7, endDate="0001-01-01T00:00:00Z", dateCreated="2028-02-29T00:00:00.123456789Z")[0] == 202

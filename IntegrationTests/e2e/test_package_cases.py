@@ -122,7 +122,7 @@ def prefixed(variables):
 
 
 @pytest.mark.parametrize("row", TABLE["runs"].values(), ids=TABLE["runs"])
-def test_the_table(driver, row):
+def test_each_package_gives_the_results_in_the_table(driver, row):
     folder, command, read_results = driver
     shutil.rmtree(folder / "saved", ignore_errors=True)
     cases, seen = row.get("cases", {"any": {}}), {}

@@ -38,7 +38,7 @@ def receiver():
         server.shutdown()
 
 
-def test_run_jobs_and_advance(scheduler0_mock, receiver, cli):
+def test_run_jobs_and_advance_escape_users_text(scheduler0_mock, receiver, cli):
     job = {**JOB, "executorId": executor(scheduler0_mock, receiver), "data": TEXT}
     api(scheduler0_mock, "POST", "/api/v1/jobs", [job])
     for command in (["run", 1], ["jobs"], ["advance", "1d"]):
@@ -49,12 +49,12 @@ def test_run_jobs_and_advance(scheduler0_mock, receiver, cli):
 @pytest.mark.parametrize(
     "seed", [{TEXT: 1}, {"jobs": [{"spec": TEXT}]}, {"jobs": [{"spec": "@daily", "timezone": TEXT}]}]
 )
-def test_seed_errors(cli, tmp_path, seed):
+def test_seed_errors_escape_users_text(cli, tmp_path, seed):
     (tmp_path / "seed.json").write_text(json.dumps(seed))
     assert_is_text(printed(cli, "exec", "--seed-file", "seed.json", "--", "true"))
 
 
-def test_replay_reports_and_the_log(cli, tmp_path):
+def test_replay_reports_and_the_log_escape_users_text(cli, tmp_path):
     with Server(log_level="debug") as server:
         world = server.world()
         world.call("PUT", "report")

@@ -45,7 +45,7 @@ def test_the_cause_outlasts_the_renewal_and_lifting_restarts_only_stopped_jobs(c
         assert world.advance(days=7).fired == 2016
 
 
-def test_exec_reports_it_and_the_option_lifts_it(cli, program, seed):
+def test_exec_reports_an_exhausted_quota_and_the_option_lifts_it(cli, program, seed):
     command = ["--seed-file", seed, "--now", "2026-01-01", "--deliveries", "simulated", "--", program, "advance", "7d"]
     log = cli("exec", *command).stderr
     assert "start the server with --execution-quota unlimited" in log
@@ -87,7 +87,7 @@ def test_the_option_restarts_the_jobs_of_a_database(cli, seed, tmp_path, quota):
         assert server.world().call("GET", "state")["accounts"][1]["executionCount"] == left
 
 
-def test_a_database_from_before_the_cause_was_stored(seed, tmp_path):
+def test_a_database_from_before_the_cause_was_stored_still_opens(seed, tmp_path):
     options = {"seed_file": seed, "database": tmp_path / "db", **OPTIONS}
     with Server(**options) as server:
         server.world().advance(days=7)
@@ -113,6 +113,6 @@ def test_saved_state_keeps_the_cause(seed, is_old):
 
 
 @pytest.mark.parametrize("value", [-1, 1.5, "5", "all", True, 10**9 + 1])
-def test_an_invalid_quota(scheduler0_mock, value):
+def test_an_invalid_quota_is_rejected(scheduler0_mock, value):
     response = requests.put(f"{scheduler0_mock.url}/__admin/settings", json={"executionQuota": value})
     assert response.status_code == 400 and '"unlimited"' in response.json()["error"]

@@ -133,7 +133,7 @@ def test_the_largest_sink_is_evicted(world):
         assert dict(db.execute("SELECT sink, COUNT(*) FROM sink_requests GROUP BY sink")) == {"small": 1, "large": 4}
 
 
-def test_long_unknown_paths(world):
+def test_long_unknown_paths_get_404(world):
     for prefix in "", "/api/v1", "/__admin", "/scheduler":
         for path in "/a" * 900, "/jobs" * 1000, "/" + "a" * 7000:
             assert world.send("GET", prefix + path)()[0] == 404

@@ -42,7 +42,7 @@ def shop(**job):
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 @pytest.mark.parametrize("text", [shop(data="Grüße"), "jobs:\r\n- spec: 0 0 9 * * *\r\n  data: Grüße"], ids="jy")
-def test_encodings_and_yaml(world, tmp_path, text, encoding):
+def test_json_and_yaml_load_in_each_encoding(world, tmp_path, text, encoding):
     assert load(world, text.encode(encoding))["jobs"][0]["data"] == "Grüße"
     (tmp_path / "seed").write_bytes(text.encode(encoding))
     with Server(seed_file=tmp_path / "seed") as server:
@@ -126,7 +126,7 @@ def test_the_manual_has_working_examples_and_every_field(world):
             assert [field for field in error.split("one of ")[1].split(", ") if f"`{field}`" not in PAGE] == []
 
 
-def test_values_in_the_control_api(world):
+def test_the_control_api_reads_short_dates_and_durations(world):
     assert admin(world, "PUT", "clock", {"mode": "frozen", "now": "2040-06-01"}).ok
     assert admin(world, "POST", "clock/advance", {"by": "7d"}).ok
     assert admin(world, "GET", "clock").json()["now"] == "2040-06-08T00:00:00Z"
@@ -144,12 +144,12 @@ def test_a_path_that_matches_nothing_is_rejected_in_a_fault_and_warned_about_in_
     assert path in listed["warning"]
 
 
-def test_the_job_filter_of_the_timeline(world):
+def test_the_job_filter_of_the_timeline_is_validated(world):
     for jobs, status in (("1,2,flask:a", 200), ("1;2", 400), ("nightly", 400)):
         assert admin(world, "GET", f"timeline?from=2026-01-01&to=2026-01-02&jobs={jobs}").status_code == status
 
 
-def test_filters_of_the_request_log(world):
+def test_filters_of_the_request_log_are_validated(world):
     assert "did you mean listJobs?" in admin(world, "GET", "requests?operation=list_jobs").json()["warning"]
     for query in ("method=GETS", "method=POST&operation=listJobs"):
         assert "matches nothing" in admin(world, "GET", f"requests?{query}").json()["warning"]

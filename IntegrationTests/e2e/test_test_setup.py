@@ -32,7 +32,7 @@ def replays(cli, tmp_path):
 
 @pytest.mark.parametrize("options", [{}, {"empty": True}, {"profile": "server", "clock": "frozen", "now": NOW}])
 @pytest.mark.parametrize("settings", [{}, {"profile": "server", "deliveries": "simulated"}])
-def test_it_equals_separate_calls(options, settings, replays):
+def test_one_setup_call_equals_separate_calls(options, settings, replays):
     with Server(**options) as server:
         one, other = (RawWorld(server.world(name).url) for name in ["one", "other"])
         begun = one.admin("PUT", "test", {"clock": CLOCK, "settings": [settings]})

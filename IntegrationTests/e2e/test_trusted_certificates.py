@@ -49,12 +49,12 @@ def test_a_servers_own_certificate_is_trusted(is_trusted, tmp_path, encoding):
 
 
 @pytest.mark.parametrize("flaw", [{"address": "127.0.0.2"}, {"until": 2021}])
-def test_its_name_and_dates_still_count(is_trusted, tmp_path, flaw):
+def test_a_trusted_certificate_needs_the_right_name_and_dates(is_trusted, tmp_path, flaw):
     certificate(own := tmp_path / "own.pem", **flaw)
     assert not is_trusted(own, own)
 
 
-def test_it_signs_nothing_and_displaces_no_authority(is_trusted, tmp_path):
+def test_a_trusted_leaf_signs_nothing_and_displaces_no_authority(is_trusted, tmp_path):
     own, authority, served = (tmp_path / f"{name}.pem" for name in ("own", "authority", "served"))
     certificate(served, issuer=certificate(own))
     assert not is_trusted(served, own)

@@ -71,7 +71,7 @@ def assert_whole(server, release, ignored=()):
 
 
 @each_release
-def test_database(release, tmp_path):
+def test_a_released_database_opens_whole(release, tmp_path):
     database = unpack(release, tmp_path)
     serve(database=database).start().stop()
     with serve(database=database) as server:
@@ -79,7 +79,7 @@ def test_database(release, tmp_path):
 
 
 @each_release
-def test_state(release):
+def test_a_released_state_loads_whole(release):
     with serve(seed_file=release / "state.json") as server:
         assert_whole(server, release)
     with serve() as server:
@@ -88,14 +88,14 @@ def test_state(release):
 
 
 @each_release
-def test_seed(release):
+def test_a_released_seed_loads(release):
     with serve(seed_file=release / "seed.json") as server:
         assert call(server.url, "GET", "/api/v1/executors/456")["data"]["name"] == "Quickstart sink"
 
 
 @each_release
 @pytest.mark.parametrize("in_file", [False, True])
-def test_backup(release, tmp_path, in_file):
+def test_a_released_backup_is_restored(release, tmp_path, in_file):
     unpack(release, tmp_path)
     original = (tmp_path / "backup.db").read_bytes()
     with serve(backup_dir=tmp_path, database=in_file and tmp_path / "new.db") as server:
@@ -172,7 +172,7 @@ def test_a_saved_snapshot_has_the_fields_of_both_releases(scheduler0_mock):
     assert scheduler0_mock.call("PUT", "snapshots/a") == {"name": "a", "snapshots": ["a"]}
 
 
-def test_baseline(cli):
+def test_a_released_baseline_still_accepts_its_findings(cli):
     """Written by `contract --har baseline.har --baseline baseline.json --write-baseline`. 6194e55 had no baselines."""
     check = ["contract", "--har", RELEASES / "8d9993b/baseline.har"]
     assert cli(*check).returncode == 1
@@ -180,7 +180,7 @@ def test_baseline(cli):
 
 
 @each_file("recordings/*.json")
-def test_recording(cli, file):
+def test_a_released_recording_replays(cli, file):
     count = len(json.loads(file.read_text())["steps"])
     result = cli("replay", file)
     assert result.returncode == 0, result.stdout + result.stderr
@@ -193,14 +193,14 @@ def test_the_revision_of_recordings_was_raised_after_the_release(scheduler0_mock
 
 
 @each_file("seed.yaml")
-def test_yaml_seed(file):
+def test_a_released_yaml_seed_gives_the_same_state(file):
     before = json.loads(file.with_name("seed-yaml-state.json").read_text())
     with serve(seed_file=file) as server:
         assert known_fields(server.world().state(), before) == before
 
 
 @each_file("profile.json")
-def test_profile_file(file):
+def test_a_released_profile_file_gives_the_same_settings(file):
     before = json.loads(file.read_text())
     assert set(before["quirks"].values()) == {True, False}
     with serve(profile_file=file) as server:
@@ -208,7 +208,7 @@ def test_profile_file(file):
 
 
 @each_file("report.json.gz")
-def test_json_report(cli, tmp_path, file):
+def test_a_released_json_report_keeps_every_field(cli, tmp_path, file):
     unpack(file.parent, tmp_path)
     before = json.loads((tmp_path / "report.json").read_text())
     result = cli("report", "report.json", "--report", "json=merged.json")

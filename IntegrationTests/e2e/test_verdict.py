@@ -129,7 +129,7 @@ def test_every_entry_point_has_the_same_findings_and_coverage(run, entry):
     assert "api-secret" not in json.dumps(report)
 
 
-def test_the_request_log_has_them_too(scheduler0_mock):
+def test_the_request_log_shows_violations_and_ignored_input(scheduler0_mock):
     rows = of_kind(None, "request", "ignored")
     send(scheduler0_mock.url, rows)
     for row, logged in zip(rows, scheduler0_mock.requests()):
@@ -248,7 +248,7 @@ def test_exec_warns_when_nothing_was_checked(cli):
     assert done.returncode == 0 and "warning: no requests" in done.stderr
 
 
-def test_exec_with_sigchld_ignored(cli):
+def test_exec_returns_the_exit_code_with_sigchld_ignored(cli):
     done = cli("exec", "--", "sh", "-c", "exit 7", preexec_fn=lambda: signal.signal(signal.SIGCHLD, signal.SIG_IGN))
     assert done.returncode == 7
 

@@ -129,7 +129,7 @@ KEYS = {
 
 @pytest.mark.parametrize("version", [ssl.TLSVersion.TLSv1_2, ssl.TLSVersion.TLSv1_3])
 @pytest.mark.parametrize("key", KEYS)
-def test_key_types(tmp_path, key, version):
+def test_tls_works_with_each_key_type(tmp_path, key, version):
     pem = certificate(tmp_path / "server.pem", "localhost", key=KEYS[key]())
     context = tls_context(pem)
     context.maximum_version = version

@@ -59,7 +59,7 @@ def test_a_subclass_with_star_args_has_its_frameworks_interface(world):
     assert next_status(world) == 200
 
 
-def test_a_function_whose_decorator_supplies_an_argument(world):
+def test_a_function_whose_decorator_supplies_an_argument_needs_the_interface(world):
     handler = functools.wraps(lambda webhook, session: None)(lambda webhook: 204)
     world.deliver_to(handler, "/due")
     assert (next_status(world), 'interface="function"' in report(world)) == (500, True)

@@ -40,7 +40,7 @@ from scheduler0_mock.receivers.handling import HANDLING
     (SimpleNamespace(status=500), 200),
     (False, 200),
 ])
-def test_the_status_of_a_functions_result(scheduler0_mock, result, status):
+def test_a_functions_result_decides_the_status(scheduler0_mock, result, status):
     daily(scheduler0_mock)
     for function in [lambda _: result, lambda _: asyncio.sleep(0, result)]:
         scheduler0_mock.deliver_to(function)

@@ -76,7 +76,7 @@ struct TriggerTests {
             ([.minute: "x", .month: "may-apr"], "The minimum value in a range must not be higher than the maximum"),
             ([.dayOfWeek: "1st fri"], "Unrecognized expression \"1st fri\" for field \"day_of_week\""),
         ] as [([CronTrigger.Field: String], String)])
-    func `faults have APScheduler's words`(fields: [CronTrigger.Field: String], words: String) {
+    func `errors have APScheduler's messages`(fields: [CronTrigger.Field: String], words: String) {
         let error = #expect(throws: TriggerError.self) { try CronTrigger(fields: fields, bounds: TriggerBounds()) }
         #expect(error?.description == words)
     }

@@ -39,7 +39,7 @@ struct CivilDateTests {
         (2026, 2, 29), (1900, 2, 29), (2026, 4, 31), (2026, 0, 1), (2026, 13, 1), (2026, 1, 0), (2026, 1, 32),
         (2026, 1, -1), (Int.max, 1, 1), (Int.min, 1, 1),
     ])
-    func `knows days that are none`(year: Int, month: Int, day: Int) {
+    func `rejects dates that do not exist`(year: Int, month: Int, day: Int) {
         #expect(CivilDate(year: year, month: month, day: day) == nil)
     }
 
@@ -49,7 +49,7 @@ struct CivilDateTests {
         #expect(CivilDate(daysSinceEpoch: .min).adding(days: -1) == CivilDate(daysSinceEpoch: .min))
     }
 
-    @Test func `knows times that are none`() throws {
+    @Test func `rejects times that do not exist`() throws {
         let date = try #require(CivilDate(year: 2026, month: 11, day: 21))
         #expect(CivilDateTime(date: date, hour: 24) == nil)
         #expect(CivilDateTime(date: date, hour: -1) == nil)

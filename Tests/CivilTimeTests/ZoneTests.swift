@@ -88,7 +88,7 @@ struct ZoneTests {
         ("Europe/Dublin", "1925-10-03T12:00:00Z", 0), ("Europe/Dublin", "2026-07-01T00:00:00Z", 3600),
         ("Africa/Casablanca", "2026-02-01T00:00:00Z", 3600), ("Africa/Casablanca", "2026-03-01T00:00:00Z", 0),
     ])
-    func `offsets that Foundation has otherwise`(name: String, instant: String, offset: Int) throws {
+    func `follows zoneinfo where Foundation differs`(name: String, instant: String, offset: Int) throws {
         let instant = try #require(Instant(rfc3339: instant))
         #expect(Zone(identifier: name)?.offsetSeconds(at: instant) == offset)
     }

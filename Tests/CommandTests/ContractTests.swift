@@ -48,7 +48,7 @@ struct ContractTests {
             "--report: /dev/null/a cannot be written: /dev/null is not a directory"
         ),
     ])
-    func whatCannotRunIsToldInOneLine(arguments: [String], line: String) async throws {
+    func aRunThatCannotStartIsReportedInOneLine(arguments: [String], line: String) async throws {
         #expect(try await obstacle(arguments) == line)
     }
 
@@ -69,7 +69,7 @@ struct ContractTests {
         _ = try await server.result()
     }
 
-    @Test func oneScenarioIsToldAndReportedEverywhere() async throws {
+    @Test func oneScenarioIsRunAndAppearsInEachReport() async throws {
         let folder = temporaryPath("reports")
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: folder) }
@@ -91,7 +91,7 @@ struct ContractTests {
         _ = try await server.result()
     }
 
-    @Test func interruptedItCleansUpAndSaysSo() async throws {
+    @Test func anInterruptedRunCleansUpAndSaysSo() async throws {
         let (server, url) = try await Program.serve()
         func state() async throws -> String { try await HTTP.send("GET", "\(url)/__admin/state").body }
         let before = try await state()

@@ -9,7 +9,7 @@ struct DifferenceTests {
         -H "X-Secret-Key: $SCHEDULER0_API_SECRET" -H "X-Account-ID: $SCHEDULER0_ACCOUNT_ID" >/dev/null
         """
 
-    @Test func theEndOfExecTellsWhatWouldHaveBeenRed() async throws {
+    @Test func execEndsByListingDifferencesFromTheRealServer() async throws {
         let result = try await Program.run("exec", "--log-level", "error", "--", "sh", "-c", Self.script)
         #expect(
             result.errorLines == [

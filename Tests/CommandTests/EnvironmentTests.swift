@@ -59,7 +59,7 @@ struct EnvironmentTests {
         for bad in ["0", "-1", "nan", "inf", "1e9"] { #expect(Seconds(argument: bad) == nil) }
     }
 
-    @Test func aVariableThatMeansNothingIsRefused() throws {
+    @Test func anUnknownVariableIsRejected() throws {
         func check(_ name: String) throws {
             try Environment(variables: [name: "1"]).check {
                 ["--port <port>  The port; --lease-ttl is another option."]

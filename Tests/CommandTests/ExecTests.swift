@@ -56,7 +56,7 @@ struct ExecTests {
         #expect(result.errorLines == [summary(0)])
     }
 
-    @Test func theCommandHasItsSignalsAsUsual() async throws {
+    @Test func theCommandInheritsNoBlockedOrIgnoredSignals() async throws {
         // A command that inherited a blocked or ignored signal could not be ended by it. (The two signals beyond 31 that
         // glibc ignores are its own.)
         let result = try await Program.run("exec", "--", "sh", "-c", "grep -E '^Sig(Blk|Ign)' /proc/self/status")
@@ -64,7 +64,7 @@ struct ExecTests {
         #expect(masks.map { $0 & 0x7fff_ffff } == [0, 0], "\(result.output)")
     }
 
-    @Test func whatCannotBeRunIsTold() async throws {
+    @Test func aCommandThatCannotRunIsReported() async throws {
         let nothing = try await Program.run("exec")
         #expect(nothing.exitCode == 2)
         #expect(nothing.errorLines.count == 1)

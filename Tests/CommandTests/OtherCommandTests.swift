@@ -35,7 +35,7 @@ struct OtherCommandTests {
     }
 
     @Test(arguments: ["nonsense", "ftp://127.0.0.1", "http://", "http://127.0.0.1:65536"])
-    func whatIsNoURLIsWrongUse(_ url: String) async throws {
+    func anInvalidURLIsAUsageError(_ url: String) async throws {
         #expect(try await Program.run("wait", "--url", url).exitCode == 2)
         #expect(try await Program.run("healthcheck", "--url", url).exitCode == 2)
     }

@@ -4,7 +4,7 @@ import Testing
 @Suite("serve", .serialized)
 struct ServeTests {
     @Test(arguments: [SIGTERM, SIGINT])
-    func itTellsWhereItListensAndStopsOnASignal(_ signal: Int32) async throws {
+    func serveReportsItsAddressAndStopsOnASignal(_ signal: Int32) async throws {
         let file = temporaryPath("ready")
         let (program, baseURL) = try await Program.serve("--ready-file", file)
         #expect(baseURL.wholeMatch(of: /http:\/\/127\.0\.0\.1:[1-9][0-9]+/) != nil)
@@ -20,7 +20,7 @@ struct ServeTests {
     }
 
     /// Whoever names a folder loses nothing in it.
-    @Test func aReadyFileIsNoFolder() async throws {
+    @Test func aFolderAsReadyFileIsRejectedAndKept() async throws {
         let folder = temporaryPath("folder")
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: false)
         try Data("precious".utf8).write(to: URL(fileURLWithPath: "\(folder)/file"))
@@ -31,14 +31,14 @@ struct ServeTests {
         try FileManager.default.removeItem(atPath: folder)
     }
 
-    @Test func itIsTheDefaultSubcommand() async throws {
+    @Test func serveIsTheDefaultSubcommand() async throws {
         let program = try Program(["--port", "0"])
         try await program.lookForOutput { $0.hasPrefix("scheduler0-mock listening on http://127.0.0.1:") }
         program.signal(SIGTERM)
         #expect(try await program.result().exitCode == 0)
     }
 
-    @Test func aPortInUseIsToldInOneLine() async throws {
+    @Test func aPortInUseIsReportedInOneLine() async throws {
         let (program, baseURL) = try await Program.serve()
         let port = try #require(baseURL.split(separator: ":").last.map(String.init))
         let second = try await Program.run("serve", "--port", port)
@@ -50,7 +50,7 @@ struct ServeTests {
         _ = try await program.result()
     }
 
-    @Test func aWrongSeedFileIsToldInOneLine() async throws {
+    @Test func anInvalidSeedFileIsReportedInOneLine() async throws {
         let file = temporaryPath("seed.json")
         defer { try? FileManager.default.removeItem(atPath: file) }
         for (content, words) in [
@@ -69,7 +69,7 @@ struct ServeTests {
         #expect(absent.error.contains("there is no such file"))
     }
 
-    @Test func aDatabaseThatCannotBeReadIsToldInOneLine() async throws {
+    @Test func anUnreadableDatabaseIsReportedInOneLine() async throws {
         let file = temporaryPath("no.database")
         try String(repeating: "no database at all\n", count: 500).write(toFile: file, atomically: true, encoding: .utf8)
         for path in [file, "/no/such/folder/mock.db"] {
@@ -104,7 +104,7 @@ struct ServeTests {
         ["serve", "--now", "yesterday"], ["serve", "--lease-ttl", "soon"], ["serve", "--max-events", "0"],
         ["serve", "--log-level", "loud"], ["no-such-command"], ["serve", "--admin-token", ""],
     ])
-    func wrongUseEndsWithTwo(_ arguments: [String]) async throws {
+    func aUsageErrorExitsWith2(_ arguments: [String]) async throws {
         let result = try await Program(arguments).result()
         #expect(result.exitCode == 2)
         #expect(result.output == "")
@@ -140,7 +140,7 @@ struct ServeTests {
         #expect(wrong.error.contains("SCHEDULER0_MOCK_EMPTY"))
     }
 
-    @Test func theLogGoesToStandardErrorAndKeepsSecrets() async throws {
+    @Test func theLogGoesToStandardErrorWithoutSecrets() async throws {
         let (program, baseURL) = try await Program.serve("--log-level", "trace", "--log-format", "json")
         #expect(try await HTTP.send("GET", "\(baseURL)/api/v1/projects?limit=5").status == 200)
         program.signal(SIGTERM)

@@ -43,7 +43,7 @@ struct CheckingTests {
         }
     }
 
-    @Test func whatBelongsToTheMockIsNotTheAPIs() async throws {
+    @Test func theMocksOwnRoutesAreNotViolations() async throws {
         try await withProxy([[.send(answer("200 OK", body: "{}"))]]) { proxy, _ in
             for path in ["/__admin/health", "/worlds/a/__sink/x", "/openapi.json"] {
                 let text = try await proxy.exchange("GET \(path) HTTP/1.1\r\nHost: proxy\r\n\r\n")
@@ -111,7 +111,7 @@ struct CheckingTests {
         }
     }
 
-    @Test func onlySoManyFindingsAreKept() async throws {
+    @Test func theNumberOfStoredFindingsIsLimited() async throws {
         try await withProxy([[.send(spoiledPage)]], { $0.findingLimit = 2 }) { proxy, _ in
             for path in ["a", "b", "c"] {
                 _ = try await proxy.exchange("GET /api/v1/\(path) HTTP/1.1\r\nHost: proxy\r\n\r\n")

@@ -67,7 +67,7 @@ struct FaultTests {
         }
     }
 
-    @Test func whatIsNoHTTPIsA502() async throws {
+    @Test func aMalformedResponseIsA502() async throws {
         try await withProxy([[.send("SSH-2.0-OpenSSH_9.6\r\n")]]) { proxy, _ in
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 502 Bad Gateway\r\n"))
@@ -75,7 +75,7 @@ struct FaultTests {
         }
     }
 
-    @Test func aStreamThatBreaksOffIsNotEndedInOrder() async throws {
+    @Test func aTruncatedStreamStaysTruncated() async throws {
         let head = "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n"
         try await withProxy([[.send(head), .wait(.milliseconds(50)), .reset]]) { proxy, _ in
             let client = try await RawClient.open(port: proxy.port)
@@ -98,7 +98,7 @@ struct FaultTests {
         }
     }
 
-    @Test func aClientThatSpeaksNoHTTPIsToldSo() async throws {
+    @Test func aMalformedRequestIsRejected() async throws {
         try await withProxy([[.close]]) { proxy, upstream in
             let client = try await RawClient.open(port: proxy.port)
             try await client.send("\u{16}\u{3}\u{1} hello\r\n\r\n")

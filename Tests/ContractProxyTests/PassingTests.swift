@@ -29,7 +29,7 @@ struct PassingTests {
         }
     }
 
-    @Test func headersOfTheConnectionStayOnIt() async throws {
+    @Test func hopByHopHeadersAreNotForwarded() async throws {
         let sent = answer("200 OK", ["Connection: X-Own, keep-alive", "X-Own: 1", "Keep-Alive: timeout=5"], body: "{}")
         try await withProxy([[.send(sent)]]) { proxy, upstream in
             let text = try await proxy.exchange(

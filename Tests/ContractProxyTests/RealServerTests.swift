@@ -20,7 +20,7 @@ struct RealServerTests {
         try await server.stop()
     }
 
-    @Test func anHonestServerIsGreen() async throws {
+    @Test func aConformingServerHasNoViolations() async throws {
         try await withMock { proxy in
             for path in ["/jobs?limit=10&offset=0", "/projects?limit=10&offset=0", "/executors?limit=10&offset=0"] {
                 let text = try await proxy.exchange("GET /api/v1\(path) HTTP/1.1\r\nHost: h\r\n\(login)\r\n")

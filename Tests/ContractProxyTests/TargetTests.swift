@@ -8,7 +8,7 @@ struct TargetTests {
         ("HTTP://[::1]:80/worlds/a", "::1", 80, "/worlds/a"),
         ("http://a:1/api/v1/", "a", 1, ""), ("http://a:1/base/api/v1", "a", 1, "/base"),
     ])
-    func theseAreTargets(_ text: String, _ host: String, _ port: Int, _ basePath: String) throws {
+    func aTargetURLGivesHostPortAndBasePath(_ text: String, _ host: String, _ port: Int, _ basePath: String) throws {
         let target = try ProxyTarget(parsing: text)
         #expect(target.host == host && target.port == port && target.basePath == basePath)
         #expect(target.text == text)
@@ -24,7 +24,7 @@ struct TargetTests {
         ("http://u:p@a", "must not contain a login; the proxy forwards each request's Authorization header"),
         ("http://a/ü", "contains a character that must be percent-encoded"),
     ])
-    func theseAreNone(_ text: String, _ reason: String) {
+    func anInvalidTargetIsRejectedWithAReason(_ text: String, _ reason: String) {
         let fault = #expect(throws: ProxyTarget.Fault.self) { try ProxyTarget(parsing: text) }
         #expect(fault?.description == "'\(text)' \(reason)")
     }

@@ -20,7 +20,7 @@ struct CauseTests {
 
     private static let html = [("Content-Type", "text/html")]
 
-    @Test func aGatewayIsKnownByItsAnswers() {
+    @Test func gatewayFaultsAreRecognisedFromResponses() {
         let page = "<html><h1>x</h1></html>"
         let long = [RecordedExchange.Field("X-Padding", String(repeating: "a", count: 9_000))]
         let cases: [(RecordedExchange, GatewayFault?)] = [
@@ -49,7 +49,7 @@ struct CauseTests {
         for (exchange, fault) in cases { #expect(GatewayFault(exchange) == fault, "\(exchange)") }
     }
 
-    @Test func aThousandPagesAreOneFinding() throws {
+    @Test func repeatedGatewayErrorPagesAreOneFinding() throws {
         var report = try report()
         let checker = ExchangeChecker(document: try ExampleDocument.make())
         let page = exchange("POST", status: 403, Self.html, body: "<h1>403 Forbidden</h1>")
@@ -86,7 +86,7 @@ struct CauseTests {
         exchange("GET", status: 200, headers, body: body)
     }
 
-    @Test func aBaselineKnowsACauseByWhatStays() throws {
+    @Test func aBaselineMatchesACauseByItsStableParts() throws {
         func finding(_ status: Int, _ check: String) -> Finding {
             Finding(
                 checkName: "jobs: \(check)", operationID: "listJobs", exchange: exchange(status: status),
@@ -124,7 +124,7 @@ struct CauseTests {
         (#"{"accepted":[{}]}"#, "/accepted/0/cause: expected a string"),
         (#"{"accepted":[{"cause":"x","where":[1]}]}"#, "/accepted/0/where: expected a list of strings"),
     ])
-    func whatIsNoBaselineIsRefusedWithItsPlace(_ text: String, _ words: String) {
+    func anInvalidBaselineIsRejectedWithTheErrorsLocation(_ text: String, _ words: String) {
         let fault = #expect(throws: Baseline.Fault.self) { try Baseline(parsing: Array(text.utf8)) }
         #expect(fault?.description.hasPrefix(words) == true, "\(fault?.description ?? "none")")
     }

@@ -27,7 +27,7 @@ struct HARTests {
             .report(of: bytes, fileName: "t.har")
     }
 
-    @Test func soundTrafficIsGreen() throws {
+    @Test func conformingTrafficPasses() throws {
         let report = try check(har(entry(), entry("GET", "https://other/base/worlds/a/api/v1/jobs?limit=2")))
         #expect(!report.hasFailed)
         #expect(report.exchangeCount == 2)
@@ -127,7 +127,7 @@ struct HARTests {
             "/log/entries/0/response/status: expected a whole number, found a value of type string"
         ),
     ])
-    func whatIsNoHARIsRefusedWithItsPlace(_ text: String, _ words: String) {
+    func anInvalidHARIsRejectedWithTheErrorsLocation(_ text: String, _ words: String) {
         let error = #expect(throws: HARError.self) { try check(Array(text.utf8)) }
         #expect(error?.description.hasPrefix("t.har: \(words)") == true, "\(error?.description ?? "none")")
     }

@@ -91,7 +91,7 @@ struct RendererTests {
         #expect(xml.contains("<skipped message=\"no operator\"/>"))
     }
 
-    @Test func jsonTellsEverything() throws {
+    @Test func jsonHasTheVerdictCountsChecksAndFindings() throws {
         let json = try JSON.parse(JSONReport(try ExampleReport.broken()).text)
         #expect(json["passed"] == false)
         #expect(json["counts"]?["breaches"] == 2)
@@ -103,7 +103,7 @@ struct RendererTests {
     }
 
     @Test(arguments: ["junit=a.xml", "json=-", "github", "html=a=b.html"])
-    func theseAreDestinations(_ text: String) throws {
+    func aDestinationGivesFormatAndPath(_ text: String) throws {
         let destination = try ReportDestination(parsing: text)
         #expect(text.hasPrefix(destination.format.rawValue))
         #expect(
@@ -113,7 +113,7 @@ struct RendererTests {
     }
 
     @Test(arguments: ["", "pdf=a", "junit", "junit=", "github=x"])
-    func theseAreNone(_ text: String) {
+    func anInvalidDestinationIsRejected(_ text: String) {
         let fault = #expect(throws: ReportDestination.Fault.self) { try ReportDestination(parsing: text) }
         #expect(fault?.description.contains("'\(text)'") == true)
     }

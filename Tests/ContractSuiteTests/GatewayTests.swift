@@ -80,7 +80,7 @@ struct GatewayTests {
         #expect(report.counts.failed == 0 && report.counts.skipped == 0)
     }
 
-    @Test func belowTheLimitItIsGreen() async throws {
+    @Test func aRunBelowTheRateLimitPasses() async throws {
         let server = try await TestServer.start()
         let gateway = try await Gateway.nginx(
             before: server, http: "limit_req_zone $server_addr zone=all:1m rate=50r/s;",

@@ -29,7 +29,7 @@ struct HealthyServerTests {
     }
 
     /// What the real server is known for is listed, and is no contract violation; anything else is one.
-    @Test func theRealServersWaysAreKnown() async throws {
+    @Test func theRealServersQuirksAreKnownDeviations() async throws {
         let server = try await TestServer.start { $0.world.profile = .server }
         var options = SuiteOptions()
         options.profile = .server

@@ -8,7 +8,7 @@ import WireJSON
 /// A harness is only as good as what it catches: whatever a server does wrong, the suite goes red.
 @Suite(.serialized)
 struct MutationTests {
-    @Test func everySpoiltServerIsFoundOut() async throws {
+    @Test func everyMutatedServerIsDetected() async throws {
         let server = try await TestServer.start()
         let document = try APIDocument.builtIn.get().contract
         var missed: [String] = []

@@ -84,7 +84,7 @@ struct CronParsingTests {
         ("*/30 * * * *", "0,30 * * * *"), ("0-59/30 0-23 1-31/1 ? ?", "30,00 * ? JAN-DEC SUN-SAT"),
         ("0 0 * jan,DEC Sat", "0 0 * 1,12 6"), ("007 0 * * *", "7 0 * * *"), ("0 0 28/1 2 *", "0 0 28-31 2 *"),
     ])
-    func `has several ways to say the same`(one: String, other: String) throws {
+    func `equivalent spellings mean the same`(one: String, other: String) throws {
         #expect(try firstRuns(one) == firstRuns(other))
     }
 

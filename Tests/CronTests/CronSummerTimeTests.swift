@@ -183,7 +183,8 @@ struct CronSummerTimeTests {
         ("0 * 17 2 *", "America/Sao_Paulo", "2018-12-01T00:00:00Z", "2018-02-18T02:00:00Z"),
         ("@every 1h30m", "Europe/Paris", "2026-10-25T02:00:00.5Z", "2026-10-25T00:30:01Z"),
     ])
-    func `the way back keeps the rules`(spec: String, zone: String, before: String, expected: String) throws {
+    func `the previous run follows the same rules`(spec: String, zone: String, before: String, expected: String) throws
+    {
         let zone = try #require(Zone(identifier: zone))
         let instant = try #require(Instant(rfc3339: before))
         #expect(try CronSpec(parsing: spec).previous(before: instant, in: zone)?.rfc3339() == expected)

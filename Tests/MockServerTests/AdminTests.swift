@@ -4,7 +4,7 @@ import WireJSON
 
 @Suite("Access to the control API")
 struct AdminTests {
-    @Test func healthTellsVersionAndUptime() async throws {
+    @Test func healthReportsVersionAndUptime() async throws {
         try await withServer { server in
             let health = try await server.send("GET", "/__admin/health", headers: "")
             #expect(health.status == 200)
@@ -25,7 +25,7 @@ struct AdminTests {
         }
     }
 
-    @Test func withATokenOnlyItsBearerPasses() async throws {
+    @Test func aMissingOrWrongAdminTokenGets401() async throws {
         try await withServer({ $0.admin = .token("s3cret") }) { server in
             for headers in ["", "Authorization: Basic s3cret\r\n", "Authorization: Bearer s3cres\r\n"] {
                 let refused = try await server.send("GET", "/__admin/health", headers: headers)
@@ -49,7 +49,7 @@ struct AdminTests {
         }
     }
 
-    @Test func switchedOffItIsNotThere() async throws {
+    @Test func aDisabledControlAPIReturns404() async throws {
         try await withServer({ $0.admin = .nobody }) { server in
             for target in ["/__admin/health", "/__admin", "/worlds/a/__admin/reset"] {
                 let response = try await server.send("GET", target)

@@ -17,7 +17,7 @@ struct ProducedAnswerTests {
         for piece in ["one", "two", "three"] { try await write(Array(piece.utf8)) }
     }
 
-    @Test func theyAreChunked() async throws {
+    @Test func aStreamedResponseIsChunked() async throws {
         try await withResponder({ _ in Self.threePieces }) { port in
             let connection = try await RawConnection.open(port: port)
             for _ in 1...2 { try await connection.send(request("GET", "/")) }
@@ -28,7 +28,7 @@ struct ProducedAnswerTests {
         }
     }
 
-    @Test func forHTTP10TheyEndWithTheConnection() async throws {
+    @Test func anHTTP10StreamEndsByClosingTheConnection() async throws {
         try await withResponder({ _ in Self.threePieces }) { port in
             let connection = try await RawConnection.open(port: port)
             try await connection.send("GET / HTTP/1.0\r\nConnection: keep-alive\r\n\r\n")
@@ -73,7 +73,7 @@ struct ProducedAnswerTests {
         }
     }
 
-    @Test func aProducerHearsThatItsClientHasGone() async throws {
+    @Test func aProducerIsCancelledWhenItsClientDisconnects() async throws {
         let hasEnded = Atomic(false)
         try await withResponder({ _ in
             Self.produced { write in
@@ -90,7 +90,7 @@ struct ProducedAnswerTests {
         }
     }
 
-    @Test func aProducerThatFailsBreaksTheAnswerOff() async throws {
+    @Test func aProducerThatFailsClosesTheConnection() async throws {
         struct Failure: Error {}
         try await withResponder({ _ in
             Self.produced { write in
@@ -106,7 +106,7 @@ struct ProducedAnswerTests {
     }
 
     /// A producer may pause for any time, but a client that stops reading is disconnected.
-    @Test func theLimitIsForTheClientNotForTheAnswer() async throws {
+    @Test func theWriteTimeoutEndsAStalledClientButNotAQuietStream() async throws {
         var limits = WireLimits()
         limits.write = .milliseconds(200)
         try await withResponder(
@@ -149,7 +149,7 @@ struct WireFaultTests {
         }
     }
 
-    @Test func aResetIsOne() async throws {
+    @Test func theResetFaultSendsATCPReset() async throws {
         try await with(.reset) { connection in
             try await connection.closedByServer()
             #expect(connection.isResetByServer && connection.text.isEmpty)
@@ -157,7 +157,7 @@ struct WireFaultTests {
     }
 
     @Test(arguments: [(0, ""), (4, "0123"), (10, "012345678"), (99, "012345678")])
-    func aCutAnswerPromisesMoreThanItHolds(_ bytes: Int, _ left: String) async throws {
+    func aCutResponseIsShorterThanItsContentLength(_ bytes: Int, _ left: String) async throws {
         try await with(.cut(bytes: bytes)) { connection in
             try await connection.closedByServer()
             #expect(connection.text.hasSuffix("Content-Length: 10\r\n\r\n\(left)"))
@@ -165,21 +165,21 @@ struct WireFaultTests {
         }
     }
 
-    @Test func withoutABodyNothingIsLeftOfACutAnswer() async throws {
+    @Test func aCutResponseWithoutABodySendsNothing() async throws {
         try await with(.cut(bytes: 4), body: "") { connection in
             try await connection.closedByServer()
             #expect(connection.text.isEmpty)
         }
     }
 
-    @Test func garbageIsNoHTTP() async throws {
+    @Test func theGarbageFaultSendsBytesThatAreNotHTTP() async throws {
         try await with(.garbage) { connection in
             try await connection.closedByServer()
             #expect(!connection.text.isEmpty && !connection.text.contains("HTTP"))
         }
     }
 
-    @Test func aDripIsWholeInTheEnd() async throws {
+    @Test func aDrippedBodyArrivesSlowlyButComplete() async throws {
         let start = ContinuousClock.now
         try await with(.drip(bytes: 3, pause: .milliseconds(100))) { connection in
             try await eventually("the first drop") { connection.text.hasSuffix("\r\n\r\n012") ? () : nil }
@@ -188,7 +188,7 @@ struct WireFaultTests {
         }
     }
 
-    @Test func aStallLastsAsLongAsTheClient() async throws {
+    @Test func aStallSendsNothingUntilTheClientCloses() async throws {
         try await with(.stall) { connection in
             try await connection.send(request("GET", "/"))
             try await Task.sleep(for: .milliseconds(300))
@@ -210,7 +210,7 @@ struct WireFaultTests {
         }
     }
 
-    @Test func aLateAnswerIsLate() async throws {
+    @Test func aResponseWaitsForItsDelay() async throws {
         try await withResponder({ _ in
             var response = HTTPResponse(status: 204)
             response.delay = Span(milliseconds: 300)

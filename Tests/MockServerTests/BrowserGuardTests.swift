@@ -12,16 +12,16 @@ struct PageGuardTests {
         nil, "localhost:7070", "mock:7070", "127.0.0.1:7070", "[::1]:7070", "a.localhost", "localhost.:7070",
         "host.docker.internal:7070", "Mock.Example:7070",
     ])
-    func theseNamesBelongToNoStranger(_ host: String?) {
+    func localAndAllowedHostsAreAccepted(_ host: String?) {
         #expect(isAllowed(host, nil, allowed: ["mock.example"]))
     }
 
     @Test(arguments: [
         "evil.example", "127.0.0.1.evil.example:7070", "localhost.evil.example", "300.1.1.1", "mock.example.x",
     ])
-    func theseMayBeAStrangers(_ host: String) { #expect(!isAllowed(host, nil, allowed: ["mock.example"])) }
+    func otherHostsWithADotAreRejected(_ host: String) { #expect(!isAllowed(host, nil, allowed: ["mock.example"])) }
 
-    @Test func onlyTheServersOwnPagesMayCall() {
+    @Test func onlyTheServersOwnOriginIsAccepted() {
         #expect(isAllowed("localhost:7070", "http://localhost:7070"))
         for origin in ["http://evil.example", "null", "", "http://localhost:3000", "http://localhost", "file://"] {
             #expect(!isAllowed("localhost:7070", origin), "\(origin)")
@@ -30,7 +30,7 @@ struct PageGuardTests {
 }
 
 @Suite struct ForeignPageTests {
-    @Test func aForeignPageNeitherWipesNorReads() async throws {
+    @Test func aForeignOriginOrHostGets403() async throws {
         try await withServer({ $0.allowedHosts = ["mock.example"] }) { server in
             let foreign = "Origin: http://evil.example\r\n"
             let refused = try await server.send("POST", "/__admin/reset", headers: foreign)

@@ -13,7 +13,7 @@ struct DeliveryRequestTests {
     }
 
     @Test(arguments: [301, 302, 303])
-    func theseTurnTheRequestIntoAGet(_ status: Int) throws {
+    func redirects301To303TurnTheRequestIntoAGet(_ status: Int) throws {
         let next = try #require(try first.following(status: status, location: "/other"))
         #expect(next.method == "GET")
         #expect(next.url == "http://one.test:81/other")
@@ -22,7 +22,7 @@ struct DeliveryRequestTests {
     }
 
     @Test(arguments: [307, 308])
-    func theseRepeatTheRequest(_ status: Int) throws {
+    func redirects307And308RepeatTheRequest(_ status: Int) throws {
         let next = try #require(try first.following(status: status, location: "other"))
         #expect(next.method == "PUT")
         #expect(next.url == "http://one.test:81/a/other")
@@ -30,12 +30,12 @@ struct DeliveryRequestTests {
         #expect(next.headers.map(\.name) == ["Content-Type", "Authorization", "X-Webhook-Secret", "Referer"])
     }
 
-    @Test func anotherHostIsNotToldTheAuthorization() throws {
+    @Test func aRedirectToAnotherHostDropsAuthorization() throws {
         let next = try #require(try first.following(status: 307, location: "http://two.test/x"))
         #expect(next.headers.map(\.name) == ["Content-Type", "X-Webhook-Secret", "Referer"])
     }
 
-    @Test func otherAnswersAreTheLast() throws {
+    @Test func otherStatusesAndMissingLocationsAreNotFollowed() throws {
         for status in [200, 204, 300, 304, 305, 306, 404, 500] {
             #expect(try first.following(status: status, location: "/other") == nil)
         }
@@ -43,7 +43,7 @@ struct DeliveryRequestTests {
         #expect(try first.following(status: 302, location: "") == nil)
     }
 
-    @Test func aHeadStaysAHead() throws {
+    @Test func aRedirectKeepsTheMethodHEAD() throws {
         var head = first
         head.method = "HEAD"
         #expect(try head.following(status: 302, location: "/x")?.method == "HEAD")
@@ -73,7 +73,7 @@ struct HTTPDeliveryClientTests {
     }
 
     /// A port that does not exist is a failure like any other, in the first address and in a redirect.
-    @Test func aPortThereCannotBeIsAFailure() async throws {
+    @Test func aPortOutOfRangeFailsTheDelivery() async throws {
         let url = "http://127.0.0.1:99999/"
         let expected = DeliveryOutcome.failed(reason: "its URL is not valid")
         #expect(try await deliver(to: url) == expected)
@@ -147,7 +147,7 @@ struct HTTPDeliveryClientTests {
         }
     }
 
-    @Test func whatIsNoStatusIsAFailure() async throws {
+    @Test func anInvalidStatusCodeFailsTheDelivery() async throws {
         let receiver = try await ScriptedReceiver.start(["HTTP/1.1 000 Odd\r\nContent-Length: 0\r\n\r\n"])
         #expect(
             try await deliver(to: receiver.url) == .failed(reason: "answered with 0, which is no status"))

@@ -37,7 +37,7 @@ struct EventTests {
         try await eventually("\(name); so far \(connection.text)") { events(connection).first { $0.name == name } }
     }
 
-    @Test func whoListensHearsOfEverything() async throws {
+    @Test func aListenerGetsRequestClockJobAndDeliveryEvents() async throws {
         try await withServer { server in
             let listener = try await listen(server)
             _ = try await server.send("GET", "/api/v1/projects")
@@ -55,7 +55,7 @@ struct EventTests {
         }
     }
 
-    @Test func whoComesBackGoesOnWhereHeWas() async throws {
+    @Test func aListenerResumesAfterItsLastEventID() async throws {
         try await withServer { server in
             let first = try await listen(server)
             for _ in 1...3 { _ = try await server.send("GET", "/api/v1/projects") }
@@ -99,7 +99,7 @@ struct EventTests {
         }
     }
 
-    @Test func whoLeavesLeavesNothingBehind() async throws {
+    @Test func aCancelledListenerIsUnregistered() async throws {
         let feed = EventFeed(firstID: 1)
         guard case .produced(_, let produce) = EventStream(feed: feed, since: nil).response.encoded else {
             Issue.record("not a stream")
@@ -143,7 +143,7 @@ struct EventTests {
 
 /// The web UI's files. Their behaviour is tested in a browser (`IntegrationTests/page`).
 @Suite struct PageFileTests {
-    @Test func thePageIsServedUnderAStrictPolicyAndMakesNoWorld() async throws {
+    @Test func theWebUIHasAStrictPolicyAndCreatesNoWorld() async throws {
         try await withServer { server in
             for target in ["/", "/worlds/a/", "/worlds/a/style.css", "/style.css"] {
                 let file = try await server.send("GET", target, headers: "")
@@ -159,7 +159,7 @@ struct EventTests {
         }
     }
 
-    @Test func withoutTheControlAPIThereIsNoPage() async throws {
+    @Test func withoutTheControlAPIThereIsNoWebUI() async throws {
         try await withServer({ $0.admin = .nobody }) { server async throws in
             for target in ["/", "/worlds/a/", "/worlds/a", "/page.js"] {
                 #expect(try await server.send("GET", target, headers: "").body == "404 page not found\n")

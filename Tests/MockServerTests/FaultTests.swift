@@ -21,7 +21,7 @@ struct FaultTests {
 
     /// The request is carried out, and its client does not learn it.
     @Test(arguments: ["reset", "garbage", "cut"])
-    func anAnswerIsLostOnTheWire(_ name: String) async throws {
+    func aWriteTakesEffectAlthoughItsResponseIsLost(_ name: String) async throws {
         try await withServer { server in
             try await on(server, name, #"{"times":1}"#)
             let connection = try await RawConnection.open(port: server.port)
@@ -64,7 +64,7 @@ struct FaultTests {
         }
     }
 
-    @Test func aSlowAnswerTakesItsTime() async throws {
+    @Test func theSlowFaultDelaysTheResponse() async throws {
         try await withServer { server in
             try await on(server, "slow", #"{"delay":"PT0.3S","times":1}"#)
             let start = ContinuousClock.now
@@ -81,7 +81,7 @@ struct FaultTests {
         ("webhook-status", "answered 500"), ("webhook-refused", "nothing listens there"),
         ("webhook-timeout", "no answer in time"),
     ])
-    func aWebhookFailsWithoutACall(_ name: String, _ reason: String) async throws {
+    func aFaultFailsAWebhookBeforeItReachesTheReceiver(_ name: String, _ reason: String) async throws {
         try await withServer { server in
             try await on(server, name, #"{"times":1}"#)
             _ = try await server.send("PUT", "/__admin/clock", headers: "", body: #"{"mode":"frozen"}"#)

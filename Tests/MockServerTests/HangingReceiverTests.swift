@@ -36,7 +36,7 @@ import WireJSON
         }
     }
 
-    @Test func theyHoldUpNobodyElse() async throws {
+    @Test func aHangingReceiverDoesNotDelayOtherReceivers() async throws {
         try await withHangingJobs(40, #""spec":"@every 1s""#, isFrozen: false) { server in
             let job = #"[{"projectId":123,"timezone":"UTC","executorId":456,"spec":"@every 1s"}]"#
             try #require(try await server.send("POST", "/api/v1/jobs", body: job).status == 202)
@@ -60,7 +60,7 @@ import WireJSON
         return advancing
     }
 
-    @Test func anAdvanceOverThemCanBeEnded() async throws {
+    @Test func anAdvanceThatWaitsForAHangingReceiverCanBeEnded() async throws {
         try await withHangingJobs(3, Self.hourly, isFrozen: true) { server in
             #expect(try await server.send("DELETE", "/__admin/clock/advance").status == 409)
             let advancing = try await beginAdvance(server)
@@ -82,7 +82,7 @@ import WireJSON
         }
     }
 
-    @Test func aResetLeavesNoTraceOfWhatWasOnItsWay() async throws {
+    @Test func aWebhookFromBeforeAResetIsNotLogged() async throws {
         try await withHangingJobs(1, Self.hourly, isFrozen: true) { server in
             let advancing = try await beginAdvance(server)
             #expect(try await server.send("POST", "/__admin/reset").status == 204)

@@ -9,7 +9,7 @@ import Testing
         let bytes: Int
     }
 
-    @Test func theRecordsWrittenToLongestAgoMakeRoom() {
+    @Test func theLeastRecentlyWrittenLogsAreEvicted() {
         let budget = LogBudget(mostRows: 20_000)
         let records = (0..<20).map { _ in BoundedLog<Row>(in: budget) }
         for record in records { for _ in 0..<3 { _ = record.append(Row(bytes: 10 << 20)) } }
@@ -20,7 +20,7 @@ import Testing
         #expect(records[0].append(Row(bytes: 1)).id == 4)
     }
 
-    @Test func aRecordThatIsGoneTakesNoRoom() {
+    @Test func aDeallocatedLogDoesNotCountTowardsTheBudget() {
         let budget = LogBudget(mostRows: 20_000)
         let first = BoundedLog<Row>(in: budget)
         _ = first.append(Row(bytes: 1 << 20))

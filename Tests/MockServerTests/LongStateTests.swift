@@ -23,7 +23,7 @@ struct LongStateTests {
     }()
 
     @Test(arguments: [nil, "state.db"])
-    func whatGetGivesPutTakesWhateverItsSize(_ file: String?) async throws {
+    func aStateAboveTheBodyLimitSurvivesARoundTrip(_ file: String?) async throws {
         let path = file.map {
             FileManager.default.temporaryDirectory.appendingPathComponent("\(UInt32.random(in: 0 ... .max))-\($0)").path
         }
@@ -53,14 +53,14 @@ struct LongStateTests {
         }
     }
 
-    @Test func everythingElseIsShort() async throws {
+    @Test func otherRoutesKeepTheBodyLimit() async throws {
         try await withServer { server in
             let refused = try await server.send("POST", "/api/v1/projects", body: Self.state)
             #expect(refused.status == 413)
         }
     }
 
-    @Test func othersAreServedMeanwhile() async throws {
+    @Test func otherWorldsAreServedWhileAStateLoads() async throws {
         try await withServer { server in
             async let put = server.send("PUT", "/worlds/a/__admin/state", body: Self.state, within: Self.long)
             var count = 0

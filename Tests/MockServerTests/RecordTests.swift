@@ -24,7 +24,7 @@ struct RecordTests {
         #expect(try await server.send("POST", "/api/v1/jobs", body: jobs).status == 202)
     }
 
-    @Test func everyRequestIsThereWithItsAnswer() async throws {
+    @Test func everyRequestIsLoggedWithItsResponse() async throws {
         try await withServer { server in
             _ = try await server.send("GET", "/api/v1/projects?limit=1")
             _ = try await server.send("POST", "/api/v1/projects", body: #"{"name":"a"}"#)
@@ -53,7 +53,7 @@ struct RecordTests {
     }
 
     /// Documented: product decisions, section 9, and section 12.
-    @Test func theSecondAPIStandsInItUnderItsOwnPrefix() async throws {
+    @Test func flaskRequestsUnderACustomPrefixAreLogged() async throws {
         try await withServer({ $0.flaskPrefix = "/api/scheduler" }) { server in
             let job = #"{"id":"a","func":"m:f","trigger":"interval","seconds":30}"#
             #expect(try await server.send("POST", "/api/scheduler/jobs", headers: "", body: job).status == 200)
@@ -69,7 +69,7 @@ struct RecordTests {
         }
     }
 
-    @Test func noSecretLeavesTheRecord() async throws {
+    @Test func theRequestLogAndItsHARMaskSecrets() async throws {
         try await withServer { server in
             _ = try await server.send("POST", "/api/v1/credentials", body: #"{"createdBy":"t","scopes":["read"]}"#)
             let created = try await server.send("GET", "/api/v1/credentials/1")
@@ -81,7 +81,7 @@ struct RecordTests {
         }
     }
 
-    @Test func aWrongPathIsToldWhatItResembles() async throws {
+    @Test func anUnknownPathIsLoggedWithTheNearestRoute() async throws {
         try await withServer { server in
             _ = try await server.send("GET", "/api/v1/job/11")
             _ = try await server.send("GET", "/v1/jobs")

@@ -23,7 +23,7 @@ struct RequestTargetTests {
         ("/a/b", nil), ("/", nil), ("/a/", nil), ("/a.b/.c/..d", nil), ("*", nil), ("//a", "/a"), ("/a//b/", "/a/b/"),
         ("/a/./b", "/a/b"), ("/a/../b", "/b"), ("/../..", "/"), ("/a/.", "/a"), ("/a/..", "/"), ("/a/b/../", "/a/"),
     ])
-    func anUncleanPathHasACleanOne(_ path: String, _ clean: String?) {
+    func cleaningRemovesEmptyAndDotSegments(_ path: String, _ clean: String?) {
         #expect(URLParts.cleaned(path: path) == clean)
     }
 
@@ -33,7 +33,7 @@ struct RequestTargetTests {
         #expect(query("http://h?q=1") == ["q=1"])
     }
 
-    @Test func whatIsNoEscapeStaysVisible() {
+    @Test func invalidPercentEscapesAreKept() {
         #expect(query("/?a=%zz&b=%4&c=100%&d=%+1") == ["a=%zz", "b=%4", "c=100%", "d=% 1"])
         #expect(query("/?a=%FF") == ["a=\u{FFFD}"])
     }
@@ -59,7 +59,7 @@ struct RequestTargetTests {
     }
 
     /// Documented: product decisions, Worlds.
-    @Test func aWorldMayBeCalledAsATestIs() throws {
+    @Test func aTestsNameIsAValidWorldName() throws {
         let name = "test_retry[503-ü: \"a b\"]"
         let segment = "test_retry%5b503-%c3%bc%3a%20%22a%20b%22%5d"
         let world = try #require(WorldName(name))

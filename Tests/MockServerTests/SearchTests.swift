@@ -37,7 +37,7 @@ struct SearchTests {
         }
     }
 
-    @Test func deliveriesAreFoundLikewise() async throws {
+    @Test func deliveriesAreFoundByPathStatusJobAndText() async throws {
         try await withServer { server in
             let answers = #"{"answers":[{"status":503},{"status":200}]}"#
             _ = try await server.send("PUT", "/__admin/sinks/quickstart", body: answers)

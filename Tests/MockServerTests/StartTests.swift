@@ -32,7 +32,7 @@ struct StartTests {
         #expect(error?.description == "cannot listen on no.such.host.invalid:0: its name is not known")
     }
 
-    @Test func aWrongSeedStopsTheStartAndFreesThePort() async throws {
+    @Test func anInvalidSeedFailsTheStartWithAOneLineError() async throws {
         let error = await #expect(throws: StartError.self) {
             try await withServer({ $0.world.seed = .document(["accounts": 1], name: "bad.json") }) { _ in }
         }
@@ -77,7 +77,7 @@ struct StartTests {
     }
 
     /// Two servers on one file would run each job twice.
-    @Test func aDataFileServesOneServer() async throws {
+    @Test func aSecondServerCannotOpenTheSameDatabase() async throws {
         let path = temporaryPath("shared.db")
         try await withServer({ $0.databasePath = path }) { _ in
             let error = await #expect(throws: StartError.self) {

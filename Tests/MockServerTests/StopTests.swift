@@ -50,7 +50,7 @@ struct StopTests {
         }
     }
 
-    @Test func aWaitingCallIsAnsweredAtOnce() async throws {
+    @Test func aStopEndsALongPollWithAResponse() async throws {
         var answered: RawResponse?
         try await withServer { server in
             let mode = try await server.send("PUT", "/__admin/tasks", body: #"{"mode":"after","delay":"PT20S"}"#)

@@ -161,7 +161,7 @@ struct TimeTests {
     }
 
     /// At most 32 webhooks are sent to one receiver at once, so the others are still queued at the reset.
-    @Test func aResetBreaksOffWhatIsOnItsWay() async throws {
+    @Test func aResetDropsQueuedWebhooks() async throws {
         try await withServer { server in
             let other = "/worlds/other"
             let slow = #"{"answers":[{"status":200,"delay":"PT0.5S"}]}"#
@@ -181,7 +181,7 @@ struct TimeTests {
         }
     }
 
-    @Test func aStopDuringAnAdvanceAnswersIt() async throws {
+    @Test func aStopEndsAnAdvanceWith503() async throws {
         let start = ContinuousClock.now
         try await withServer { server in
             try await freeze(server)

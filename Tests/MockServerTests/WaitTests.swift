@@ -14,7 +14,7 @@ struct WaitTests {
         }
     }
 
-    @Test func otherCallsAreAnsweredMeanwhile() async throws {
+    @Test func otherRequestsAreServedDuringALongPoll() async throws {
         try await withServer { server in
             _ = try await server.send("PUT", "/__admin/tasks", body: #"{"mode":"after","delay":"PT1.5S"}"#)
             let id = try await server.createJob()
@@ -43,7 +43,7 @@ struct WaitTests {
         }
     }
 
-    @Test func aClientThatOnlyClosesItsSideIsAnsweredAtOnce() async throws {
+    @Test func aHalfCloseEndsALongPollWithAResponse() async throws {
         try await withServer { server in
             _ = try await server.send("PUT", "/__admin/tasks", body: #"{"mode":"after","delay":"PT20S"}"#)
             let id = try await server.createJob()

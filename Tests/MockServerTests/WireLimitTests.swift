@@ -104,7 +104,7 @@ struct WireLimitTests {
         "G\u{0}T / HTTP/1.1\r\nHost: a\r\n\r\n",
         "brew /pot HTTP/1.1\r\nHost: a\r\n\r\n",
     ])
-    func whatIsNoHTTPIsRefused(_ text: String) async throws {
+    func malformedHTTPGets400(_ text: String) async throws {
         try await withServer { server in
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(text)
@@ -169,7 +169,7 @@ struct WireLimitTests {
         }
     }
 
-    @Test func anIdleConnectionIsClosedWithoutAWord() async throws {
+    @Test func anIdleConnectionIsClosedWithoutAResponse() async throws {
         try await withImpatientServer(idle: .seconds(2)) { server in
             let fresh = try await RawConnection.open(port: server.port)
             let used = try await RawConnection.open(port: server.port)
@@ -206,7 +206,7 @@ struct WireLimitTests {
     }
 
     /// A client that gets `Connection: close` sends its next request on a new connection.
-    @Test func inAFullHouseNoRequestIsLost() async throws {
+    @Test func noRequestIsLostAtTheConnectionLimit() async throws {
         try await withServer({ $0.limits.connections = 2 }) { server async throws in
             try await withThrowingTaskGroup(of: Void.self) { group async throws in
                 for _ in 1...6 {

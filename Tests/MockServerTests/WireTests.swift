@@ -79,7 +79,7 @@ struct WireTests {
         }
     }
 
-    @Test func unknownPathsGetThePageOfTheRealServer() async throws {
+    @Test func unknownPathsGetTheRealServers404() async throws {
         let targets = [
             "/nowhere", "/api/v2/jobs", "/api/v1/nowhere", "/api/v1", "/worlds", "/worlds/",
             "/__sink/", "/openapi.jso", "/__administer",
@@ -148,7 +148,7 @@ struct WireTests {
         }
     }
 
-    @Test func aRequestForAnotherProtocolIsAnsweredInThisOne() async throws {
+    @Test func anUpgradeRequestGetsAPlainHTTPResponse() async throws {
         try await withServer { server in
             let connection = try await RawConnection.open(port: server.port)
             let upgrade = "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\nHTTP2-Settings: AAMAAABk\r\n"
@@ -165,7 +165,7 @@ struct WireTests {
         }
     }
 
-    @Test func aClientThatWaitsForContinueIsToldToGoOn() async throws {
+    @Test func expectContinueGetsA100Response() async throws {
         try await withServer { server in
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(

@@ -34,7 +34,7 @@ struct WorldsTests {
         }
     }
 
-    @Test func anUncleanPathIsSentToTheCleanOne() async throws {
+    @Test func aPathWithEmptyOrDotSegmentsIsRedirected() async throws {
         try await withServer { server in
             let answer = try await server.send("GET", "/worlds/..//api/v1/projects?limit=1&offset=0")
             #expect(answer.status == 301)
@@ -44,7 +44,7 @@ struct WorldsTests {
         }
     }
 
-    @Test func anAdvanceInADroppedWorldEnds() async throws {
+    @Test func deletingAWorldEndsItsAdvanceWith410() async throws {
         let hang: @Sendable (HTTPRequest) async -> HTTPResponse = { _ in
             var response = HTTPResponse(status: 200)
             response.wireFault = .stall
@@ -147,7 +147,7 @@ struct WorldsTests {
     }
 
     /// Documented: product decisions, Worlds.
-    @Test func aWebhookForAWorldThatIsNotThereMakesNone() async throws {
+    @Test func aRequestToASinkCreatesNoWorld() async throws {
         try await withServer { server in
             let lost = try await server.send("POST", "/worlds/tset_1/__sink/a", body: "{}")
             #expect(lost.status == 404)
@@ -168,7 +168,7 @@ struct WorldsTests {
         }
     }
 
-    @Test func aWorldThatNobodyUsedForAWhileIsAsItWas() async throws {
+    @Test func anIdleWorldKeepsItsStateWhileManyOthersAreUsed() async throws {
         try await withServer { server in
             try await createProject(server, "/worlds/first")
             _ = try await server.send("PUT", "/worlds/first/__admin/clock", body: #"{"mode":"frozen"}"#)
@@ -212,7 +212,7 @@ struct WorldsTests {
         }
     }
 
-    @Test func lookingAtTheServerMakesNoWorld() async throws {
+    @Test func readingHealthOrTheOpenAPIDocumentCreatesNoWorld() async throws {
         try await withServer { server async throws in
             #expect(try await server.send("GET", "/worlds/x/__admin/health").status == 200)
             #expect(try await server.send("GET", "/worlds/x/openapi.json").status == 200)

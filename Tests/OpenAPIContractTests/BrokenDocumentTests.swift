@@ -21,7 +21,7 @@ import WireJSON
         ),
     ]
 
-    @Test(arguments: heads.indices) func asAWhole(_ index: Int) {
+    @Test(arguments: heads.indices) func anInvalidTopLevelIsReportedWithItsPointer(_ index: Int) {
         let (text, pointer, message) = Self.heads[index]
         let problems = problems(text)
         #expect(problems.map(\.pointer) == [pointer])
@@ -71,21 +71,21 @@ import WireJSON
         ),
     ]
 
-    @Test(arguments: operations.indices) func inPaths(_ index: Int) {
+    @Test(arguments: operations.indices) func anInvalidPathItemIsReportedWithItsPointer(_ index: Int) {
         let (paths, pointer, message) = Self.operations[index]
         let problems = problems(text(paths: paths))
         #expect(problems.first?.pointer == pointer)
         #expect(problems.first?.message.contains(message) ?? false, "\(problems)")
     }
 
-    @Test func pathsThatExcludeEachOther() {
+    @Test func conflictingPathTemplatesAreRejected() {
         let item = #"{"get":{"responses":{},"parameters":[{"name":"a","in":"path","required":true}]}}"#
         let problems = problems(text(paths: #"{"/x/{a}":\#(item),"/x/{b}":\#(item)}"#))
         #expect(problems.map(\.pointer) == ["#/paths/~1x~1{b}"])
         #expect(problems.first?.message.contains("/x/{a}") ?? false)
     }
 
-    @Test(arguments: ["3.0.3", "3.1.0"]) func schemasThatIncludeThemselves(_ version: String) {
+    @Test(arguments: ["3.0.3", "3.1.0"]) func schemasThatIncludeThemselvesAreRejected(_ version: String) {
         let components = ##"""
             {"schemas":{"A":{"$ref":"#/components/schemas/B"},"B":{"allOf":[{"$ref":"#/components/schemas/A"}]},
              "Tree":{"properties":{"kids":{"items":{"$ref":"#/components/schemas/Tree"},"type":"array"}}}}}
@@ -95,7 +95,7 @@ import WireJSON
         #expect(problems.first?.message.contains("refers to itself") ?? false)
     }
 
-    @Test func allProblemsAreTold() throws {
+    @Test func allProblemsAreReported() throws {
         let paths = ##"{"/a":{"get":1},"b":{"get":{"responses":{"200":{"$ref":"#/x"}}}}}"##
         let error = try #require(throws: DocumentError.self) { try document(paths: paths) }
         #expect(error.problems.map(\.pointer) == ["#/paths/~1a/get", "#/paths/b/get/responses/200/$ref", "#/paths/b"])

@@ -4,7 +4,7 @@ import WireJSON
 
 /// What is read out of a document.
 @Suite struct DocumentTests {
-    @Test func headAndServers() throws {
+    @Test func metadataAndServerPrefixesAreRead() throws {
         let store = try document(PetStore.text)
         #expect(store.title == "Pet Store")
         #expect(store.version == "2.1.0")
@@ -17,7 +17,7 @@ import WireJSON
         #expect(store.findings == [])
     }
 
-    @Test func operationsInTheOrderOfTheDocument() throws {
+    @Test func operationsKeepTheOrderOfTheDocument() throws {
         let store = try document(PetStore.text)
         #expect(
             store.operations.map(\.id) == [
@@ -45,7 +45,7 @@ import WireJSON
         #expect(list.parameters.first { $0.name == "X-Shop" }?.isRequired == true)
     }
 
-    @Test func responsesByStatusRangeAndDefault() throws {
+    @Test func responsesAreFoundByStatusRangeAndDefault() throws {
         let list = try #require(try document(PetStore.text).operation(id: "listPets"))
         #expect(list.responses.map(\.status.description) == ["200", "4XX", "404", "default"])
         #expect(list.response(for: 200)?.status == .exact(200))

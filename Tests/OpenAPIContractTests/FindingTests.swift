@@ -42,7 +42,7 @@ import WireJSON
     ]
 
     @Test(arguments: oddSchemas)
-    func inSchemas(_ schema: String, _ pointer: String, _ kind: String) throws {
+    func aSchemaFindingHasItsPointerAndKind(_ schema: String, _ pointer: String, _ kind: String) throws {
         let findings = try Schema(JSON.parse(schema)).findings
         #expect(findings.map(\.pointer) == (pointer.isEmpty ? [] : [pointer]))
         #expect(findings.map(\.kind.rawValue) == (kind.isEmpty ? [] : [kind]))
@@ -84,7 +84,7 @@ import WireJSON
     ]
 
     @Test(arguments: oddDocuments)
-    func inDocuments(_ member: String, _ pointer: String, _ kind: String) throws {
+    func aDocumentFindingHasItsPointerAndKind(_ member: String, _ pointer: String, _ kind: String) throws {
         let findings = try document(
             paths: #"{"/jobs":{"get":{"operationId":"a","responses":{"200":{"description":""}},\#(member)}}}"#
         ).findings

@@ -81,7 +81,7 @@ import WireJSON
         ("byte", ["", "YQ==", "YWI=", "YWJj", "+/+/"], ["YQ", "YQ=", "Y===", "YW\nJj", "-_-_", "YQ==YQ=="]),
     ]
 
-    @Test(arguments: texts.indices) func ofTexts(_ index: Int) throws {
+    @Test(arguments: texts.indices) func stringFormatsAreValidated(_ index: Int) throws {
         let (format, right, wrong) = Self.texts[index]
         let schema = try Schema(["format": .string(format)])
         #expect(schema.findings.isEmpty)
@@ -96,7 +96,7 @@ import WireJSON
         ("double", [1.7e308, 1], [.bigNumber("1e400")]),
     ]
 
-    @Test(arguments: numbers.indices) func ofNumbers(_ index: Int) throws {
+    @Test(arguments: numbers.indices) func numberFormatsAreValidated(_ index: Int) throws {
         let (format, right, wrong) = Self.numbers[index]
         let schema = try Schema(["format": .string(format)])
         for number in right { #expect(schema.isValid(number), "\(format) \(number)") }

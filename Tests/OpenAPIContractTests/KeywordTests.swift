@@ -48,7 +48,8 @@ import WireJSON
     ]
 
     @Test(arguments: scalarsAndLists)
-    func aboutScalarsAndLists(_ schema: String, _ right: String, _ wrong: String, _ keyword: String) throws {
+    func scalarAndArrayKeywordsAreEnforced(_ schema: String, _ right: String, _ wrong: String, _ keyword: String) throws
+    {
         #expect(try faults(schema, right) == [])
         #expect(try faults(schema, wrong) == (keyword.isEmpty ? [] : [keyword]))
     }
@@ -93,12 +94,14 @@ import WireJSON
     ]
 
     @Test(arguments: objectsAndCombinations)
-    func aboutObjectsAndCombinations(_ schema: String, _ right: String, _ wrong: String, _ keyword: String) throws {
+    func objectAndCombiningKeywordsAreEnforced(_ schema: String, _ right: String, _ wrong: String, _ keyword: String)
+        throws
+    {
         #expect(try faults(schema, right) == [])
         #expect(try faults(schema, wrong) == (keyword.isEmpty ? [] : [keyword]))
     }
 
-    @Test func recursionThroughReferences() throws {
+    @Test func aRecursiveSchemaValidatesNestedValues() throws {
         let tree =
             ##"{"type":"object","properties":{"kids":{"type":"array","items":{"$ref":"#"}}},"required":["kids"]}"##
         #expect(try faults(tree, #"{"kids":[{"kids":[]},{"kids":[{"kids":[]}]}]}"#) == [])
@@ -117,7 +120,7 @@ import WireJSON
         #expect(try faults(schema, "[1]") == ["type"])
     }
 
-    @Test func otherTextsCanBeReferredTo() throws {
+    @Test func otherDocumentsCanBeReferenced() throws {
         let schema = try Schema(
             JSON.parse(#"{"properties":{"job":{"$ref":"job.json#/$defs/Job"}}}"#), uri: "http://a/root.json",
             resources: ["http://a/job.json": JSON.parse(#"{"$defs":{"Job":{"type":"integer"}}}"#)])

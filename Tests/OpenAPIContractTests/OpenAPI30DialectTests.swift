@@ -23,7 +23,7 @@ import WireJSON
     ]
 
     @Test(arguments: keywordCases)
-    func keywords(_ schema: String, _ right: String, _ wrong: String, _ keyword: String) throws {
+    func openAPI30KeywordsAreEnforced(_ schema: String, _ right: String, _ wrong: String, _ keyword: String) throws {
         #expect(try faults(schema, right, dialect: .openAPI30) == [])
         #expect(try faults(schema, wrong, dialect: .openAPI30) == [keyword])
     }
@@ -49,7 +49,7 @@ import WireJSON
 
     /// Each of these is named, because a reader of the document may think it counts.
     @Test(arguments: ineffective)
-    func whatDoesNotCountIsNamed(_ schema: String, _ pointer: String, _ kind: String) throws {
+    func keywordsWithoutEffectAreReported(_ schema: String, _ pointer: String, _ kind: String) throws {
         let findings = try Schema(JSON.parse(schema), dialect: .openAPI30).findings
         #expect(findings.first?.pointer == pointer)
         #expect(findings.first?.kind.rawValue == kind)

@@ -12,7 +12,7 @@ import WireJSON
         return (json, try OpenAPIDocument(json))
     }
 
-    @Test func nothingInItGoesUnchecked() throws {
+    @Test func noPartOfTheDocumentGoesUnchecked() throws {
         let document = try Self.load().document
         #expect(document.findings == [])
         #expect(document.serverPrefixes == ["/api/v1"])

@@ -49,7 +49,7 @@ import WireJSON
         ("^((ab)?c){2}$", ["abcc"], ["abab"]),
     ]
 
-    @Test(arguments: cases.indices) func matching(_ index: Int) throws {
+    @Test(arguments: cases.indices) func aPatternAcceptsOnlyMatchingStrings(_ index: Int) throws {
         let (pattern, right, wrong) = Self.cases[index]
         let schema = try Schema(["pattern": .string(pattern)])
         #expect(schema.findings.isEmpty, "\(pattern)")

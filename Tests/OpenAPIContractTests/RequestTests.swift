@@ -46,12 +46,12 @@ import WireJSON
         ([("where", "{")], ["query parameter where  content"]),
     ]
 
-    @Test(arguments: queries.indices) func queryParameters(_ index: Int) throws {
+    @Test(arguments: queries.indices) func queryParametersAreValidated(_ index: Int) throws {
         let (query, expected) = Self.queries[index]
         #expect(try faults("GET", "/pets", query: query, headers: [Self.shop]) == expected)
     }
 
-    @Test func headersAndCookies() throws {
+    @Test func headersAndCookiesAreValidated() throws {
         #expect(try faults("GET", "/pets") == ["request header X-Shop  required"])
         #expect(try faults("GET", "/pets", headers: [("X-SHOP", "x")]) == ["request header X-Shop  type"])
         let right = ("Cookie", "a=b; session=00000000-0000-4000-8000-000000000000")
@@ -60,7 +60,7 @@ import WireJSON
             try faults("GET", "/pets", headers: [Self.shop, ("cookie", "session=1")]) == ["cookie session  format"])
     }
 
-    @Test func pathParameters() throws {
+    @Test func pathParametersAreValidated() throws {
         #expect(try faults("GET", "/pets/12") == [])
         #expect(try faults("GET", "/pets/0") == ["path parameter petId  minimum"])
         #expect(try faults("GET", "/pets/abc") == ["path parameter petId  type"])
@@ -71,7 +71,7 @@ import WireJSON
         #expect(try faults("GET", "/colours/.red.b") == ["path parameter list /1 minLength"])
     }
 
-    @Test func aPathWithThePrefixOfTheServer() throws {
+    @Test func pathParametersAreValidatedBehindAServerPrefix() throws {
         let store = try document(PetStore.text)
         let exchange = Exchange(method: "GET", path: "/shop/v2/pets/0", status: 200)
         let operation = try store.found("GET", "/pets/0")
@@ -80,7 +80,7 @@ import WireJSON
 
     private static let json = ("Content-Type", "application/json")
 
-    @Test func bodies() throws {
+    @Test func requestBodiesAreValidated() throws {
         let headers = [Self.shop, Self.json]
         let pet: JSON = ["name": "Rex", "secret": "s"]
         #expect(try faults("POST", "/pets", headers: headers, body: .json(pet)) == [])
@@ -98,7 +98,7 @@ import WireJSON
                 == ["request header Content-Type  content"])
     }
 
-    @Test func forms() throws {
+    @Test func formBodiesAreDecodedAndValidated() throws {
         let headers = [Self.shop, ("Content-Type", "application/x-www-form-urlencoded")]
         let right = "name=R%65x+I&secret=s&weight=1.5&tags=a&tags=b"
         #expect(try faults("POST", "/pets", headers: headers, body: .bytes(Array(right.utf8))) == [])
@@ -115,7 +115,7 @@ import WireJSON
             try faults("POST", "/pets", headers: headers, body: .json(["id": 1, "name": "R", "secret": "s"])) == [])
     }
 
-    @Test func aBodyNobodyAskedFor() throws {
+    @Test func anUndocumentedRequestBodyIsAViolation() throws {
         let store = try document(paths: #"{"/a":{"put":{"operationId":"a","responses":{"204":{"description":""}}}}}"#)
         let exchange = Exchange(method: "PUT", path: "/api/v1/a", requestBody: .bytes([0x31]), status: 204)
         #expect(store.requestViolations(of: exchange, for: store.operations[0]).map(\.keyword) == ["content"])

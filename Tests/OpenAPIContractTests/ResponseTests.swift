@@ -89,13 +89,13 @@ import WireJSON
         #expect(try faults("listPets", 200, headers: [Self.total, image], body: .bytes([0xFF, 0x00])) == [])
     }
 
-    @Test(arguments: ["{", "", "[] []", "[1,]"]) func aBodyThatShouldBeJSON(_ text: String) throws {
+    @Test(arguments: ["{", "", "[] []", "[1,]"]) func malformedJSONIsAViolation(_ text: String) throws {
         let body = Exchange.Body.bytes(Array(text.utf8))
         #expect(
             try faults("listPets", 200, headers: [Self.json, Self.total], body: body) == ["response body  content"])
     }
 
-    @Test func aBodyWhereNoneBelongs() throws {
+    @Test func anUnexpectedResponseBodyIsAViolation() throws {
         #expect(try faults("deletePet", 204, body: .bytes([0x20])) == ["response body  content"])
         #expect(try faults("listPets", 404, headers: [Self.json], body: .json(nil)) == ["response body  content"])
         let head = try faults("listPets", 200, headers: [Self.json, Self.total], body: .json([]), method: "HEAD")

@@ -43,7 +43,7 @@ import WireJSON
         ["$ref": 1], ["a": ["b": "c"]],
     ]
 
-    @Test(.timeLimit(.minutes(2)), arguments: 0..<3) func spoiledDocuments(_ round: Int) throws {
+    @Test(.timeLimit(.minutes(2)), arguments: 0..<3) func mutatedDocumentsAreRejectedOrUsable(_ round: Int) throws {
         let json = try JSON.parse(PetStore.text)
         var refused = 0
         var used = 0

@@ -40,7 +40,7 @@ import WireJSON
         ("GET", "//pets", "-"),
         ("GET", "/PETS", "-"),
     ])
-    func withoutPrefix(_ method: String, _ path: String, _ expected: String) throws {
+    func methodAndPathSelectTheOperation(_ method: String, _ path: String, _ expected: String) throws {
         #expect(route(try document(PetStore.text), method, path) == expected)
     }
 
@@ -48,7 +48,7 @@ import WireJSON
         ("/shop/v2/pets", "listPets"), ("/pets", "listPets"), ("/shop/v2/pets/7", "getPet petId=7"), ("/shop/v2", "-"),
         ("/shop/v3/pets", "-"), ("/shop/v2pets", "-"),
     ])
-    func withPrefix(_ path: String, _ expected: String) throws {
+    func routingSkipsAServerPrefix(_ path: String, _ expected: String) throws {
         #expect(route(try document(PetStore.text), "GET", path, prefixed: true) == expected)
     }
 

@@ -8,7 +8,7 @@ import WireJSON
         try Schema(JSON.parse(schema)).validate(JSON.parse(value))
     }
 
-    @Test func itTellsPlaceKeywordExpectedAndFound() throws {
+    @Test func aViolationHasLocationKeywordExpectedAndFound() throws {
         let schema = #"{"properties":{"a/b":{"items":{"properties":{"~":{"type":["integer","null"]}}}}}}"#
         let violation = try #require(violations(schema, #"{"a/b":[{},{"~":"x"}]}"#).first)
         #expect(violation.location == .value)
@@ -23,7 +23,7 @@ import WireJSON
         )
     }
 
-    @Test func everyFaultIsTold() throws {
+    @Test func everyViolationIsReported() throws {
         let schema = #"""
             {"required":["a","b"],"additionalProperties":false,"maxProperties":1,
              "properties":{"a":{"minLength":3,"pattern":"^x"},"b":true}}

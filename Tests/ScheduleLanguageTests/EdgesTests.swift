@@ -23,7 +23,7 @@ import Testing
         ("send the plan every Monday at 9am, Sundays not counting", "not counting"),
         ("send the plan on Fridays at 4pm and if Friday is off on Thursday", "if friday is"),
     ])
-    func wordsOfTimeAreAskedBack(prompt: String, words: String) throws {
+    func leftoverTimeWordsNeedClarification(prompt: String, words: String) throws {
         guard case .refused(let refusal) = try answer(prompt) else {
             Issue.record("'\(prompt)' was answered")
             return
@@ -41,7 +41,7 @@ import Testing
         ("Pizza night every Saturday at 7pm", "Pizza night"),
         ("Remind me on Friday at 9am to check the last March invoices", "Check the last March invoices"),
     ])
-    func thingsKeepTheirWords(prompt: String, subject: String) throws {
+    func timeLikeWordsInASubjectStayInIt(prompt: String, subject: String) throws {
         guard case .jobs(let jobs) = try answer(prompt) else {
             Issue.record("'\(prompt)': \(try answer(prompt))")
             return

@@ -4,7 +4,7 @@ import Testing
 
 /// The rows of the decision table and their order.
 @Suite struct IntentTableTests {
-    @Test func theReasonsAreTheWordsOfTheWire() {
+    @Test func reasonsHaveTheAPIsRawValues() {
         #expect(
             ClassificationReason.allCases.map(\.rawValue) == [
                 "informational_question_not_schedule_request", "informational_request_not_schedule_request",

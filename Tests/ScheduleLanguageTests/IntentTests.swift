@@ -30,7 +30,7 @@ import Testing
     }
 
     @Test(arguments: rows)
-    func decides(_ row: Row) {
+    func eachFixtureRowGetsItsDecisionAndReason(_ row: Row) {
         let answer = classify(row.text)
         #expect(answer.text == row.text)
         #expect(answer.reason.rawValue == row.reason)

@@ -70,12 +70,12 @@ import Testing
         ("Post \"Ship it!\" every Friday at 5pm", "Ship it"),
         ("Remind me by email to pay rent on the 1st of every month", "Pay rent"),
     ])
-    func subjectsAreWhatIsLeft(prompt: String, subject: String) throws {
+    func theSubjectIsThePromptWithoutItsSchedule(prompt: String, subject: String) throws {
         #expect(try onlyJob(request(prompt)).subject == subject)
     }
 
     /// A single run: the cron would come back a year later, and the end says that it does not.
-    @Test func singleRunsEnd() throws {
+    @Test func aSingleRunHasAnEndDate() throws {
         let job = try onlyJob(request("Remind me tomorrow at 2pm"))
         #expect(job.recurrence == .none && job.cronExpression == "0 14 15 1 *")
         #expect(job.nextRunAt == "2026-01-15T14:00:00-05:00" && job.endDate == job.nextRunAt && job.startDate == nil)
@@ -88,7 +88,7 @@ import Testing
             job.nextRunAt == "2026-01-14T10:40:17-05:00" && job.cronExpression == nil && job.startDate == job.nextRunAt)
     }
 
-    @Test func offsetsAreThoseOfTheDay() throws {
+    @Test func aRunHasTheUTCOffsetOfItsOwnDate() throws {
         #expect(try onlyJob(request("Remind me on July 1 at 9am")).nextRunAt == "2026-07-01T09:00:00-04:00")
         let london = try onlyJob(request("Remind me on February 1 at 9am", zone: "Europe/London"))
         #expect(london.nextRunAt == "2026-02-01T09:00:00+00:00")

@@ -8,7 +8,7 @@ import Testing
 @Suite struct RoundTripTests {
     static let zones = ["UTC", "America/New_York", "Europe/Berlin", "Asia/Kolkata", "Australia/Sydney"]
 
-    @Test(arguments: [UInt64(1), 2, 3, 4]) func generatedCronsComeBack(seed: UInt64) throws {
+    @Test(arguments: [UInt64(1), 2, 3, 4]) func generatedCronsSurviveARoundTripThroughEnglish(seed: UInt64) throws {
         var generator = SeededGenerator(seed: seed)
         var compared = 0
         for _ in 0..<500 {

@@ -148,7 +148,7 @@ import Testing
         ("tell me which tickets are open, every day at 6am", "0 6 * * *"),
         ("tell me which jobs run every day", "reject"),
         ("invoice clients billed monthly every hour", "0 * * * *"), ("+2 hours", "0 12 10 3 * to 2026-03-10"),
-    ]) func reads(prompt: String, expected: String) { #expect(reading(prompt) == expected) }
+    ]) func promptsGiveTheExpectedSchedule(prompt: String, expected: String) { #expect(reading(prompt) == expected) }
 
     @Test(arguments: [
         ("blorzim the quavs every day at 6am", Decision.allow), ("swim for 20 minutes every Friday", .allow),

@@ -11,7 +11,7 @@ import WireJSON
         ("a\u{00A0}b\tc", "a b c"), ("𝐞𝐯𝐞𝐫𝐲", "every"),
         ("1ˢᵗ", "1st"), ("9am 🎉", "9am  "), ("e\u{0301}", "e"),
     ])
-    func formsBecomePlain(written: String, plain: String) {
+    func unicodeVariantsAreNormalisedToASCII(written: String, plain: String) {
         #expect(String(decoding: Normaliser.letters(of: written).map(\.byte), as: UTF8.self) == plain)
     }
 
@@ -26,7 +26,7 @@ import WireJSON
         ("febuary", "february"), ("minuts", "minutes"), ("betwen", "between"),
         ("monthy", "monthly"), ("weekned", "weekend"),
     ])
-    func slipsAreRepaired(written: String, meant: String) {
+    func typosAreCorrected(written: String, meant: String) {
         #expect(SpellingRepair.repair(written) == meant)
     }
 
@@ -81,7 +81,7 @@ import WireJSON
         ("0 15 30 45", "*/15"), ("5 20 35 50", "5-59/15"), ("1 2 3", "1-3"), ("1 15", "1,15"), ("0 30", "*/30"),
         ("0 1 2 8", "0-2,8"), ("7", "7"),
     ])
-    func fieldsAreShort(values: String, text: String) {
+    func cronFieldsUseStepsAndRanges(values: String, text: String) {
         #expect(CronText.field(Set(values.split(separator: " ").compactMap { Int($0) }), 0...59) == text)
         #expect(CronText.field(Set(0...59), 0...59) == "*")
     }

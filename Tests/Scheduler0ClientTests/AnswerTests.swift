@@ -32,7 +32,7 @@ struct AnswerTests {
         #expect(job.dateCreated?.date?.timeIntervalSince1970 == 1_769_842_800.123)
     }
 
-    @Test func wordsNobodyKnowsAreNil() async throws {
+    @Test func unknownEnumValuesAreNil() async throws {
         let job = try await answered(200, #"{"data":{"status":"paused","colour":"green"},"success":true}"#).getJob(1)
         #expect(job.status == nil)
         let credential = try await answered(200, #"{"data":{"scopes":["read","fly"]},"success":true}"#).getCredential(1)
@@ -46,7 +46,7 @@ struct AnswerTests {
         #expect(reason.contains("/data/id"))
     }
 
-    @Test func whatIsNoJSONIsAnError() async throws {
+    @Test func invalidJSONIsAnError() async throws {
         let client = try answered(200, "<html>")
         let error = await #expect(throws: Scheduler0Error.self) { try await client.getJob(1) }
         #expect(error?.description == "200, but it is not JSON: <html>")
@@ -59,7 +59,7 @@ struct AnswerTests {
         (#"{"data":{"Offset":3},"success":false}"#, #"{"Offset":3}"#),
         ("404 page not found\n", "404 page not found\n"),
     ])
-    func theServersWordsAreKept(body: String, message: String) async throws {
+    func anErrorKeepsTheServersMessage(body: String, message: String) async throws {
         let client = try answered(404, body)
         let error = await #expect(throws: Scheduler0Error.self) { try await client.getJob(1) }
         guard case .refused(let refusal) = error else { return #expect(Bool(false), "\(error as Any)") }
@@ -67,13 +67,13 @@ struct AnswerTests {
         #expect(error?.status == 404)
     }
 
-    @Test func aRefusalUnderAStatusOfSuccessIsOne() async throws {
+    @Test func anErrorEnvelopeWithStatus200Throws() async throws {
         let client = try answered(200, #"{"data":"api_key or api_secret cannot be empty","success":false}"#)
         let error = await #expect(throws: Scheduler0Error.self) { try await client.getCredential(1) }
         #expect(error?.description == "200: api_key or api_secret cannot be empty")
     }
 
-    @Test func nothingIsEnoughForACallWithoutAnswer() async throws {
+    @Test func aMethodWithoutAResultAcceptsAnEmpty204() async throws {
         let client = try client(ScriptedTransport([.answer(.init(status: 204, headers: [], body: []))]))
         try await client.deleteJob(1, deletedBy: "me")
     }
@@ -103,7 +103,7 @@ struct AnswerTests {
         #expect(transport.requests.map(\.operationID) == ["createJobsFromPrompt", "createJobConfigurations"])
     }
 
-    @Test func aRefusalIsNoReasonToAskElsewhere() async throws {
+    @Test func anErrorResponseDoesNotFallBackToTheOlderPath() async throws {
         let transport = ScriptedTransport([.init(status: 404, json: #"{"data":"no such thing","success":false}"#)])
         let client = try client(transport)
         await #expect(throws: Scheduler0Error.self) { try await client.aiSettings() }

@@ -27,7 +27,7 @@ struct BadServerTests {
             "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n{}",
             "the connection was closed before the answer was complete"
         ),
-    ]) func whatIsNoAnswerIsToldInWords(bytes: String, words: String) async throws {
+    ]) func anInvalidResponseGivesAReadableError(bytes: String, words: String) async throws {
         try await OddServer.with(bytes, then: .close) { url in
             let description = try await error(url)?.description ?? ""
             #expect(description.hasPrefix("no response: \(words)"), "\(description)")
@@ -44,7 +44,7 @@ struct BadServerTests {
         #expect((result != nil) == succeeds)
     }
 
-    @Test func aServerWithoutTLSIsToldInWords() async throws {
+    @Test func aServerWithoutTLSGivesAReadableError() async throws {
         try await OddServer.with("HTTP/1.1 400 Bad Request\r\n\r\n", then: .close) { url in
             let description = try await error("https\(url.dropFirst(4))")?.description
             #expect(description == "no response: it does not speak TLS")
@@ -54,17 +54,17 @@ struct BadServerTests {
     @Test(arguments: [
         "", "foo", "ftp://a", "http://", "http:///x", "http://:80", "http://127.0.0.1:65536", "http://127.0.0.1:0",
         "http://[::1", "http://a b", "http://a?x=1", "http://a#b",
-    ]) func whatIsNoURLIsRefused(text: String) {
+    ]) func anInvalidBaseURLIsRejected(text: String) {
         #expect(throws: Scheduler0Error.invalidBaseURL(text)) { try Scheduler0(baseURL: text) }
     }
 
     @Test(arguments: [
         "http://127.0.0.1", "https://scheduler0.example:8443/base/", "http://[::1]:7070", "HTTP://a:65535",
-    ]) func aURLIsTaken(text: String) throws {
+    ]) func aValidBaseURLIsAccepted(text: String) throws {
         #expect(try Scheduler0(baseURL: text).baseURL.hasPrefix("http"))
     }
 
-    @Test func aLeaderAtAPortThatCannotBeIsNotFollowed() async throws {
+    @Test func aRedirectToAnInvalidPortIsNotFollowed() async throws {
         for place in ["http://a:99999/api/v1/jobs", "http://a:99999/api/v1/jobs?x=1"] {
             let transport = ScriptedTransport([
                 .init(status: 302, json: "", headers: [HeaderField("Location", place)])

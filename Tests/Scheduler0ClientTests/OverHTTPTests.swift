@@ -20,7 +20,7 @@ struct OverHTTPTests {
         try await server.stop()
     }
 
-    @Test func aDayInTheLifeOfAJob() async throws {
+    @Test func aJobIsCreatedReadAndDeleted() async throws {
         try await withServer { url in
             let client = try Scheduler0(
                 baseURL: url, authentication: .key("api-key", secret: "api-secret"), account: 123)
@@ -38,7 +38,7 @@ struct OverHTTPTests {
         }
     }
 
-    @Test func theThreeWaysToAuthenticate() async throws {
+    @Test func eachKindOfAuthenticationIsAccepted() async throws {
         try await withServer { url in
             let client = try Scheduler0(baseURL: url, account: 123)
             await #expect(throws: Scheduler0Error.self) { try await client.listProjects() }
@@ -52,7 +52,7 @@ struct OverHTTPTests {
         }
     }
 
-    @Test func nobodyAtHome() async throws {
+    @Test func closedPortThrowsUnreachable() async throws {
         var closedURL = ""
         try await withServer { closedURL = $0 }
         let client = try Scheduler0(baseURL: closedURL, timeout: .seconds(5))

@@ -21,7 +21,7 @@ struct PersistenceTests {
         #expect(transport.requests.count == 3)
     }
 
-    @Test func theLastErrorIsTold() async throws {
+    @Test func theLastAttemptsErrorIsThrown() async throws {
         let transport = ScriptedTransport([.failure(.timedOut)])
         let client = try client(transport, retries: Self.quick)
         await #expect(throws: Scheduler0Error.timedOut(after: .seconds(60))) { try await client.getJob(1) }
@@ -101,7 +101,7 @@ struct PersistenceTests {
         #expect(second.method == "POST" && second.body == first.body && second.headers == first.headers)
     }
 
-    @Test func redirectsEnd() async throws {
+    @Test func aRedirectLoopThrows() async throws {
         let transport = ScriptedTransport([
             .init(status: 302, json: "", headers: [HeaderField("Location", "http://leader:9090/api/v1/jobs")])
         ])

@@ -29,7 +29,7 @@ struct RequestTests {
         #expect(value("Content-Type", request) == "application/json")
     }
 
-    @Test func theOperatorSaysThatHeIsOne() async throws {
+    @Test func anOperatorSendsBasicAuthAndThePeerHeader() async throws {
         let request = try await request(.operator(username: "username", password: "pass:wörd")) {
             _ = try await $0.getProject(7)
         }
@@ -80,7 +80,7 @@ struct RequestTests {
     }
 
     @Test(arguments: ["", "ftp://host", "http://", "http://host?x=1", "http://ho st", "host:7070", "http:///path"])
-    func whatIsNoURLIsRefused(text: String) {
+    func anInvalidBaseURLIsRejected(text: String) {
         #expect(throws: Scheduler0Error.invalidBaseURL(text)) { try Scheduler0(baseURL: text) }
     }
 

@@ -59,7 +59,7 @@ import Testing
         }
     }
 
-    @Test func theBeginningOfABodyIsEnoughForWhoeverSaysSo() async throws {
+    @Test func aPartialReadStopsAtItsSizeOrTimeLimit() async throws {
         try await TestServer.with(["HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\npart"]) { url, _ async throws in
             for reading in [
                 HTTPClient.Reading.beginning(limitBytes: 100, within: .milliseconds(100)),
@@ -100,7 +100,7 @@ import Testing
         }
     }
 
-    @Test func nothingBreaksOutOfItsLine() async throws {
+    @Test func lineBreaksCannotInjectHeaders() async throws {
         try await TestServer.with([Self.ok]) { url, server async throws in
             for request in [
                 HTTPClient.Request("GET / HTTP/1.1\r\nX: y", url), .init("GET", url, headers: [("X", "a\r\nY: b")]),
@@ -178,5 +178,5 @@ struct HTTPAddressTests {
     }
 
     @Test(arguments: ["", "a", "ftp://a", "http://", "http:///b", "http://a:0", "http://a:65536", "/b"])
-    func whatIsNoneIsRefused(_ url: String) { #expect(HTTPAddress(url) == nil) }
+    func anInvalidURLHasNoAddress(_ url: String) { #expect(HTTPAddress(url) == nil) }
 }

@@ -50,7 +50,7 @@ struct AnalyzerRequestTests {
     }
 
     @Test("every English is", arguments: ["en", "EN", "en-GB", "en_US", "english", ""])
-    func english(locale: String) throws {
+    func everyEnglishLocaleIsAccepted(locale: String) throws {
         #expect(throws: Never.self) {
             try analyze(body(options: ["locale": .string(locale)]), now: Conversation.now, requestNumber: 0).get()
         }

@@ -27,7 +27,7 @@ struct StateChangeTests {
             "Never mind", "nevermind.", "Don't worry about it", "We no longer need it", "Cancel that.", "Skip it",
             "Forget it", "Drop it.", "Forget about it", "No longer needed",
         ])
-    func cancellations(text: String) throws {
+    func aCancellationEndsTheOnlyOpenObligation(text: String) throws {
         let answer = try Conversation(
             (speaker: "Victor", text: "Can you send the report tomorrow?"), (speaker: "Victor", text: text),
             options: Self.resolved

@@ -109,7 +109,7 @@ struct TimePhraseTests {
             ("at 3pm UTC", "2026-07-15T11:00:00", "HOUR"),
             ("at 3pm PT", "2026-07-15T18:00:00", "HOUR"),
         ])
-    func clockTimes(phrase: String, due: String, precision: String) throws {
+    func clockTimesAreRead(phrase: String, due: String, precision: String) throws {
         try expectDue(phrase, "\(due)-04:00", precision)
     }
 

@@ -41,7 +41,7 @@ import Testing
         (call: "TODO", home: "", instead: "an issue"),
         (call: "@unchecked Sendable", home: "Schema/SchemaTable.swift", instead: "a value, an actor, or a Mutex"),
     ])
-    func aBannedCallStandsAtMostInItsHome(_ rule: (call: String, home: String, instead: String)) throws {
+    func aRestrictedCallAppearsOnlyInItsOwnFile(_ rule: (call: String, home: String, instead: String)) throws {
         for source in try Self.sources(under: "Sources") where rule.home.isEmpty || !source.path.hasSuffix(rule.home) {
             for (index, line) in source.lines.enumerated() where calls(rule.call, line) {
                 let isComment = line.drop { $0 == " " }.hasPrefix("//")
@@ -73,7 +73,7 @@ import Testing
     }
 
     /// The folders of MockCore, each of which may use those before it and none after.
-    @Test func theFoldersOfTheCoreLeanOneWay() throws {
+    @Test func dependenciesBetweenTheCoresFoldersPointOneWay() throws {
         let order = ["Surface", "FlaskAPScheduler", "Scheduler0", "World", "Control"]
         let sources = try order.map { try Self.sources(under: "Sources/MockCore/\($0)") }
         #expect(sources.allSatisfy { !$0.isEmpty })

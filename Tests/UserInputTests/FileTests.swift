@@ -12,13 +12,13 @@ struct FileTests {
     }
 
     @Test(arguments: ["{\"a\":\r\n\"ü🙂\"}", "a: ü🙂\r\n"], ["", "\u{FEFF}"])
-    func encodings(_ text: String, _ mark: String) throws {
+    func utf8AndUTF16AreReadWithOrWithoutABOM(_ text: String, _ mark: String) throws {
         let units: [[UInt8]] = (mark + text).utf16.map { [UInt8($0 >> 8), UInt8($0 & 255)] }
         let forms: [[UInt8]] = [Array((mark + text).utf8), Array(units.joined()), units.flatMap { $0.reversed() }]
         for bytes in forms { #expect(try file(bytes).json() == ["a": "ü🙂"]) }
     }
 
-    @Test func invalidEncodings() {
+    @Test func anInvalidEncodingIsReportedWithLineAndColumn() {
         #expect(message([0x7B, 0x0A, 0x22, 0xFC, 0x22]).hasPrefix("f: line 2, column 2: byte 0xFC is not UTF-8"))
         #expect(message([0xFF, 0xFE, 0x61, 0, 0, 0xD8, 0x61, 0]) == "f: line 1, column 2: invalid UTF-16")
         #expect(message([0xFF, 0xFE, 0x61, 0, 0x61]) == "f: line 1, column 2: invalid UTF-16")
@@ -32,9 +32,11 @@ struct FileTests {
         ("a: 1\n---\nb: 2", "line 3, column 1: a second YAML document"), ("spec: * * * * *", "quote values"),
         ("a: &a [*a]", "no complete anchor"), ("a: !include b", "tag !include"), ("# a", "empty"),
     ])
-    func errors(_ text: String, _ expected: String) { #expect(message(text.utf8).contains(expected)) }
+    func aMalformedFileIsExplained(_ text: String, _ expected: String) {
+        #expect(message(text.utf8).contains(expected))
+    }
 
-    @Test func yamlValues() {
+    @Test func yamlScalarsAndMergeKeysBecomeJSON() {
         let text = "a: &a {x: 1, y: no}\n200: {x: '2', <<: *a}\nc: [~, 1.5, true, 2026-01-01, !!str 7, 1.0.0]\n---\n"
         #expect(
             message(text.utf8)

@@ -8,19 +8,19 @@ struct ValueTests {
         "2026-01-02T05:30:00+0530", "2026-01-01 19:00:00.000000-05", "2026-01-02 01:00:00 +0100",
         "2026-01-02 00:00 UTC",
     ])
-    func dates(_ text: String) { #expect(Instant(input: text)?.rfc3339() == "2026-01-02T00:00:00Z") }
+    func commonDateFormatsAreRead(_ text: String) { #expect(Instant(input: text)?.rfc3339() == "2026-01-02T00:00:00Z") }
 
     @Test(arguments: ["", "01/02/2026", "2026-02-30", "2026-01-02T", "2026-01-02 09:00 EST", "2026-01-02 09:00 PM"])
-    func invalidDates(_ text: String) { #expect(Instant(input: text) == nil) }
+    func invalidDatesAreRejected(_ text: String) { #expect(Instant(input: text) == nil) }
 
     @Test(arguments: ["7d", "1w", "P7D", "168h", "6d23h60m", "6.5d 12h", "604800000ms"])
-    func durations(_ text: String) { #expect(Span(input: text) == .days(7)) }
+    func commonDurationFormatsAreRead(_ text: String) { #expect(Span(input: text) == .days(7)) }
 
     @Test(arguments: ["", "7", "d", "-1h", "1h-1m", "1h0", "1M", "P1M", "1y", "99999999999d99999999999d"])
-    func invalidDurations(_ text: String) { #expect(Span(input: text) == nil) }
+    func invalidDurationsAreRejected(_ text: String) { #expect(Span(input: text) == nil) }
 
     @Test(arguments: ["", "/", "/api/v1", "/api/v1/"])
-    func baseURLs(_ suffix: String) throws {
+    func baseURLsAreNormalised(_ suffix: String) throws {
         #expect(try BaseURL("HTTP://me:hush@Host:7070/worlds/A" + suffix).root == "http://host:7070/worlds/A")
         #expect(try BaseURL("https://[::1]" + suffix).api == "https://[::1]/api/v1")
     }
@@ -28,7 +28,7 @@ struct ValueTests {
     @Test(arguments: [
         "staging.example", "localhost:7070", "ftp://me:hush@h", "http://", "http://h:0", "http://h?k=hush",
     ])
-    func invalidBaseURLs(_ text: String) throws {
+    func anInvalidBaseURLIsRejectedWithoutShowingSecrets(_ text: String) throws {
         let error = try #require(throws: InputError.self) { try BaseURL(text) }
         #expect(error.reason.contains("such as http://") && !error.reason.contains("hush"))
     }

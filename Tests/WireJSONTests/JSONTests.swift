@@ -29,7 +29,7 @@ import WireJSON
         ("\"a\nb\"", #"invalid character '\n' in string literal"#),
         ("{} {}", "invalid character '{' after top-level value"),
     ])
-    func syntaxErrorsSpeakLikeGo(_ text: String, _ message: String) {
+    func syntaxErrorsHaveGosMessages(_ text: String, _ message: String) {
         #expect(throws: JSONError.self) { try JSON.parse(text) }
         do { _ = try JSON.parse(text) } catch { #expect(error.message == message) }
     }

@@ -22,7 +22,7 @@ import WireJSON
         "{}", " { } ", #"{"a":1}"#, #"{"a":[],"b":[ ],"c":{}}"#, #"{"a":[1,"x, ]}\"",{"b":[1,[2]]},null , true]}"#,
         #"{"a\"b":"\\","c":-1.5e3 }"#, #"{ "a" : [ [ ] , { } ] , "ü" : "é{" }"#,
     ])
-    func itReadsWhatTheParserReads(_ text: String) throws {
+    func theSkimmerAgreesWithTheParser(_ text: String) throws {
         #expect(try skimmed(text) == JSON.parse(text))
     }
 
@@ -31,11 +31,11 @@ import WireJSON
         #"{a:1}"#,
         #"{"a":[1}"#, #"{"a":{"b":1]}"#, #"{"a":tru}"#, #"{"a" 1}"#, #"{"a":[,]}"#, #"{1:2}"#, #"{"a":1 "b":2}"#,
     ])
-    func whatIsNoJSONIsRefused(_ text: String) {
+    func invalidJSONIsRejected(_ text: String) {
         #expect(throws: JSONError.self) { try skimmed(text) }
     }
 
-    @Test(arguments: ["[]", "1", "\"a\"", ""]) func whatIsNoObjectHasNoMembers(_ text: String) throws {
+    @Test(arguments: ["[]", "1", "\"a\"", ""]) func onlyAnObjectHasFields(_ text: String) throws {
         #expect(try skimmed(text) == nil)
     }
 }

@@ -67,7 +67,7 @@ def test_a_function_may_read_headers_and_return_a_status(scheduler0_mock):
     assert [each.status for each in scheduler0_mock.deliveries()] == [418]
 
 
-def test_it_outlasts_a_reset_and_ends_with_none(scheduler0_mock):
+def test_a_target_outlasts_a_reset_and_none_removes_it(scheduler0_mock):
     seen = []
     scheduler0_mock.deliver_to(seen.append)
     scheduler0_mock.reset()
@@ -94,7 +94,7 @@ def test_a_handler_may_call_the_mock_and_end_the_test(scheduler0_mock):
 
 
 @pytest.mark.scheduler0_mock(seed={"accounts": [{"id": 9, "name": "Mine"}]})
-def test_wrong_arguments(scheduler0_mock):
+def test_wrong_arguments_are_rejected(scheduler0_mock):
     with pytest.raises(TypeError, match="not TestClient"):
         scheduler0_mock.deliver_to(TestClient(FastAPI()))
     with pytest.raises(Refused, match="executor 456"):
@@ -106,7 +106,7 @@ def test_wrong_arguments(scheduler0_mock):
     assert scheduler0_mock.url not in RECEIVERS
 
 
-def test_a_base_url(scheduler0_mock, scheduler0_mock_worlds):
+def test_a_base_url_gets_webhooks_with_their_path(scheduler0_mock, scheduler0_mock_worlds):
     sink = scheduler0_mock_worlds("application").sink("hooks")
     scheduler0_mock.deliver_to(sink.url + "/")
     daily(scheduler0_mock, executor_at(scheduler0_mock, "https://127.0.0.1:1/due"))
@@ -191,7 +191,7 @@ def loops(scheduler0_mock):
     return seen
 
 
-def test_a_coroutine_function_in_a_synchronous_test(scheduler0_mock, loops):
+def test_a_coroutine_function_in_a_synchronous_test_keeps_one_loop(scheduler0_mock, loops):
     scheduler0_mock.advance(days=2)
     assert loops == [(loops[0][0], threading.current_thread())] * 2
 
@@ -222,7 +222,7 @@ async def test_in_an_asyncio_test_handlers_use_its_loop_unless_it_is_blocked(sch
 
 @pytest.mark.asyncio
 @pytest.mark.scheduler0_mock(sync_time=True)
-async def test_advance_async_with_a_synchronous_handler_on_the_worlds_time(scheduler0_mock):
+async def test_advance_async_runs_a_synchronous_handler_on_the_worlds_time(scheduler0_mock):
     import time
 
     seen = []

@@ -64,7 +64,7 @@ def test_one_url_leads_to_each_tests_world(project, workers):
     assert result.ret == 0
 
 
-def test_under_exec_and_on_a_running_server(project):
+def test_the_option_works_under_exec_and_on_a_running_server(project):
     assert project.run(find_program(), "exec", "--", sys.executable, "-m", "pytest").ret == 0
     with Server() as server:
         project.runpytest_subprocess("--scheduler0-mock-url", server.url).assert_outcomes(passed=3)
@@ -88,7 +88,7 @@ def test_nightly(app, scheduler0_mock):
 
 
 @pytest.mark.parametrize("given", [{}, {"NO_PROXY": "db.invalid", "SCHEDULER0_ACTOR": "ada"}, {"no_proxy": "*"}])
-def test_it_sets_the_variables_of_exec(pytester, passes, monkeypatch, given):
+def test_the_option_sets_the_variables_of_exec(pytester, passes, monkeypatch, given):
     for name in ("no_proxy", "NO_PROXY"):
         monkeypatch.delenv(name, raising=False)
     for name, value in given.items():
@@ -120,7 +120,7 @@ def test_a_wrong_line_is_named(pytester, line, words):
 
 
 @pytest.mark.parametrize("table", ["pytest.ini_options", *(["pytest"] if pytest.version_tuple >= (9,) else [])])
-def test_lists_and_booleans_in_pyproject_toml(pytester, passes, table):
+def test_lists_and_booleans_in_pyproject_toml_are_read(pytester, passes, table):
     settings = 'scheduler0_mock_environment = ["KEY=$SCHEDULER0_API_KEY"]\nscheduler0_mock_sync_time = true'
     pytester.makepyprojecttoml(f"[tool.{table}]\n{settings}")
     passes("import os, time\ndef test_it(): assert (os.environ['KEY'], time.time()) == ('api-key', 1767225600)")

@@ -35,7 +35,7 @@ def test_patched(scheduler0_mock, monkeypatch):
 
 
 @pytest.mark.parametrize("fixture", ["fs", "fs_session"])
-def test_a_fake_file_system(pytester, passes, fixture):
+def test_a_seed_loads_under_a_fake_file_system(pytester, passes, fixture):
     pytester.makefile(".json", seed='{"accounts": [{"id": 9, "name": "Mine"}]}')
     passes(f"""
 import os, pytest
@@ -50,7 +50,7 @@ def test_seed({fixture}, scheduler0_mock):
 """, count=2)
 
 
-def test_more_than_1024_open_files(passes):
+def test_a_world_works_with_more_than_1024_open_files(passes):
     passes("""
 import os, resource
 
@@ -91,7 +91,7 @@ def test_junitxml_has_the_failure_report(pytester, fails, workers):
     assert text.count("clock: frozen") == 1
 
 
-def test_control_calls_from_threads_and_across_a_restart():
+def test_control_calls_work_from_threads_and_across_a_restart():
     port = 0
     for _ in range(2):
         with Server(port=port) as server, ThreadPoolExecutor(4) as pool:

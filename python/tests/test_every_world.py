@@ -111,7 +111,7 @@ def test_after(scheduler0_mock): create(scheduler0_mock)
     assert (result.ret, "ended before its findings were read" in result.stdout.str()) == (code, True)
 
 
-def test_a_difference_after_a_thousand_other_causes(fails):
+def test_a_difference_after_a_thousand_other_causes_still_fails(fails):
     text = fails(HEADER + """
 def test_it(scheduler0_mock):
     for start in range(0, 1100, 10):
@@ -124,7 +124,7 @@ def test_it(scheduler0_mock):
 FIVE_FIELDS = HEADER + "def test_it(scheduler0_mock): create(scheduler0_mock, '0 9 * * *')"
 
 
-def test_each_way_to_accept_a_difference(pytester, fails, passes):
+def test_each_way_to_accept_a_difference_works(pytester, fails, passes):
     text = fails(FIVE_FIELDS, STRICT, ACCEPT, "executor-required")
     assert f"or {ACCEPT} cron-seconds-first" in text
     marker = text.partition("To accept cron-seconds-first: ")[2].partition("\n")[0]

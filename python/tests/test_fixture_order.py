@@ -63,7 +63,7 @@ def test_the_marker_of_a_later_fixture_does_not_replace_the_world(scheduler0_moc
 
 
 @pytest.mark.scheduler0_mock(now="2001-01-01")
-def test_an_earlier_fixture_can_switch_it_off(not_synced, scheduler0_mock):
+def test_an_earlier_fixture_can_switch_sync_time_off(not_synced, scheduler0_mock):
     assert time.time() > scheduler0_mock.now.timestamp()
 
 

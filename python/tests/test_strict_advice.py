@@ -5,7 +5,7 @@ import pytest
 EXECUTOR = {"name": "n", "type": "webhook_url", "webhookUrl": "http://127.0.0.1:1", "modifiedBy": "me"}
 
 
-def test_an_executor_that_is_read_again_after_put(fails):
+def test_an_executor_that_is_read_again_after_put_is_no_difference(fails):
     text = fails(f"""
 import pytest
 
@@ -25,7 +25,7 @@ def test_not_read(client):
     assert "executor-update-answers-first (2): " in text and "::test_not_read[own]\n" in text.partition("first in")[2]
 
 
-def test_analytics_without_rows(scheduler0_mock):
+def test_analytics_without_rows_are_no_difference(scheduler0_mock):
     scheduler0_mock.client()._get("/executions/analytics?startDate=2026-01-01&startTime=00:00")
     assert scheduler0_mock.differences() == []
 
@@ -37,7 +37,7 @@ def test_a_scheduled_prompt_gets_advice_about_prompts(scheduler0_mock):
 
 
 @pytest.mark.scheduler0_mock(now="2026-06-10")
-def test_a_weekly_spec_of_five_fields(scheduler0_mock):
+def test_a_weekly_spec_of_five_fields_is_explained_in_both_dialects(scheduler0_mock):
     scheduler0_mock.call("POST", "jobs", {"spec": "0 9 * * 1"})
     sentence = scheduler0_mock.differences()[0].sentence
     assert "in January, next on 2027-01-01; here it runs at 09:00" in sentence and "Monday" in sentence
