@@ -4,15 +4,15 @@ import CivilTime
 /// kind, so that the store is queried only after an event of that kind has moved.
 package struct Agenda {
     private struct Entry {
-        let kind: Due.Kind
+        let kind: DueEvent.Kind
         /// The earliest event of this kind. It is `.some(nil)` if there is none, and `.none` if it is not cached.
-        var first: Due??
+        var first: DueEvent??
     }
 
     private var entries = [Entry(kind: .timer)]
     package private(set) var lastSequence: Int64 = 0
 
-    mutating func add(_ kind: Due.Kind) { entries.append(Entry(kind: kind)) }
+    mutating func add(_ kind: DueEvent.Kind) { entries.append(Entry(kind: kind)) }
 
     /// Clears the cache and continues from the highest sequence number in the store.
     package mutating func reload(_ db: Database) throws {
@@ -31,7 +31,7 @@ package struct Agenda {
     }
 
     /// Clears the cache for one kind. Call it after an event of that kind was moved or removed.
-    mutating func forget(_ kind: Due.Kind) {
+    mutating func forget(_ kind: DueEvent.Kind) {
         for index in entries.indices where entries[index].kind == kind { entries[index].first = .none }
     }
 
@@ -44,7 +44,7 @@ package struct Agenda {
     }
 
     /// Updates the cache for a new event. If an existing event has moved, call `forget` instead.
-    mutating func add(_ due: Due, _ kind: Due.Kind) {
+    mutating func add(_ due: DueEvent, _ kind: DueEvent.Kind) {
         guard let index = entries.firstIndex(where: { $0.kind == kind }), let first = entries[index].first else {
             return
         }
@@ -52,30 +52,30 @@ package struct Agenda {
     }
 
     /// The earliest event of any kind. It is `.some(nil)` if there is none, and `.none` if it is not cached.
-    var firstKnown: Due?? { entries.allSatisfy { $0.first != .none } ? .some(earliest { _, _ in true }) : .none }
+    var firstKnown: DueEvent?? { entries.allSatisfy { $0.first != .none } ? .some(earliest { _, _ in true }) : .none }
 
     /// Returns the earliest event of any kind, and fills the cache from the store.
-    package mutating func first(_ db: Database) throws -> Due? {
+    package mutating func first(_ db: Database) throws -> DueEvent? {
         for index in entries.indices where entries[index].first == .none {
-            entries[index].first = .some(try Due.first(entries[index].kind, db))
+            entries[index].first = .some(try DueEvent.first(entries[index].kind, db))
         }
         return earliest { _, _ in true }
     }
 
     /// Returns the earliest run of a job, ignoring timers.
-    package mutating func firstRun(_ db: Database) throws -> Due? {
+    package mutating func firstRun(_ db: Database) throws -> DueEvent? {
         _ = try first(db)
         return earliest { kind, _ in kind != .timer }
     }
 
     /// The sequence number of the first event of another kind at the same instant, where a batch of runs must end. It
     /// reads only the cache, so call it right after `first`.
-    func boundary(of due: Due, _ kind: Due.Kind) -> Int64 {
+    func boundary(of due: DueEvent, _ kind: DueEvent.Kind) -> Int64 {
         earliest { $0 != kind && $1.at == due.at }?.sequence ?? .max
     }
 
-    private func earliest(where counts: (Due.Kind, Due) -> Bool) -> Due? {
-        var earliest: Due?
+    private func earliest(where counts: (DueEvent.Kind, DueEvent) -> Bool) -> DueEvent? {
+        var earliest: DueEvent?
         for entry in entries {
             if case let due?? = entry.first, counts(entry.kind, due) { earliest = min(earliest ?? due, due) }
         }

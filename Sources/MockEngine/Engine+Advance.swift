@@ -80,9 +80,9 @@ extension Engine {
         let (bound, overflows) = jobs.multipliedReportingOverflow(by: (seconds + 1) * Source.mostRunsASecond)
         if !overflows, bound <= Int64(enough) { return Int(bound) }
         var count = 0
-        var alike = Alike<Int>()
+        var cache = PerScheduleCache<Int>()
         for run in try source.planned(until: target) where count <= enough {
-            count += alike.value(of: run, source) {
+            count += cache.value(of: run, source) {
                 var runs = 0
                 var next: Instant? = run.dueAt
                 while let instant = next, instant <= target, runs <= enough {

@@ -2,7 +2,7 @@ package import CivilTime
 package import WireJSON
 
 /// The future runs of one job.
-package struct Upcoming {
+package struct JobForecast {
     /// The job's ID in its API.
     package let job: JSON
     package let plan: JobPlan
@@ -12,10 +12,10 @@ package struct Upcoming {
 extension Engine {
     /// Forecasts the runs up to `limit`, at most `most` for each job. The forecast respects execution quotas, but
     /// includes neither retries nor jobs that a webhook's receiver may create.
-    package func upcoming(until limit: Instant, each most: Int = .max) throws -> [Upcoming] {
+    package func upcoming(until limit: Instant, each most: Int = .max) throws -> [JobForecast] {
         try store.access { db in
             try sources.keys.sorted().flatMap { number in
-                guard let open = sources[number] else { return [Upcoming]() }
+                guard let open = sources[number] else { return [JobForecast]() }
                 return try upcoming(of: open(db), until: limit, each: most)
             }
         }
@@ -23,12 +23,12 @@ extension Engine {
 
     private func upcoming<Source: JobSource>(
         of source: Source, until limit: Instant, each most: Int
-    ) throws -> [Upcoming] {
-        var jobs: [Upcoming] = []
-        var alike = Alike<[Instant]>()
+    ) throws -> [JobForecast] {
+        var jobs: [JobForecast] = []
+        var cache = PerScheduleCache<[Instant]>()
         var budgets: [Int64: (budget: any RunBudget, jobs: [Int])] = [:]
         for run in try source.planned(until: limit) {
-            let instants = alike.value(of: run, source) {
+            let instants = cache.value(of: run, source) {
                 var instants: [Instant] = []
                 var next: Instant? = run.dueAt
                 while let instant = next, instant <= limit, instants.count < most {
@@ -41,14 +41,14 @@ extension Engine {
                 budgets[budget.id, default: (budget, [])].jobs.append(jobs.count)
             }
             jobs.append(
-                Upcoming(job: try source.name(of: run.jobID), plan: source.plan(of: run.job), instants: instants))
+                JobForecast(job: try source.name(of: run.jobID), plan: source.plan(of: run.job), instants: instants))
         }
         for (budget, paid) in budgets.values { Self.spend(budget, on: paid, &jobs) }
         return jobs.filter { !$0.instants.isEmpty }
     }
 
     /// Removes the runs that would exceed the quota that these jobs share.
-    private static func spend(_ budget: any RunBudget, on indices: [Int], _ jobs: inout [Upcoming]) {
+    private static func spend(_ budget: any RunBudget, on indices: [Int], _ jobs: inout [JobForecast]) {
         var budget = budget
         guard indices.reduce(0, { $0 + Int64(jobs[$1].instants.count) }) > budget.left else { return }
         let runs = indices.flatMap { index in jobs[index].instants.map { (at: $0, index: index) } }

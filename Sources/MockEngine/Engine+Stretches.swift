@@ -36,13 +36,13 @@ extension Engine {
     ) throws {
         let runs = try source.planned(until: window.upperBound).filter { isSelected(try source.name(of: $0.jobID)) }
         guard !runs.isEmpty else { return }
-        var (distinct, counter) = (0, Alike<Void>())
+        var (distinct, counter) = (0, PerScheduleCache<Void>())
         for run in runs { counter.value(of: run, source) { distinct += 1 } }
         let steps = min(50_000, max(10, 1_000_000 / distinct)), most = max(10, 200_000 / runs.count)
-        var alike = Alike<PlannedRuns>()
+        var cache = PerScheduleCache<PlannedRuns>()
         for run in runs {
             let name = try source.name(of: run.jobID)
-            result[name] = alike.value(of: run, source) { plan(run, source, window, gap, steps: steps, most: most) }
+            result[name] = cache.value(of: run, source) { plan(run, source, window, gap, steps: steps, most: most) }
         }
     }
 

@@ -68,7 +68,7 @@ extension Engine {
     }
 
     /// Returns the next event if it may begin. A frozen clock does not move on until all deliveries have completed.
-    private func next(upTo limit: Instant, _ db: Database) throws -> Due? {
+    private func next(upTo limit: Instant, _ db: Database) throws -> DueEvent? {
         guard let due = try agenda.first(db), due.at <= limit else { return nil }
         // Only an advance goes past the clock. A restored backup may have set it back since `limit` was chosen.
         if advance?.isSuperseded ?? true, due.at > clock.latest { return nil }
@@ -76,12 +76,12 @@ extension Engine {
     }
 
     /// Moves the clock to the instant of the event that is about to run.
-    private func reach(_ due: Due) {
+    private func reach(_ due: DueEvent) {
         if clock.isFrozen, due.at > clock.latest { clock.set(.frozen(due.at)) }
         clock.stand(at: due.at)
     }
 
-    private func run(_ due: Due, upTo limit: Instant, atMost: Int, _ db: Database) throws -> Int {
+    private func run(_ due: DueEvent, upTo limit: Instant, atMost: Int, _ db: Database) throws -> Int {
         switch due.subject {
         case .runs: return try fire(from: due, upTo: limit, atMost: atMost, db)
         case .timer(let name, let subject):
@@ -104,10 +104,10 @@ extension Engine {
 
     /// Fires consecutive instants in one transaction, up to the first timer. They mostly change the same database
     /// pages, which are then written only once.
-    private func fire(from first: Due, upTo limit: Instant, atMost: Int, _ db: Database) throws -> Int {
+    private func fire(from first: DueEvent, upTo limit: Instant, atMost: Int, _ db: Database) throws -> Int {
         try transaction(db) {
             var count = 0
-            var next: Due? = first
+            var next: DueEvent? = first
             while let due = next, case .runs(let number) = due.subject, let open = sources[number] {
                 reach(due)
                 count += try fire(due, open(db), db)
@@ -119,8 +119,8 @@ extension Engine {
     }
 
     /// Fires a batch of one API's runs, up to the next event of another kind at that instant.
-    private func fire<Source: JobSource>(_ due: Due, _ source: Source, _ db: Database) throws -> Int {
-        let kind = Due.Kind.runs(source: Source.number)
+    private func fire<Source: JobSource>(_ due: DueEvent, _ source: Source, _ db: Database) throws -> Int {
+        let kind = DueEvent.Kind.runs(source: Source.number)
         let boundary = agenda.boundary(of: due, kind)
         let count = try Firing(engine: self, db: db, source: source).fire(at: due.at, before: boundary)
         agenda.forget(kind)

@@ -61,7 +61,7 @@ extension JobSource {
 }
 
 /// Caches a value for all jobs with the same schedule, because worlds have many jobs but few distinct schedules.
-struct Alike<Value> {
+struct PerScheduleCache<Value> {
     private var known: [String: Value] = [:]
 
     mutating func value<Source: JobSource>(

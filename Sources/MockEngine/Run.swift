@@ -26,7 +26,7 @@ package struct Run<Job> {
     package let lastOutcome: Outcome?
     /// The outcome of a delayed attempt, which takes effect at `dueAt`.
     package let pending: Outcome?
-    package var fault: MetFault<RunFault>?
+    package var fault: AppliedFault<RunFault>?
     /// Whether it was started by hand. Such a run is never retried.
     package internal(set) var isManual = false
     package let job: Job

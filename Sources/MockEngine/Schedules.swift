@@ -44,7 +44,8 @@ package struct Schedules {
     package func add(job: Int64, next: Instant?) throws {
         let sequence = try write(job: job, next: next, version: 1)
         if let next {
-            engine.agenda.add(Due(at: next, sequence: sequence, subject: .runs(source: source)), .runs(source: source))
+            engine.agenda.add(
+                DueEvent(at: next, sequence: sequence, subject: .runs(source: source)), .runs(source: source))
         }
     }
 

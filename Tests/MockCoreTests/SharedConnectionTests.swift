@@ -9,12 +9,12 @@ import WireJSON
 @Suite struct SharedConnectionTests {
     private struct Undone: Error {}
 
-    /// Each test has its own `Blank`, and so its own pool of connections.
-    private let blank: Blank
+    /// Each test has its own `EmptyDatabase`, and so its own pool of connections.
+    private let blank: EmptyDatabase
 
     init() throws {
         let tables = "CREATE TABLE notes (id INTEGER PRIMARY KEY, text TEXT NOT NULL)"
-        blank = try Blank(Schema([.init(mark: "notes", sql: [tables])]))
+        blank = try EmptyDatabase(Schema([.init(mark: "notes", sql: [tables])]))
     }
 
     private func add(_ text: String, _ db: Database) throws {

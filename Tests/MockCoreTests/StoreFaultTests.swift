@@ -12,7 +12,7 @@ import WireJSON
 /// and the webhooks must equal those of a run without a failure.
 @Suite struct StoreFaultTests {
     /// Counts SQLite's callbacks down to the one that fails.
-    private final class Fuse: Sendable {
+    private final class FailureCountdown: Sendable {
         let left: Atomic<Int>
         let hasBlown = Atomic<Bool>(false)
 
@@ -25,7 +25,7 @@ import WireJSON
         }
     }
 
-    private enum Way { case commit, interrupt }
+    private enum FailureKind { case commit, interrupt }
 
     private struct Outcome {
         let state: String
@@ -35,13 +35,13 @@ import WireJSON
 
     private static let burnt: @convention(c) (UnsafeMutableRawPointer?) -> CInt = { fuse in
         guard let fuse else { return 0 }
-        return Unmanaged<Fuse>.fromOpaque(fuse).takeUnretainedValue().burn() ? 1 : 0
+        return Unmanaged<FailureCountdown>.fromOpaque(fuse).takeUnretainedValue().burn() ? 1 : 0
     }
 
     /// Runs six hours of jobs with webhooks, retries and a deletion. A failed request is retried, as a client would.
-    private func live(_ way: Way, failingAt n: Int) throws -> Outcome {
+    private func live(_ way: FailureKind, failingAt n: Int) throws -> Outcome {
         let test = try TestWorld(database: StateTests.database(true))
-        let fuse = Fuse(n)
+        let fuse = FailureCountdown(n)
         let pointer = Unmanaged.passUnretained(fuse).toOpaque()
         try test.world.engine.store.access { db in
             switch way {
@@ -108,7 +108,7 @@ import WireJSON
 
     @Test func anInterruptedStatementLosesNoDataAndRepeatsNoWebhook() throws { try compare(.interrupt, step: 7) }
 
-    private func compare(_ way: Way, step: Int) throws {
+    private func compare(_ way: FailureKind, step: Int) throws {
         let reference = try live(way, failingAt: .max)
         #expect(!reference.hasFailed && reference.sent.count > 8)
         var n = 1

@@ -17,7 +17,7 @@ enum JobControl {
         let most = Int(request.parameters.number("limit") ?? 0)
         // The window grows until it has enough runs, so that the work depends on `limit` and not on `for`.
         var window = Span.seconds(4)
-        var jobs: [Upcoming]
+        var jobs: [JobForecast]
         repeat {
             window = window * 8
             jobs = try request.engine.upcoming(until: min(now + window, end), each: most + 1)

@@ -18,7 +18,7 @@ enum SinkControl {
                 try db.run("DELETE FROM sinks WHERE name = ?", [request.name])
                 try db.run("DELETE FROM sink_requests WHERE sink = ?", [request.name])
             }
-            request.world.sinkExtent?.forget(request.name)
+            request.world.sinkUsage?.forget(request.name)
             return ControlResponse.done
         },
     ]
@@ -42,7 +42,7 @@ enum SinkControl {
             "name": .string(request.name), "total": .int(total),
             "received": .array(query.since == nil ? received.reversed() : received),
         ]
-        if let evicted = request.world.sinkExtent?.evicted[request.name] { sink["evicted"] = .int(evicted) }
+        if let evicted = request.world.sinkUsage?.evicted[request.name] { sink["evicted"] = .int(evicted) }
         return query.result(total: Int(total), .object(sink))
     }
 }

@@ -52,7 +52,9 @@ enum FlaskJobOptions {
         var body = body
         for name in TriggerParameters.dates {
             guard let text = body[name]?.stringValue else { continue }
-            do { body[name] = .string(try DateGuess.canonical(text, today: today)) } catch { throw .trigger(error) }
+            do { body[name] = .string(try LenientDateParser.canonical(text, today: today)) } catch {
+                throw .trigger(error)
+            }
         }
         return body
     }

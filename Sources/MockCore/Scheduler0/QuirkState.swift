@@ -2,7 +2,7 @@ import Scheduler0API
 
 /// What quirks and faults remember between requests. It is not in the store, so a snapshot keeps a copy.
 struct QuirkState {
-    var fewerExecutions = FewerExecutions()
+    var fewerExecutions = RealQuotaDeficit()
     var otherJobs = OtherJobs.State()
     /// Accounts that have paid for a prompt with a token: see `Quirk.promptsCostNoToken`.
     var tokenSpenders: Set<Int64> = []

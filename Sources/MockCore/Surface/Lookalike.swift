@@ -50,17 +50,17 @@ struct Lookalike {
 
     /// Computes the edit distance from a path to a template. An edit is an extra, missing or misspelt segment.
     private static func align(_ given: [String], _ wanted: [String]) -> (cost: Double, differences: [String]) {
-        typealias Way = (cost: Double, differences: [String])
-        var last: [Way] = (0...wanted.count).map { count in
+        typealias Alignment = (cost: Double, differences: [String])
+        var last: [Alignment] = (0...wanted.count).map { count in
             (Double(count), wanted.prefix(count).map { "\"\($0)\" is missing" })
         }
         for text in given {
             let surplus = "\"\(text)\" is an extra segment"
-            var next: [Way] = [(last[0].cost + 1, last[0].differences + [surplus])]
+            var next: [Alignment] = [(last[0].cost + 1, last[0].differences + [surplus])]
             for (index, template) in wanted.enumerated() {
                 let swap = cost(of: text, for: template)
                 let isSame = text == template || template.hasPrefix("{")
-                let ways: [Way] = [
+                let ways: [Alignment] = [
                     (
                         last[index].cost + swap,
                         last[index].differences + (isSame ? [] : ["\"\(text)\" should be \"\(template)\""])

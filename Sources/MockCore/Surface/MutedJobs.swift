@@ -2,7 +2,7 @@ import CivilTime
 
 /// The jobs that were copied into a test's world before the test could say where webhooks go. See `Muting`.
 struct MutedJobs {
-    /// The URL of each copied job's executor. Empty once the test's set-up has ended.
+    /// The URL of each copied job's executor. It is emptied once the test's set-up has ended.
     var copies: [Int64: String] = [:]
     /// The copies that the world still has.
     var duringSetUp: Set<Int64> = []

@@ -3,7 +3,7 @@ import OpenAPIContract
 import WireJSON
 
 /// A fault that returns its own response, so that the request is not processed.
-struct FaultInstead: FaultEffect {
+struct ReplacedResponseFault: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
     /// Builds an error response in the format of the requested API.
@@ -13,7 +13,7 @@ struct FaultInstead: FaultEffect {
 }
 
 /// A fault that lets the request be processed, and then delays or damages the sending of the response.
-struct FaultOnTheWay: FaultEffect {
+struct ResponseSendingFault: FaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
     /// `chance` is a seeded random number in `0..<1`.
@@ -39,7 +39,7 @@ extension HTTPRequest {
 extension Engine {
     /// Handles a request by calling `ask`, unless a fault replaces the response, and applies the matching faults.
     func applyFaults(
-        to call: HTTPRequest, of document: OpenAPIDocument, refuse: FaultInstead.ErrorResponse,
+        to call: HTTPRequest, of document: OpenAPIDocument, refuse: ReplacedResponseFault.ErrorResponse,
         _ ask: () -> HandlerResult
     ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }
@@ -47,7 +47,7 @@ extension Engine {
         faults.forgetMet()
         let namesOperation = faults.active.contains { $0.rule.place[.operation] != nil }
         let subject = call.faultSubject(namesOperation ? document.operation(of: call) : nil)
-        if let met = meet(FaultInstead.self, subject) {
+        if let met = meet(ReplacedResponseFault.self, subject) {
             var response = met.effect.response(refuse)
             response.operation = document.operation(of: call)
             response.notes.isBeyondTheDocument = true
@@ -73,7 +73,7 @@ extension Engine {
     /// Applies the faults that affect sending, and names them and the `earlier` ones in `X-Mock-Fault`.
     private func changed(_ response: HTTPResponse, _ subject: FaultSubject, met earlier: [String]) -> HTTPResponse {
         var response = response
-        let last = faults.meetAll(FaultOnTheWay.self, at: clock.now, subject)
+        let last = faults.meetAll(ResponseSendingFault.self, at: clock.now, subject)
         for met in last { met.effect.change(&response, met.chance) }
         guard !earlier.isEmpty || !last.isEmpty else { return response }
         let names = (earlier + last.map(\.name)).joined(separator: ", ")

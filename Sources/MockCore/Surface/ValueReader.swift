@@ -86,7 +86,7 @@ struct ValueReader: Sendable {
     // MARK: Objects
 
     /// The fields that an object may have, in the schema's order.
-    private struct Form {
+    private struct ObjectSchema {
         var properties = JSONObject()
         var required: Set<String> = []
         var isOpen = false
@@ -99,7 +99,7 @@ struct ValueReader: Sendable {
     }
 
     private func object(_ value: JSON, _ schema: JSON, at place: String) throws(ControlError) -> JSON {
-        let forms = (schema["oneOf"]?.arrayValue ?? [schema]).map { Form(resolved($0)) }
+        let forms = (schema["oneOf"]?.arrayValue ?? [schema]).map { ObjectSchema(resolved($0)) }
         let known = names(of: forms)
         guard let given = value.objectValue else { throw wrong(value, schema, at: place) }
         let prefix = place.isEmpty ? "" : "\(place)."
@@ -123,7 +123,9 @@ struct ValueReader: Sendable {
     }
 
     /// Selects an alternative by its first property, and rejects fields that belong only to the others.
-    private func chosen(_ forms: [Form], _ given: JSONObject, _ prefix: String) throws(ControlError) -> Form {
+    private func chosen(_ forms: [ObjectSchema], _ given: JSONObject, _ prefix: String) throws(ControlError)
+        -> ObjectSchema
+    {
         guard forms.count > 1, let key = forms[0].properties.keys.first else { return forms[0] }
         let values = forms.map { choices(resolved($0.properties[key] ?? [:])) }
         let all: JSON = ["enum": .array(values.flatMap(\.self))]
@@ -144,7 +146,7 @@ struct ValueReader: Sendable {
         return forms[index]
     }
 
-    private func names(of forms: [Form]) -> [String] {
+    private func names(of forms: [ObjectSchema]) -> [String] {
         forms.flatMap(\.properties.keys).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
     }
 
@@ -192,7 +194,7 @@ struct ValueReader: Sendable {
         if !choices.isEmpty { return "one of \(choices.filter { !$0.isNull }.map(plain).joined(separator: ", "))" }
         if schema["x-duration"] == true { return "a duration" }
         if schema["format"] == "date-time" { return "a date" }
-        let names = names(of: (schema["oneOf"]?.arrayValue ?? [schema]).map { Form(resolved($0)) })
+        let names = names(of: (schema["oneOf"]?.arrayValue ?? [schema]).map { ObjectSchema(resolved($0)) })
         if !names.isEmpty { return "an object with \(names.joined(separator: ", "))" }
         switch schema["type"]?.stringValue {
         case "integer", "number":

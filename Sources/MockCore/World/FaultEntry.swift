@@ -70,7 +70,7 @@ extension FaultEntry {
             "slow", .answer, ["delay": "PT1S", "jitter": nil],
             sees: "The normal response after `delay` in real time, plus a random part of `jitter`."
         ) { values in
-            FaultOnTheWay { response, chance in
+            ResponseSendingFault { response, chance in
                 let jitter = Double(values.span("jitter")?.milliseconds ?? 0) * chance
                 response.delay = response.delay + (values.span("delay") ?? .zero) + .milliseconds(Int64(jitter))
             }
@@ -80,7 +80,7 @@ extension FaultEntry {
             sees: "502 with a gateway's HTML error page. The request is not processed.",
             there: "possible behind a gateway"
         ) { _ in
-            FaultInstead { _ in
+            ReplacedResponseFault { _ in
                 HTTPResponse(
                     status: 502, headers: [("Content-Type", "text/html")],
                     body: .text(
@@ -91,11 +91,11 @@ extension FaultEntry {
             "key-revoked", .answer,
             sees: "401 `credential expired` for a key that was valid until now.",
             there: "when a credential expires"
-        ) { _ in GateFault.keyRevoked },
+        ) { _ in AdmissionFault.keyRevoked },
     ]
 
     private static func instead(_ values: ControlValues) -> any FaultEffect {
-        FaultInstead { refuse in
+        ReplacedResponseFault { refuse in
             let status = Int(values.number("status") ?? 503)
             var response = refuse("status \(status), injected by a fault", status)
             if let body = values.json["body"], !body.isNull {
@@ -111,42 +111,42 @@ extension FaultEntry {
         FaultEntry(
             "reset", .wire, sees: "A connection reset (RST) instead of the response. The request is processed.",
             there: "after `/cluster/restore` and `/cluster/reset-raft`"
-        ) { _ in FaultOnTheWay(.reset) },
+        ) { _ in ResponseSendingFault(.reset) },
         FaultEntry(
             "cut", .wire, ["bytes": 10],
             sees: "The connection closes after `bytes` bytes of the body. The request is processed."
-        ) { FaultOnTheWay(.cut(bytes: Int($0.number("bytes") ?? 0))) },
+        ) { ResponseSendingFault(.cut(bytes: Int($0.number("bytes") ?? 0))) },
         FaultEntry(
             "garbage", .wire, sees: "Invalid HTTP instead of the response. The request is processed."
-        ) { _ in FaultOnTheWay(.garbage) },
+        ) { _ in ResponseSendingFault(.garbage) },
         FaultEntry(
             "drip", .wire, ["bytes": 16, "delay": "PT0.1S"],
             sees: "The normal response, with its body sent `bytes` bytes at a time, each after `delay`."
-        ) { FaultOnTheWay(.drip(bytes: Int($0.number("bytes") ?? 1), pause: $0.span("delay") ?? .zero)) },
+        ) { ResponseSendingFault(.drip(bytes: Int($0.number("bytes") ?? 1), pause: $0.span("delay") ?? .zero)) },
         FaultEntry(
             "stall", .wire, sees: "No response, and the connection stays open. The request is processed.",
             there: "for a task that is stuck"
-        ) { _ in FaultOnTheWay(.stall) },
+        ) { _ in ResponseSendingFault(.stall) },
         FaultEntry(
             "closed-keep-alive", .wire,
             sees: "The normal response. When the client reuses the connection, it closes without a response."
-        ) { _ in FaultOnTheWay(.closedWhenReused) },
+        ) { _ in ResponseSendingFault(.closedWhenReused) },
     ]
 
     private static let cluster: [FaultEntry] = [
         FaultEntry(
             "starting", .cluster, sees: "503 `peer cannot accept requests` for everything, the health check included.",
             there: "while a node starts"
-        ) { _ in GateFault.starting },
+        ) { _ in AdmissionFault.starting },
         FaultEntry(
             "leader-not-ready", .cluster,
             sees: "503 `… node is the leader but cannot accept requests yet` for writes; reads work.",
             there: "for 15 s after an election"
-        ) { _ in GateFault.leaderNotReady },
+        ) { _ in AdmissionFault.leaderNotReady },
         FaultEntry(
             "no-leader", .cluster, sees: "503 `… failed to parse leader node id in etcd` for writes; reads work.",
             there: "during an election"
-        ) { _ in GateFault.noLeader },
+        ) { _ in AdmissionFault.noLeader },
         FaultEntry(
             "follower", .cluster, ["leader": "http://127.0.0.1:7080"],
             sees:
@@ -155,16 +155,16 @@ extension FaultEntry {
             there: "on every follower node"
         ) {
             let leader = $0.text("leader") ?? ""
-            return GateFault.follower(leader: leader.hasSuffix("/") ? String(leader.dropLast()) : leader)
+            return AdmissionFault.follower(leader: leader.hasSuffix("/") ? String(leader.dropLast()) : leader)
         },
         FaultEntry(
             "write-failure", .cluster, sees: "500 `server not raft leader` for writes; reads work.",
             there: "when leadership is lost during a write"
-        ) { _ in GateFault.writeFailure },
+        ) { _ in AdmissionFault.writeFailure },
         FaultEntry(
             "leader-change", .cluster, lasts: .seconds(15),
             sees: "The first write fails with 500, those after it with 503; reads work, and it ends after 15 s.",
             there: "at each change of leader"
-        ) { _ in GateFault.leaderChange },
+        ) { _ in AdmissionFault.leaderChange },
     ]
 }

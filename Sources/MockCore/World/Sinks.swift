@@ -21,7 +21,7 @@ struct Sinks {
     private static let mostBytes: Int64 = 32 << 20
 
     /// The size of each sink and of all together. It is queried once and then updated in memory.
-    final class Extent {
+    final class Usage {
         fileprivate var requests: Int64 = 0
         fileprivate var bytes: Int64 = 0
         fileprivate var sinks: [String: (requests: Int64, bytes: Int64)] = [:]
@@ -76,26 +76,26 @@ struct Sinks {
         var headers = JSONObject()
         for (name, value) in call.headers { headers.add(header: name, value) }
         let text = JSON.object(headers).text, body = String(decoding: call.body, as: UTF8.self)
-        let extent = try world.sinkExtent ?? extent(db)
+        let usage = try world.sinkUsage ?? usage(db)
         try db.run(
             "INSERT INTO sink_requests (sink, date_created, method, path, headers, body) VALUES (?, ?, ?, ?, ?, ?)",
             [name, world.engine.clock.now, call.method, call.path, text, body])
-        extent.add(1, bytes: Int64(text.utf8.count + body.utf8.count + 100), to: name)
-        while let sink = extent.sinkToEvict(newest: name) {
+        usage.add(1, bytes: Int64(text.utf8.count + body.utf8.count + 100), to: name)
+        while let sink = usage.sinkToEvict(newest: name) {
             let query = "SELECT id, \(Self.bytesOfRow) FROM sink_requests WHERE sink = ? ORDER BY id LIMIT 1"
             let oldest = try db.first(query, [sink]) {
                 ($0[0] as Int64, $0[1] as Int64)
             }
             guard let (id, bytes) = oldest else { break }
             try db.run("DELETE FROM sink_requests WHERE id = ?", [id])
-            extent.add(-1, bytes: -bytes, to: sink)
-            extent.evicted[sink, default: 0] += 1
+            usage.add(-1, bytes: -bytes, to: sink)
+            usage.evicted[sink, default: 0] += 1
         }
-        world.sinkExtent = extent
+        world.sinkUsage = usage
     }
 
-    private func extent(_ db: Database) throws -> Extent {
-        let counted = Extent()
+    private func usage(_ db: Database) throws -> Usage {
+        let counted = Usage()
         _ = try db.all("SELECT COUNT(*), SUM(\(Self.bytesOfRow)), sink FROM sink_requests GROUP BY sink") { row in
             counted.add(row[0], bytes: row[1], to: row[2])
         }
@@ -131,7 +131,7 @@ extension World {
             try loadAwaitedSeed()
             return try Sinks(world: self).receive(name, call)
         } catch {
-            sinkExtent = nil
+            sinkUsage = nil
             engine.failures.append("\(error)")
             return SinkResponse(response: ControlError.ours(error).response, delay: .zero, takesRealTime: false)
         }

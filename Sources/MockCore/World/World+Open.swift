@@ -133,7 +133,7 @@ extension World {
 
     /// Reloads cached state from the database.
     func reload(_ db: Database) throws {
-        sinkExtent = nil
+        sinkUsage = nil
         awaitsSeed = false
         try useSettings(db)
         try engine.reload(db)

@@ -15,7 +15,7 @@ public final class World {
     let apis: [any MockedAPI]
     var snapshots: [String: Snapshot] = [:]
     var resumedCheckpoint: Result<Checkpoint, any Error>?
-    var sinkExtent: Sinks.Extent?
+    var sinkUsage: Sinks.Usage?
     /// The store's change count just after the seed was loaded.
     private var changesWhenSeeded: Int64?
 
@@ -24,7 +24,7 @@ public final class World {
     var seededStore: SeededStore?
 
     private static let blank = Result {
-        try Blank(
+        try EmptyDatabase(
             Schema([
                 .init(
                     mark: "3 tables",

@@ -6,7 +6,7 @@ extension Engine {
     package func meet<Effect: FaultEffect>(
         _ kind: Effect.Type, _ subject: @autoclosure () throws -> FaultSubject,
         where concerns: (Effect) -> Bool = { _ in true }
-    ) rethrows -> MetFault<Effect>? {
+    ) rethrows -> AppliedFault<Effect>? {
         guard !faults.isEmpty else { return nil }
         return faults.meet(kind, at: clock.now, try subject(), where: concerns)
     }

@@ -81,7 +81,7 @@ package struct ActiveFault: Sendable {
 }
 
 /// One application of a fault to a request, run, task or webhook.
-package struct MetFault<Effect> {
+package struct AppliedFault<Effect> {
     package let name: String
     package let effect: Effect
     /// How many times the fault has applied, including this time.
@@ -148,7 +148,7 @@ package struct Faults {
     /// would have no effect, so that they are not used up.
     package mutating func meet<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject, where concerns: (Effect) -> Bool = { _ in true }
-    ) -> MetFault<Effect>? {
+    ) -> AppliedFault<Effect>? {
         for index in active.indices {
             if let found = meet(index, kind, at: now, subject, concerns) { return found }
         }
@@ -158,7 +158,7 @@ package struct Faults {
     /// Returns and counts all faults of this kind that apply, in the order in which they were switched on.
     package mutating func meetAll<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject
-    ) -> [MetFault<Effect>] {
+    ) -> [AppliedFault<Effect>] {
         active.indices.compactMap { meet($0, kind, at: now, subject) { _ in true } }
     }
 
@@ -169,7 +169,7 @@ package struct Faults {
 
     private mutating func meet<Effect: FaultEffect>(
         _ index: Int, _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject, _ concerns: (Effect) -> Bool
-    ) -> MetFault<Effect>? {
+    ) -> AppliedFault<Effect>? {
         let fault = active[index], rule = fault.rule
         guard let effect = fault.effect as? Effect, fault.left(at: now) != 0, concerns(effect), rule.matches(subject)
         else { return nil }
@@ -181,7 +181,7 @@ package struct Faults {
         else { return nil }
         if fault.applied < Int64.max { active[index].applied += 1 }
         met.append(fault.name)
-        return MetFault(
+        return AppliedFault(
             name: fault.name, effect: effect, number: active[index].applied,
             chance: SeededNumbers.chance(seed: seed, purpose: "extent|\(fault.name)", active[index].matched))
     }

@@ -6,7 +6,7 @@ import Synchronization
 /// share them. A store with indexes of its own has a different schema, and reserves a connection instead.
 final class Connections: Sendable {
     /// A connection that any thread may take, with the stamps of the pages that it used last.
-    fileprivate struct Idle: Sendable {
+    fileprivate struct IdleConnection: Sendable {
         nonisolated(unsafe) let db: Database
         let contents: Pages.Stamp
         let definitions: Pages.Stamp
@@ -15,7 +15,7 @@ final class Connections: Sendable {
 
     /// Holds one store's connection between accesses, and closes it when the store lets go.
     final class Reservation {
-        fileprivate var idle: Idle?
+        fileprivate var idle: IdleConnection?
         private let connections: Connections
 
         fileprivate init(_ connections: Connections) { self.connections = connections }
@@ -29,7 +29,7 @@ final class Connections: Sendable {
     static let mostReservations = 1_024
 
     /// The most recently used connection is last.
-    private let idle = Mutex<[Idle]>([])
+    private let idle = Mutex<[IdleConnection]>([])
     private let reservations = Atomic(0)
 
     /// Returns nil if `mostReservations` is reached.
@@ -45,7 +45,7 @@ final class Connections: Sendable {
         let own = reservation?.idle.take().flatMap { $0.definitions === pages.definitions ? $0 : nil }
         let found =
             own
-            ?? idle.withLock { idle -> Idle? in
+            ?? idle.withLock { idle -> IdleConnection? in
                 let place =
                     idle.lastIndex { $0.contents === pages.contents }
                     ?? idle.lastIndex { $0.definitions === pages.definitions }
@@ -68,11 +68,11 @@ final class Connections: Sendable {
         if db.isInsideTransaction { try? db.script("ROLLBACK") }
         swap(&file.pages, &pages)
         guard !db.isInsideTransaction else { return }
-        let entry = Idle(
+        let entry = IdleConnection(
             db: db, contents: pages.contents, definitions: pages.definitions, changeCounter: pages.changeCounter)
         if let reservation { return reservation.idle = entry }
         // The evicted connection is returned so that it closes outside the lock.
-        _ = idle.withLock { idle -> Idle? in
+        _ = idle.withLock { idle -> IdleConnection? in
             idle.append(entry)
             return idle.count > Self.mostIdle ? idle.removeFirst() : nil
         }

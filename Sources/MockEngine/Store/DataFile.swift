@@ -10,7 +10,7 @@
 
 /// Checks a `--database` file or a backup before it is written to or restored.
 package enum DataFile {
-    package enum Fault: Error, CustomStringConvertible {
+    package enum Rejection: Error, CustomStringConvertible {
         case noDatabase, anotherProgram, newerVersion
 
         package var description: String {
@@ -36,7 +36,7 @@ package enum DataFile {
         defer { fclose(file) }
         var head = [UInt8](repeating: 0, count: 16)
         let count = fread(&head, 1, head.count, file)
-        guard count == 0 || head == Array("SQLite format 3\0".utf8) else { throw Fault.noDatabase }
+        guard count == 0 || head == Array("SQLite format 3\0".utf8) else { throw Rejection.noDatabase }
     }
 
     /// Refuses a database that is neither empty nor ours, or that a later version has changed.
@@ -44,8 +44,8 @@ package enum DataFile {
         let tables = Set(try db.all("SELECT name FROM sqlite_master WHERE type = 'table'") { $0[0] as String })
         // A crash during the first migration leaves only the table of migrations.
         guard tables.isSubset(of: [Schema.marks]) || tables.isSuperset(of: ["world", "schedules"]) else {
-            throw Fault.anotherProgram
+            throw Rejection.anotherProgram
         }
-        if try schema.isSuperseded(db) { throw Fault.newerVersion }
+        if try schema.isSuperseded(db) { throw Rejection.newerVersion }
     }
 }

@@ -7,7 +7,7 @@ import CScheduler0SQLite
 package final class Store {
     private let path: String?
     package var isInMemory: Bool { path == nil }
-    private let blank: Blank
+    private let blank: EmptyDatabase
     /// The file's connection, or the one that a store in memory has borrowed during an access.
     private var connection: Database?
     /// The data of a store in memory. During an access it is moved into the connection.
@@ -20,7 +20,7 @@ package final class Store {
     private var otherChanges: Int64 = 0
 
     /// Opens the file at `path`, or a database in memory, and brings its tables up to date.
-    package init(path: String?, _ blank: Blank) throws {
+    package init(path: String?, _ blank: EmptyDatabase) throws {
         self.blank = blank
         self.path = path
         pages = blank.pages

@@ -116,7 +116,7 @@ struct QuotaLedger {
 /// Tracks how much lower each quota would be on the real server, which counts every attempt and never renews a quota. A
 /// difference is reported when the count is read or would have reached 0 there.
 /// Read in source: server-behaviour 6.6.
-struct FewerExecutions {
+struct RealQuotaDeficit {
     private var counts: [Int64: (count: Int64, because: Quirk)] = [:]
 
     mutating func add(_ count: Int64, account: Int64, because quirk: Quirk) {

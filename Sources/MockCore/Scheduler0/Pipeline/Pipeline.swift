@@ -95,7 +95,7 @@ extension Scheduler0 {
         case refused(HTTPResponse)
     }
 
-    /// Authenticates the caller, checks the scope, applies any `GateFault` and finds the account.
+    /// Authenticates the caller, checks the scope, applies any `AdmissionFault` and finds the account.
     private func admit(
         _ call: HTTPRequest, route: Route, parameters: [String: String], db: Database
     ) throws -> Admission {

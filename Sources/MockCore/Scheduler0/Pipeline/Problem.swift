@@ -12,14 +12,14 @@ struct Problem: Error, Equatable {
     /// An object that replaces the message only under the quirk `error-objects`. Read in source: server-behaviour 0.2.
     private(set) var objectThere: JSON?
     /// The real server's status and message, if they differ from the documented ones.
-    private(set) var there: Departure?
+    private(set) var there: RealServerError?
     /// The methods for the `Allow` header of a 405.
     var allowed: [String]?
     /// A second error message, which the real server appends because its handler continues.
     /// Read in source: server-behaviour 0.3.
     var second: String?
 
-    struct Departure: Equatable {
+    struct RealServerError: Equatable {
         let quirk: Quirk
         let status: Int
         let words: String
@@ -34,7 +34,7 @@ struct Problem: Error, Equatable {
     /// Adds the status, and optionally the message, that the real server returns instead.
     func answered(_ status: Int, _ words: String? = nil, under quirk: Quirk) -> Problem {
         var problem = self
-        problem.there = Departure(quirk: quirk, status: status, words: words ?? self.words)
+        problem.there = RealServerError(quirk: quirk, status: status, words: words ?? self.words)
         return problem
     }
 

@@ -6,7 +6,7 @@ enum Health {
 
     private static func check(_ request: Request) throws -> HTTPResponse {
         let api = request.api
-        let fault = api.engine.faults.current(GateFault.self, at: request.now)
+        let fault = api.engine.faults.current(AdmissionFault.self, at: request.now)
         return .success([
             "leaderAddress": .string(fault?.leaderAddress ?? api.options.address), "leaderId": "1",
             "raftStats": try stats(request, state: fault?.raftState ?? "Leader"),

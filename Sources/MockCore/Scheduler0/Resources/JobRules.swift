@@ -23,14 +23,14 @@ struct JobRules {
 
     /// The fields that the request sent, and their JSON pointer. Some rules apply only to sent fields or only to new
     /// jobs, because stored values were validated earlier.
-    private struct Said {
+    private struct SentFields {
         let body: JobBody
         let place: String
         let isNew: Bool
     }
 
     func check(new body: JobBody, at place: String = "") throws -> JobValues {
-        do { return try check(body, Said(body: body, place: place, isNew: true)) } catch let problem as Problem {
+        do { return try check(body, SentFields(body: body, place: place, isNew: true)) } catch let problem as Problem {
             let skips = "the real server does not validate the jobs of the System account"
             guard account == Accounts.systemID,
                 api.follows(.systemAccountUnchecked, when: .status(202), at: place, skips)
@@ -41,28 +41,28 @@ struct JobRules {
 
     /// `body` is the whole job after the update, and `changes` has only the fields that the request sent.
     func check(_ body: JobBody, changes: JobBody) throws -> JobValues {
-        try check(body, Said(body: changes, place: "", isNew: false))
+        try check(body, SentFields(body: changes, place: "", isNew: false))
     }
 
-    private func check(_ body: JobBody, _ said: Said) throws -> JobValues {
-        if let spec = body.spec { try check(spec: spec, said, isActive: body.status != JobStatus.inactive.rawValue) }
+    private func check(_ body: JobBody, _ sent: SentFields) throws -> JobValues {
+        if let spec = body.spec { try check(spec: spec, sent, isActive: body.status != JobStatus.inactive.rawValue) }
         if body.spec == nil, body.startDate == nil { throw Problem.jobNeedsSpecOrStart }
         guard let name = body.timezone, name != "Local", let zone = Zone(identifier: name) else {
             throw Problem.jobTimezoneInvalid(body.timezone ?? "")
         }
-        if said.isNew, body.executorID == nil {
-            try api.refuse(.executorRequired, .jobExecutorRequired, at: "\(said.place)/executorId")
+        if sent.isNew, body.executorID == nil {
+            try api.refuse(.executorRequired, .jobExecutorRequired, at: "\(sent.place)/executorId")
         }
         try check(data: body.data ?? "")
-        let start = try date(body.startDate, "startDate", in: zone, said)
-        let end = try date(body.endDate, "endDate", in: zone, said)
+        let start = try date(body.startDate, "startDate", in: zone, sent)
+        let end = try date(body.endDate, "endDate", in: zone, sent)
         if body.spec == nil, start == nil { throw Problem.jobNeedsSpecOrStart }
-        try check(start: start, end: end, said)
+        try check(start: start, end: end, sent)
         return JobValues(
             projectID: body.projectID ?? 0, executorID: body.executorID, spec: body.spec ?? "", data: body.data ?? "",
             startDate: start,
             endDate: end, timezone: name, timezoneOffset: body.timezoneOffset ?? 0,
-            retryMax: try check(retryMax: body.retryMax ?? 0, said), status: try check(status: body.status),
+            retryMax: try check(retryMax: body.retryMax ?? 0, sent), status: try check(status: body.status),
             createdBy: body.createdBy ?? "")
     }
 
@@ -70,18 +70,18 @@ struct JobRules {
 
     /// Validates a spec, and reports a difference if the real server would read it differently.
     /// Read in source: server-behaviour 6.1.
-    private func check(spec text: String, _ said: Said, isActive: Bool) throws {
+    private func check(spec text: String, _ sent: SentFields, isActive: Bool) throws {
         if api.timetables.isPortable(text) { return }
-        let isSent = said.body.spec != nil
+        let isSent = sent.body.spec != nil
         let spec = isSent ? try? api.quirks.cronSpec(text) : api.timetables.spec(text)
         let secondsFirst = try? api.quirks.union([.cronSecondsFirst]).cronSpec(text)
         let isAcceptedThere = (try? Quirk.all.cronSpec(text)) != nil
-        let place = "\(said.place)/spec"
+        let place = "\(sent.place)/spec"
         if isSent, isAcceptedThere != (secondsFirst != nil) {
             let words = "spec `\(text)`: the real server \(isAcceptedThere ? "accepts" : "rejects") this spelling"
-            let status = !isAcceptedThere ? 400 : said.isNew ? 202 : 200
+            let status = !isAcceptedThere ? 400 : sent.isNew ? 202 : 200
             _ = api.follows(.cronLibrarySyntax, when: .status(status), at: place, words)
-        } else if isSent || said.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
+        } else if isSent || sent.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
             // For an inactive job it only matters whether the spec is accepted.
             if isActive || spec == nil || secondsFirst == nil { try compare(text, spec, secondsFirst, at: place) }
         } else if isSent {
@@ -144,9 +144,9 @@ struct JobRules {
     /// The real server requires an offset, and reads `Z` as the job's time zone. A PUT also shifts stored dates that
     /// way.
     /// Read in source: server-behaviour 4.4, Dates ending in `Z`.
-    private func date(_ text: String?, _ name: String, in zone: Zone, _ said: Said) throws -> Instant? {
+    private func date(_ text: String?, _ name: String, in zone: Zone, _ sent: SentFields) throws -> Instant? {
         guard let text, let instant = try Fields.date(text, field: "Job.\(name)", in: zone) else { return nil }
-        let place = "\(said.place)/\(name)"
+        let place = "\(sent.place)/\(name)"
         guard Instant(rfc3339: text) != nil else {
             try api.refuse(.datesNeedOffset, .dateWithoutOffset(text), at: place)
             return instant
@@ -160,18 +160,18 @@ struct JobRules {
         case .gap(let change): there = change
         }
         // In an update, shifting a date that has already passed would affect no run.
-        let matters = said.isNew || instant > api.engine.clock.now
+        let matters = sent.isNew || instant > api.engine.clock.now
         let words = "the real server reads \(text) as local time: \(there)"
         return matters && api.follows(.zuluDatesAreLocal, at: place, words) ? there : instant
     }
 
-    private func check(start: Instant?, end: Instant?, _ said: Said) throws {
+    private func check(start: Instant?, end: Instant?, _ sent: SentFields) throws {
         let now = api.engine.clock.now
-        if said.isNew, let start, start < now {
-            try refusePast(start, .jobStartPast, at: "\(said.place)/startDate")
+        if sent.isNew, let start, start < now {
+            try refusePast(start, .jobStartPast, at: "\(sent.place)/startDate")
         }
-        if said.isNew, let end, end < now {
-            try refusePast(end, .jobEndPast, at: "\(said.place)/endDate")
+        if sent.isNew, let end, end < now {
+            try refusePast(end, .jobEndPast, at: "\(sent.place)/endDate")
         }
         if let start, let end, end < start { throw Problem.jobEndBeforeStart }
     }
@@ -197,10 +197,10 @@ struct JobRules {
     // MARK: Retries and status
 
     /// Documented: 0 to 15. Read in source: 3, or 15 with feature 1.
-    private func check(retryMax: Int64, _ said: Said) throws -> Int64 {
+    private func check(retryMax: Int64, _ sent: SentFields) throws -> Int64 {
         guard retryMax >= 0 else { throw Problem.jobRetryMaxNegative }
-        if retryMax > 3, !features.contains(.retryMaxByFive), said.body.retryMax != nil {
-            try api.refuse(.retryMaxThree, .jobRetryMax(limit: 3), at: "\(said.place)/retryMax")
+        if retryMax > 3, !features.contains(.retryMaxByFive), sent.body.retryMax != nil {
+            try api.refuse(.retryMaxThree, .jobRetryMax(limit: 3), at: "\(sent.place)/retryMax")
         }
         guard retryMax <= 15 else { throw Problem.jobRetryMax(limit: 15) }
         return retryMax

@@ -80,7 +80,9 @@ struct OtherJobs {
         if let project = request.call.query("projectId").flatMap({ Int64($0) }), project != 0 {
             job["projectId"] = JSON.int(project)
         }
-        if let data = job["data"]?.stringValue { job["data"] = JSON.string(OtherData(id: id).resembling(data: data)) }
+        if let data = job["data"]?.stringValue {
+            job["data"] = JSON.string(OtherJobData(id: id).resembling(data: data))
+        }
         return .object(job)
     }
 

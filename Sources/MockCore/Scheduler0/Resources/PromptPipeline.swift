@@ -10,13 +10,13 @@ import WireJSON
 struct PromptPipeline {
     enum Result {
         /// The classification is nil if the classifier is down or the prompt's locale is not English.
-        case answered(jobs: [WrittenJob], PromptEngine.Classified?)
+        case answered(jobs: [GeneratedJob], PromptEngine.Classified?)
         case refused(HTTPResponse)
     }
 
     /// A generated job configuration and its size as JSON.
     /// The size is kept so that counting tokens need not serialise the job again.
-    struct WrittenJob {
+    struct GeneratedJob {
         let json: JSON
         let bytes: Int
     }
@@ -68,7 +68,7 @@ struct PromptPipeline {
             if let errorResponse = try failure(body) { return .refused(errorResponse) }
             let texts = jobs.map(\.text)
             try log(body, texts)
-            let written = zip(jobs, texts).map { WrittenJob(json: $0, bytes: $1.utf8.count) }
+            let written = zip(jobs, texts).map { GeneratedJob(json: $0, bytes: $1.utf8.count) }
             return .answered(jobs: written, classifies ? classified : nil)
         }
     }
@@ -182,7 +182,7 @@ struct PromptPipeline {
 
     /// Each element has the fields of both a job configuration and a provider's result, because the README of SDK 1.0.0
     /// and that SDK's tests expect different shapes.
-    func list(_ jobs: [WrittenJob], _ body: PromptBody) -> JSON {
+    func list(_ jobs: [GeneratedJob], _ body: PromptBody) -> JSON {
         .array(
             jobs.map { job in
                 var object = job.json.objectValue ?? JSONObject()
@@ -191,14 +191,14 @@ struct PromptPipeline {
             })
     }
 
-    func object(_ jobs: [WrittenJob], _ classified: PromptEngine.Classified?, _ body: PromptBody) -> JSON {
+    func object(_ jobs: [GeneratedJob], _ classified: PromptEngine.Classified?, _ body: PromptBody) -> JSON {
         var members: JSONObject = ["providers": [.object(result(jobs, body))]]
         if let classified { members.append("classification", classified.json) }
         return .object(members)
     }
 
     /// `durationMs` is always 0, so that the same request gets the same response.
-    private func result(_ jobs: [WrittenJob], _ body: PromptBody) -> JSONObject {
+    private func result(_ jobs: [GeneratedJob], _ body: PromptBody) -> JSONObject {
         let input = tokenCount(bytes: body.prompt.utf8.count)
         // The array adds two brackets, and a comma between jobs.
         let output = tokenCount(bytes: jobs.reduce(0) { $0 + $1.bytes } + max(jobs.count, 1) + 1)

@@ -8,14 +8,14 @@ enum PromptScheduling {
 
     private static func schedule(_ request: Request) throws -> HTTPResponse {
         let fields = try request.fields("ScheduleRequest")
-        let wish = try Wish(fields)
+        let destination = try JobDestination(fields)
         let body = try PromptBody(fields, createsJobs: true)
         var pipeline = try PromptPipeline(request)
         switch try pipeline.run(body) {
         case .refused(let response): return response
         case .answered(let configurations, let classified):
             do {
-                var members = try create(configurations.map(\.json), wish, body, request)
+                var members = try create(configurations.map(\.json), destination, body, request)
                 if let classified { members = JSONObject([(key: "classification", value: classified.json)] + members) }
                 members.append("provider", pipeline.providerAndModel.0)
                 members.append("model", pipeline.providerAndModel.1)
@@ -29,7 +29,7 @@ enum PromptScheduling {
     }
 
     /// The executor and the project that the request names for the new jobs, if any.
-    private struct Wish {
+    private struct JobDestination {
         let executorID: Int64?
         let projectID: Int64?
         let project: Fields?
@@ -42,11 +42,11 @@ enum PromptScheduling {
     }
 
     private static func create(
-        _ configurations: [JSON], _ wish: Wish, _ body: PromptBody, _ request: Request
+        _ configurations: [JSON], _ destination: JobDestination, _ body: PromptBody, _ request: Request
     ) throws -> JSONObject {
         if configurations.isEmpty { throw Problem.noSchedulableJobs }
-        let match = try executor(pinned: wish.executorID, body, request)
-        let (project, isNew) = try project(wish, body, request)
+        let match = try executor(pinned: destination.executorID, body, request)
+        let (project, isNew) = try project(destination, body, request)
         let jobs = try configurations.map {
             try insert($0, project: project.id, executor: match.executor.id, body.createdBy ?? "", request)
         }
@@ -110,17 +110,18 @@ enum PromptScheduling {
     // MARK: Project and jobs
 
     private static func project(
-        _ wish: Wish, _ body: PromptBody, _ request: Request
+        _ destination: JobDestination, _ body: PromptBody, _ request: Request
     ) throws -> (StoredProject, isNew: Bool) {
-        if let id = wish.projectID {
+        if let id = destination.projectID {
             guard let found = try StoredProject.find(id, request) else { throw Problem.projectUnknown }
             return (found, false)
         }
-        let name = try wish.project?.text("name")?.trimmed ?? body.purposes.first ?? String(body.prompt.prefix(60))
+        let name =
+            try destination.project?.text("name")?.trimmed ?? body.purposes.first ?? String(body.prompt.prefix(60))
         if let known = try StoredProject.id(named: name, request), let found = try StoredProject.find(known, request) {
             return (found, false)
         }
-        let description = try wish.project?.text("description") ?? String(body.prompt.prefix(240))
+        let description = try destination.project?.text("description") ?? String(body.prompt.prefix(240))
         let new = try Projects.insert(name: name, description: description, createdBy: body.createdBy ?? "", request)
         guard let found = try StoredProject.find(new, request) else { throw Problem.projectUnknown }
         return (found, true)

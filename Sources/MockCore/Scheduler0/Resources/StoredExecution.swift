@@ -39,7 +39,7 @@ struct StoredExecution {
     /// The ID that a local executor reported, or else a computed ID that all rows of one run share.
     var uniqueID: String {
         reportedID
-            ?? RunName(
+            ?? RunUniqueID(
                 project: projectID, job: jobID, previous: previousRun, due: state == 0 ? nextExecution : lastExecution
             ).text
     }
@@ -65,7 +65,7 @@ struct StoredExecution {
 
 /// A run's `uniqueId`: its project, job, previous time and due time in hex, followed by the SHA-256 of empty input.
 /// Read in source: server-behaviour 6.3, uniqueId.
-struct RunName {
+struct RunUniqueID {
     let project: Int64
     let job: Int64
     let previous: Instant?

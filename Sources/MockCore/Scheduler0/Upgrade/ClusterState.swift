@@ -16,7 +16,7 @@ enum ClusterState {
 
     /// The state that a fault stands for, if there is one.
     static func setting(for fault: ActiveFault) -> JSON? {
-        guard let effect = fault.effect as? GateFault else { return nil }
+        guard let effect = fault.effect as? AdmissionFault else { return nil }
         switch effect {
         case .starting: return ["state": "starting"]
         case .leaderNotReady, .leaderChange: return ["state": "leader_not_ready"]

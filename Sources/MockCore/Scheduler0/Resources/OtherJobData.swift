@@ -2,7 +2,7 @@ import CivilTime
 import WireJSON
 
 /// Makes the data of another person's job: the same shape and forms, with values that identify someone else.
-struct OtherData {
+struct OtherJobData {
     /// A token with a digit and this many characters is a generated ID, such as a UUID, a ULID or a hash.
     private static let shortestGeneratedID = 16
 

@@ -5,7 +5,7 @@ import WireJSON
 
 /// Checks forecasts, advances to the next run, manual runs and the ticking clock.
 /// Documented: product decisions, `clock`, `schedule`, `jobs/<id>/run`.
-@Suite struct TimeAtHandTests {
+@Suite struct TimeControlTests {
     private let test: TestWorld
 
     init() throws { test = try TestWorld() }

@@ -5,7 +5,7 @@ import WireJSON
 ///
 /// Read in source: server-behaviour 2.6 (leader check), 11.2 (followers answer `/cluster` themselves), 14 rows 1 to 3,
 /// 37, 48.
-enum GateFault: RequestFaultEffect, Hashable {
+enum AdmissionFault: RequestFaultEffect, Hashable {
     /// The credential has expired between two requests.
     case keyRevoked
     /// The node is starting, stopping or debouncing a change of leadership. Even the health check gets a 503.
@@ -93,13 +93,13 @@ enum GateFault: RequestFaultEffect, Hashable {
 extension Scheduler0 {
     /// The response of a fault that rejects the request, or nil if none does.
     func gate(_ route: Route, _ call: HTTPRequest) -> HTTPResponse? {
-        let met = engine.meet(GateFault.self, call.faultSubject(route.operation)) {
+        let met = engine.meet(AdmissionFault.self, call.faultSubject(route.operation)) {
             $0.response(to: route, call, number: 1) != nil
         }
         guard let met, let response = met.effect.response(to: route, call, number: met.number) else { return nil }
         // The real server still runs the handler after it has written the redirect.
         // Read in source: server-behaviour 2.6, row 4f.
         guard response.status == 302, meets(.followersAnswerTwice) else { return response }
-        return response.followed(by: GateFault.notLeader)
+        return response.followed(by: AdmissionFault.notLeader)
     }
 }

@@ -1,5 +1,5 @@
 /// An empty database with a world's tables. It is built once, and every store in memory begins as a copy of it.
-package final class Blank: Sendable {
+package final class EmptyDatabase: Sendable {
     package let schema: Schema
     let pages: Pages
     let connections = Connections()

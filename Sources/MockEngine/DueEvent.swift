@@ -1,7 +1,7 @@
 package import CivilTime
 
 /// A planned event. Its sequence number orders it among the events of the same instant.
-package struct Due: Hashable, Comparable {
+package struct DueEvent: Hashable, Comparable {
     enum Kind: Hashable {
         case runs(source: Int64)
         case timer
@@ -18,9 +18,11 @@ package struct Due: Hashable, Comparable {
     let subject: Subject
 
     /// Documented: product decisions, Time (order by instant, then sequence).
-    package static func < (left: Due, right: Due) -> Bool { (left.at, left.sequence) < (right.at, right.sequence) }
+    package static func < (left: DueEvent, right: DueEvent) -> Bool {
+        (left.at, left.sequence) < (right.at, right.sequence)
+    }
 
-    static func first(_ kind: Kind, _ db: Database) throws -> Due? {
+    static func first(_ kind: Kind, _ db: Database) throws -> DueEvent? {
         switch kind {
         case .runs(let source):
             try db.first(
@@ -28,11 +30,11 @@ package struct Due: Hashable, Comparable {
                 SELECT due_at, sequence FROM schedules WHERE source = ? AND due_at IS NOT NULL AND in_flight = 0
                 ORDER BY due_at, sequence LIMIT 1
                 """, [source]
-            ) { Due(at: $0[0], sequence: $0[1], subject: .runs(source: source)) }
+            ) { DueEvent(at: $0[0], sequence: $0[1], subject: .runs(source: source)) }
         case .timer:
             try db.first(
                 "SELECT due_at, sequence, name, subject FROM timers ORDER BY due_at, sequence LIMIT 1"
-            ) { Due(at: $0[0], sequence: $0[1], subject: .timer(name: $0[2], subject: $0[3])) }
+            ) { DueEvent(at: $0[0], sequence: $0[1], subject: .timer(name: $0[2], subject: $0[3])) }
         }
     }
 }

@@ -5,7 +5,7 @@ import CivilTime
 /// `06/05/2031` (June 5), `25/12/2031`, `5pm` (today).
 ///
 /// Observed: flask-apscheduler 4 and the cases in `IntegrationTests/flask`.
-struct DateGuess {
+struct LenientDateParser {
     private var tokens: DateTokens
     private let text: String
     /// The day, month and year in their written order. The two indices below say which are known to be month and year.
@@ -24,7 +24,7 @@ struct DateGuess {
 
     /// Converts a date to the strict format of APScheduler's options. A missing year, month or day comes from `today`.
     static func canonical(_ text: String, today: CivilDate) throws(TriggerProblem) -> String {
-        var guess = DateGuess(text)
+        var guess = LenientDateParser(text)
         try guess.read()
         return try guess.result(today: today)
     }
@@ -212,7 +212,7 @@ struct DateGuess {
 
 // MARK: The date
 
-extension DateGuess {
+extension LenientDateParser {
     private func result(today: CivilDate) throws(TriggerProblem) -> String {
         guard !parts.isEmpty || weekday != nil || hour != nil || minute != nil || second != nil else {
             throw .dateText("String does not contain a date", text)
