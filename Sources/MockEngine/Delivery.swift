@@ -2,18 +2,18 @@ public import CivilTime
 package import HTTPSyntax
 public import WireJSON
 
-/// A webhook to send: a value, sent by the server, whose outcome comes back to the world.
+/// A webhook to send. The world only describes it; the server sends it and reports the outcome to the world.
 public struct Delivery: Sendable, Identifiable {
-    /// Counts up in the order of launch.
+    /// IDs increase in the order in which the deliveries were created.
     public package(set) var id: Int64
     public let method: String
     public let url: String
     public package(set) var headers: [(name: String, value: String)]
     public package(set) var body: [UInt8]
     public package(set) var cause = Cause()
-    /// What a test has put in its way.
+    /// The fault that delays this webhook or keeps it from being sent.
     public package(set) var fault: WebhookFault?
-    /// Each delivery gets this long. Read in source: server-behaviour 6.5.
+    /// The real server's timeout for one delivery. Read in source: server-behaviour 6.5.
     public static let timeLimit = Span.seconds(30)
     /// Carries the world's time. The real server does not send it.
     package static let timeHeader = "X-Mock-Now"
@@ -23,11 +23,11 @@ public struct Delivery: Sendable, Identifiable {
     package var isInProcess = false
     /// Whether it goes to a target of `deliver_to`.
     package var isForHandler = false
-    /// Whether it goes there or to `--forward-to`, in place of the executor's own URL.
+    /// Whether it goes to a target of `deliver_to` or `--forward-to` instead of the executor's own URL.
     package var isForwarded = false
     /// The copies that a fault adds.
     package var copies: WebhookCopies?
-    /// Whether it is one of those copies.
+    /// Whether it is a copy that a fault added.
     package var isCopy = false
     /// Says whether a redirect may lead to a `host:port`; nil allows all.
     package var allowsRedirect: (@Sendable (String) -> Bool)?
@@ -35,18 +35,18 @@ public struct Delivery: Sendable, Identifiable {
 
     package var isForSink: Bool { url.contains("/__sink/") }
 
-    /// What a delivery is sent for. Nothing of it goes over the wire.
+    /// Describes the run that caused a delivery. It is not part of the HTTP request.
     public struct Cause: Sendable {
-        /// When it was decided, by the world's clock.
+        /// When the delivery was created, on the world's clock.
         public package(set) var at = Instant.epoch
-        /// The ids of the jobs, as the API they belong to has them; none when a webhook is only tried out.
+        /// The IDs of the jobs in their own API. The list is empty for a test invocation.
         public package(set) var jobs: [JSON] = []
         public package(set) var executorID: Int64?
-        /// Counted from 1.
+        /// The first attempt of a run is number 1.
         public package(set) var attempt: Int64 = 1
-        /// The instant the run is for, which its retries share.
+        /// The scheduled time of the run, which its retries share.
         public package(set) var runAt = Instant.epoch
-        /// The names of the faults that have touched the run or the webhook.
+        /// The names of the faults that affected the run or the webhook.
         public package(set) var faults: [String] = []
 
         package init(at: Instant = .epoch, executorID: Int64? = nil) {
@@ -65,22 +65,22 @@ public struct Delivery: Sendable, Identifiable {
     }
 }
 
-/// A delivery under way and the jobs that wait for it.
+/// A delivery in flight and the jobs that wait for its outcome.
 struct ActiveDelivery {
     let delivery: Delivery
-    /// Whose jobs they are: `JobSource.number`.
+    /// The `JobSource.number` of the jobs' API.
     let source: Int64
     let jobs: [Int64]
-    /// Known once it ended; kept until it is written down.
+    /// The outcome stays here from the end of the delivery until it is stored.
     var outcome: Outcome?
 }
 
-/// The deliveries of a world, from the decision to the written outcome.
+/// Tracks each delivery of a world from its creation until its outcome is stored.
 package struct ActiveDeliveries {
-    /// Decided by the transaction under way: they leave once it is committed.
+    /// The deliveries that the current transaction has created. They are sent only after it commits.
     var decided: [ActiveDelivery] = []
     private var underWay: [Delivery.ID: ActiveDelivery] = [:]
-    /// Those whose outcome is not known.
+    /// The number of deliveries whose outcome is not known yet.
     private var unsettled = 0
     private var outbox: [Delivery] = []
     package private(set) var lastID: Delivery.ID = 0
@@ -90,7 +90,7 @@ package struct ActiveDeliveries {
         return lastID
     }
 
-    /// What was decided since `mark` was taken has been undone.
+    /// Discards the deliveries created since `mark`, because their transaction was rolled back.
     mutating func goBack(to mark: Mark) {
         decided.removeLast(decided.count - mark.decided)
         lastID = mark.lastID
@@ -105,12 +105,12 @@ package struct ActiveDeliveries {
 
     package var isEmpty: Bool { underWay.isEmpty && decided.isEmpty }
 
-    /// False also when outcomes are known and could not be written yet.
+    /// Whether an outcome is still unknown. Outcomes that are known but not yet stored do not count.
     package var awaitsOutcomes: Bool { unsettled > 0 }
 
     package func awaits(_ id: Delivery.ID) -> Bool { underWay[id] != nil }
 
-    /// What was decided leaves.
+    /// Moves the deliveries of a committed transaction to the outbox.
     mutating func release() {
         guard !decided.isEmpty else { return }
         for active in decided {
@@ -126,7 +126,7 @@ package struct ActiveDeliveries {
         return outbox
     }
 
-    /// False when nobody waits for it any more.
+    /// Sets a delivery's outcome. Returns false if the delivery is unknown or already has one.
     mutating func complete(_ id: Delivery.ID, _ outcome: Outcome) -> Bool {
         guard let active = underWay[id], active.outcome == nil else { return false }
         underWay[id]?.outcome = outcome
@@ -134,7 +134,7 @@ package struct ActiveDeliveries {
         return true
     }
 
-    /// Those that have ended, in the order of their launch; none while `all` have to end first and some have not.
+    /// The completed deliveries, ordered by ID. With `all`, the list is empty until every delivery has completed.
     func completed(all: Bool) -> [ActiveDelivery] {
         guard !underWay.isEmpty, !all || unsettled == 0 else { return [] }
         return underWay.values.filter { $0.outcome != nil }.sorted { $0.delivery.id < $1.delivery.id }
