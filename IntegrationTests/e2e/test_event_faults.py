@@ -6,6 +6,7 @@ import uuid
 import pytest
 import requests
 from record_release import LOGIN
+from test_save import fill
 
 JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "startDate": "2026-01-01T00:00:05Z"}
 
@@ -106,3 +107,12 @@ def test_other_jobs_come_first_and_their_data_keeps_its_form(world):
     assert api(world, "DELETE", "jobs/9000001", {"deletedBy": "me"}).status_code == 204
     assert [api(world, "GET", f"jobs/{job}").status_code for job in (9000001, 9000002)] == [404, 200]
     assert world.advance(hours=1).fired == 1
+
+
+def test_a_recording_that_starts_again_remembers_the_other_jobs(world):
+    world.fault("other-jobs", count=2)
+    create(world, data="order 1")
+    api(world, "GET", "jobs")
+    api(world, "DELETE", "jobs/9000001", {"deletedBy": "me"})
+    fill(world, 17)
+    assert [job["data"] for job in api(world, "GET", "jobs").json()["data"]["jobs"]] == ["other 9000002", "order 1"]
