@@ -110,6 +110,7 @@ import Testing
             ($0.failure, $0.request.signal) = (.errorHandler, .crash)
         },
         Case(.errorBecameCrash, .unavailable, .risk) { $0.request.signal = .crash },
+        Case(.processCrashed, .taskFails, .risk) { ($0.failure, $0.request.signal) = (.signal, .error) },
         Case(.errorBecameNotFound, .unavailable, .finding) {
             $0.request = .init(method: "GET", signal: .notFound)
         } unless: {

@@ -109,6 +109,20 @@ import Testing
         #expect(Hosts(called: ["127.0.0.1:1"], known: ["127.0.0.1:1", "127.0.0.1:2"]).allows(address) == isAllowed)
     }
 
+    @Test(arguments: [
+        (
+            1, "✘ Test bills() recorded an issue at Bills.swift:9:5: Expectation failed: (sent → 2) == 1",
+            TestFailure.Kind.command
+        ),
+        (132, "App/Bills.swift:4: Fatal error: Unexpectedly found nil", .signal),
+    ])
+    func aSwiftTestsFailureIsQuoted(_ exitCode: Int32, _ line: String, _ kind: TestFailure.Kind) {
+        let output = "◇ Test run started.\n\(line)\n" + String(repeating: "another error\n", count: 9)
+        let failure = TestFailure(exitCode: exitCode, output: output, passingOutput: "", reported: nil)
+        #expect(failure.message.hasPrefix(line))
+        #expect(failure.kind == kind)
+    }
+
     @Test func theSummaryIsWrappedExceptForWhatIsPasted() throws {
         let plan = Plan(try Self.run("", nil), all: false, budget: 200, Self.catalogue)
         var test = SweptTest(name: "test_it", accept: [], plan: plan)

@@ -6,15 +6,21 @@ extension TestFailure {
         let new = Self.lines(output).filter { line in
             !usual.contains(Self.withoutNumbers(line)) && !Self.noise.contains { line.hasPrefix($0) }
         }
-        let heading = new.firstIndex { line in Self.headings.contains { line.hasPrefix($0) } }
+        let heading = new.firstIndex { line in
+            line.contains("Fatal error: ") || Self.headings.contains { line.hasPrefix($0) }
+        }
         let first = heading ?? new.lastIndex { $0.lowercased().contains("error") } ?? max(0, new.count - 3)
         let block = Array(new[first...].prefix(12).prefix { !$0.hasPrefix("stack:") && !$0.hasPrefix("-----") })
         let excerpt = block.prefix { !$0.hasPrefix("code:") }.prefix(6)
         let text = excerpt.map { Self.withoutDuration($0).prefix(200) }.joined(separator: "\n")
-        self.init(kind: reported?.kind ?? .command, message: text.isEmpty ? "exit code \(exitCode)" : text)
+        let kind = reported?.kind ?? (Self.exitCodesOfCrashes.contains(exitCode) ? .signal : .command)
+        self.init(kind: kind, message: text.isEmpty ? "exit code \(exitCode)" : text)
         isCrash = reported?.isCrash
         isInvalidValue = reported?.isInvalidValue
     }
+
+    /// 128 plus SIGILL, SIGTRAP, SIGABRT or SIGSEGV.
+    private static let exitCodesOfCrashes: [Int32] = [132, 133, 134, 139]
 
     /// How TAP, Node, Go, Jest, pytest, Mocha and Swift Testing begin to report a failure.
     private static let headings = ["not ok", "✖", "--- FAIL", "●", "E  ", "1) ", "✘"]

@@ -19,7 +19,8 @@ extension Rule {
 
         // An event at one request.
         duplicateCreated, taskReadAgain, taskStatePassedOn, taskReadOnce, errorHandlingFailed, retryRejected,
-        webhookRetryIgnored, reportedToScheduler, failedTaskCrashes, errorBecameCrash, errorBecameNotFound,
+        webhookRetryIgnored, reportedToScheduler, failedTaskCrashes, errorBecameCrash, processCrashed,
+        errorBecameNotFound,
         deletedBeforeCreating, errorReported, taskNeverRead, resultChanged, blindRetry, worldMayBeShared,
         failureTimeUnknown, outageSurvived,
         deleteAbandoned, outageHidden, retryNoticed, errorHidden, goneJobNotHandled,

@@ -100,6 +100,11 @@ extension Rule {
         facts.request.signal == .crash ? .risk("the error reached the caller, but as a programming error") : nil
     }
 
+    static let processCrashed = Rule("process-crashed", for: requestErrors) { facts in
+        guard facts.failure == .signal, facts.request.signal == .error else { return nil }
+        return .risk("the process crashed; the reproduction shows whether in the application or in the test")
+    }
+
     static let errorBecameNotFound = Rule("error-became-not-found", for: requestErrors) { facts in
         guard facts.request.signal == .notFound, facts.request.method == "GET" else { return nil }
         return facts.bug("the application took the error for no result")

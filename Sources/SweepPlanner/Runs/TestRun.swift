@@ -62,6 +62,8 @@ package struct TestFailure: Codable, Sendable {
         case timeout
         /// A command failed, and its test has not said how.
         case command
+        /// A signal ended the command before its test had failed, as after a trap in Swift.
+        case signal
     }
 
     let kind: Kind
