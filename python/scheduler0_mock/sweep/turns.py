@@ -30,6 +30,7 @@ TURN_SECONDS = 0.25
 MOST_MISSED_TURNS = 6
 #: The server sends up to ten pairs.
 MOST_COPIES = 20
+ACCEPT_SECONDS = 0.1
 #: For each call of the control API, and for the whole run.
 MOST_PAUSES = (200, 600)
 #: How long a thread waits for another's transaction.
@@ -63,6 +64,7 @@ class Turns:
         self._last = (0, False)
         self._missed_turns = 0
         self._started_coroutines = 0
+        self._accepts = 0
         self._uses: dict[int, _Use] = {}
         self._atomic = threading.RLock()
         self._atomic_codes: tuple[Any, Any] = (None, None)
@@ -128,6 +130,10 @@ class Turns:
             if issubclass(type(owner), (sqlite3.Connection, sqlite3.Cursor)):
                 with suppress(sqlite3.Error):  # It is closed.
                     self._use(getattr(owner, "connection", owner), is_beginning=event == "c_call")
+        elif event == "call" and frame.f_code.co_name == "_accept_connection" and self._accepts < MOST_COPIES:
+            # An asyncio server of the test's own handles the copies in step only if it accepts them together.
+            self._accepts += 1
+            self._never.wait(ACCEPT_SECONDS)
         elif event == "call" and frame.f_code is self._atomic_codes[0]:
             self._atomic.acquire(timeout=WAIT_SECONDS)
         elif event == "return" and frame.f_code is self._atomic_codes[1]:
