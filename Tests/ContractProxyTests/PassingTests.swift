@@ -142,8 +142,9 @@ struct PassingTests {
         }
     }
 
-    @Test func aRequestThatMeetsAClosedConnectionIsRepeated() async throws {
-        try await withProxy([[.send(soundPage)], [.close], [.send(soundPage)]]) { proxy, upstream in
+    @Test(arguments: ["", "HTTP/1.1 408 Request Time-out\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"])
+    func aRequestThatMeetsAClosedConnectionIsRepeated(lastBytes: String) async throws {
+        try await withProxy([[.send(soundPage)], [.send(lastBytes), .close], [.send(soundPage)]]) { proxy, upstream in
             let client = try await RawClient.open(port: proxy.port)
             try await client.send(getJobs)
             _ = try await client.received(until: "}")

@@ -31,6 +31,27 @@ import Testing
         }
     }
 
+    @Test func onlyA408ThatClosesAReusedConnectionRepeatsTheRead() async throws {
+        let open = "HTTP/1.1 408 Request Timeout\r\nContent-Length: 4\r\n\r\nopen"
+        let idle = "HTTP/1.1 408 Request Time-out\r\nConnection: close\r\nContent-Length: 4\r\n\r\nidle"
+        try await TestServer.with([Self.ok, idle, Self.ok, open, idle]) { url, server async throws in
+            let client = HTTPClient()
+            for expected in ["200 ok", "200 ok", "408 open", "408 idle"] {
+                #expect(try await send(.init("GET", url), by: client) == expected)
+            }
+            #expect(server.seen.withLock { $0.requests.count } == 6)
+        }
+    }
+
+    @Test func aHeaderWithALineBreakIsNamedWithoutItsValue() async throws {
+        try await TestServer.with([Self.ok]) { url, _ async throws in
+            let reason = "the request was not sent, because the header X-Key has a line break or a NUL character"
+            await #expect(throws: HTTPClient.Failure.unanswered(reason)) {
+                try await send(.init("GET", url, headers: [("X-Key", "secret\n")]))
+            }
+        }
+    }
+
     /// The end of a connection's idle time and the next request may be due at the same moment.
     @Test func aRequestIsNotLostWhenItsConnectionWasIdleForLong() async throws {
         try await TestServer.with([Self.ok]) { url, _ async throws in

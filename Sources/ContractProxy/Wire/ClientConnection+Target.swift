@@ -55,9 +55,7 @@ extension ClientConnection {
         setClientReading(true)
         switch stage {
         case .awaitingResponse:
-            if let exchange, upstream.hasResponded, !sawResponseBytes, !isRepeated, exchange.canBeRepeated {
-                return repeatRequest(exchange)
-            }
+            if let exchange = repeatableExchange(on: upstream) { return repeatRequest(exchange) }
             fail(Self.fault(error, "the connection closed without a response"))
         case .holding(_, let body):
             fail(Self.fault(error, "the connection closed after \(body.readableBytes) bytes of the response"))
@@ -79,6 +77,12 @@ extension ClientConnection {
         }
     }
 
+    /// The current exchange, if it is a read that waits on a reused connection.
+    private func repeatableExchange(on upstream: UpstreamConnection) -> ExchangeInProgress? {
+        guard case .awaitingResponse = stage, upstream.hasResponded, !sawResponseBytes, !isRepeated else { return nil }
+        return exchange?.canBeRepeated == true ? exchange : nil
+    }
+
     private func repeatRequest(_ exchange: ExchangeInProgress) {
         isRepeated = true
         let body = exchange.heldRequestBody
@@ -89,6 +93,10 @@ extension ClientConnection {
 
     func upstreamSent(_ part: HTTPClientResponsePart, _ upstream: UpstreamConnection) {
         guard case .open(let current) = link, current === upstream else { return }
+        if case .head(let head) = part, head.isIdleTimeout, let exchange = repeatableExchange(on: upstream) {
+            dropUpstream()
+            return repeatRequest(exchange)
+        }
         sawResponseBytes = true
         upstream.hasResponded = true
         take(part)

@@ -13,7 +13,7 @@ final class ClientExchange {
     private var timers: [Scheduled<Void>] = []
     private var connection: ExchangeConnection?
     /// Whether the connection has carried another call before: its end may then only mean that the server had closed it.
-    private var isOnKeptConnection = false
+    private(set) var isOnKeptConnection = false
     private var repeatedAfter: String?
     /// There once the head of the response is.
     private var answer: HTTPClient.Answer?

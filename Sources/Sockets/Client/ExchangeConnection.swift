@@ -51,6 +51,10 @@ final class ExchangeConnection: ChannelInboundHandler {
         // Nothing was asked that this could answer.
         guard let call else { return close() }
         switch unwrapInboundIn(data) {
+        case .head(let head) where head.isIdleTimeout && call.isOnKeptConnection:
+            self.call = nil
+            close()
+            call.connectionClosed(ConnectionError("the server closed the connection with a 408"))
         case .head(let head):
             isKept = head.isKeepAlive && !call.head.headers[canonicalForm: "connection"].contains { $0 == "close" }
             call.take(head)

@@ -97,9 +97,8 @@ public final class HTTPClient: Sendable {
         guard !Task.isCancelled else { throw .cancelled }
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
         let sharesConnection = pacer == nil && HTTPMethod(rawValue: request.method).isRead
-        guard let head = request.head(to: address, closes: !sharesConnection) else {
-            throw .unanswered("the method or a header holds a character that is not allowed there")
-        }
+        if let problem = request.syntaxProblem { throw .unanswered("the request was not sent, because \(problem)") }
+        let head = request.head(to: address, closes: !sharesConnection)
         let kept = sharesConnection ? idle.take(address.server) : nil
         let eventLoop = kept?.eventLoop ?? MultiThreadedEventLoopGroup.singleton.any()
         let promise = eventLoop.makePromise(of: Answer.self)
@@ -120,11 +119,17 @@ public final class HTTPClient: Sendable {
 }
 
 extension HTTPClient.Request {
-    /// Nil when something in it would break out of its line.
-    fileprivate func head(to address: HTTPAddress, closes: Bool) -> HTTPRequestHead? {
-        guard Self.isToken(method), headers.allSatisfy({ Self.isToken($0.name) && Self.isLine($0.value) }) else {
-            return nil
+    /// What would break out of its line. A header's value is not quoted, because it may be a secret.
+    fileprivate var syntaxProblem: String? {
+        guard Self.isToken(method) else { return "\(method.debugDescription) is not a valid method" }
+        for (name, value) in headers {
+            guard Self.isToken(name) else { return "\(name.debugDescription) is not a valid header name" }
+            guard Self.isLine(value) else { return "the header \(name) has a line break or a NUL character" }
         }
+        return nil
+    }
+
+    fileprivate func head(to address: HTTPAddress, closes: Bool) -> HTTPRequestHead {
         var fields = HTTPHeaders(headers.map { ($0.name, $0.value) })
         if !fields.contains(name: "Host") { fields.add(name: "Host", value: address.server.authority) }
         if !fields.contains(name: "User-Agent") { fields.add(name: "User-Agent", value: "scheduler0-mock") }
