@@ -31,7 +31,19 @@ public struct Page<Item: Listed>: Codable, Hashable, Sendable {
         total = try container.decode(Int64.self, forKey: Key(stringValue: "total"))
         offset = try container.decode(Int64.self, forKey: Key(stringValue: "offset"))
         limit = try container.decode(Int64.self, forKey: Key(stringValue: "limit"))
-        items = try container.decode([Item].self, forKey: Key(stringValue: Item.listName))
+        let listKey = Key(stringValue: Item.listName)
+        let rows = try container.decodeIfPresent([Item].self, forKey: listKey)
+        items = rows ?? []
+
+        // The real server omits an empty list or writes null (server-behaviour 4.1 and 7), so the other fields have to
+        // tell an empty page from a response of another shape.
+        let fields = Set(container.allKeys.map(\.stringValue))
+        let isAnotherObject = !fields.isEmpty && fields.isDisjoint(with: ["total", "offset", "limit", Item.listName])
+        let promisesRows = offset >= 0 && offset < total
+        if rows == nil, promisesRows || isAnotherObject {
+            throw DecodingError.keyNotFound(
+                listKey, .init(codingPath: decoder.codingPath, debugDescription: "The page's rows are missing."))
+        }
     }
 
     public func encode(to encoder: any Encoder) throws {

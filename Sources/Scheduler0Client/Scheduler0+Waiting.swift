@@ -43,15 +43,47 @@ extension Scheduler0 {
     /// Creates jobs and waits until they are there.
     ///
     /// - Returns: The jobs as the server made them, in the order given.
+    /// - Throws: What ``createJobs(_:account:)`` or ``waitForJobs(ofTask:atMost:account:)`` throws. Call those two
+    ///   yourself if you need the task's ID after every kind of error.
     public func createJobsAndWait(
         _ jobs: [JobCreate], atMost limit: Duration = .seconds(120), account: Int64? = nil
     ) async throws(Scheduler0Error) -> [Job] {
-        let task = try await waitForTask(try await createJobs(jobs, account: account), atMost: limit, account: account)
-        do {
-            return try JSONDecoder().decode([Job].self, from: Data(task.output.utf8))
+        try await waitForJobs(ofTask: createJobs(jobs, account: account), atMost: limit, account: account)
+    }
+
+    /// Waits for the task that ``createJobs(_:account:)`` has begun, and returns its jobs. It is safe to repeat.
+    ///
+    /// - Throws: An error that names the task, unless it is a timeout, a cancellation or a redirect. A task that the
+    ///   server has run twice is ``Scheduler0Error/undecodable(status:reason:body:)``, because its jobs may exist twice.
+    public func waitForJobs(
+        ofTask requestID: String, atMost limit: Duration = .seconds(120), account: Int64? = nil
+    ) async throws(Scheduler0Error) -> [Job] {
+        do throws(Scheduler0Error) {
+            return try await waitForTask(requestID, atMost: limit, account: account).createdJobs()
         } catch {
-            throw .undecodable(
-                status: 200, reason: "the task's output: \(DecodingWords.words(for: error))", body: task.output)
+            throw error.naming(task: requestID)
+        }
+    }
+}
+
+extension AsyncTask {
+    /// The output of a task that was run again after a change of leader. Read in source: server-behaviour 5.
+    private struct RepeatedOutput: Decodable {
+        let data: [Int64]
+    }
+
+    fileprivate func createdJobs() throws(Scheduler0Error) -> [Job] {
+        let json = Data(output.utf8)
+        do {
+            return try JSONDecoder().decode([Job].self, from: json)
+        } catch {
+            let reason =
+                if let ids = try? JSONDecoder().decode(RepeatedOutput.self, from: json).data {
+                    "the server ran the task again, so the jobs \(ids) exist and may each have a duplicate"
+                } else {
+                    "the task's output: \(DecodingWords.words(for: error))"
+                }
+            throw .undecodable(status: 200, reason: reason, body: output)
         }
     }
 }

@@ -18,6 +18,7 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
     case undecodable(status: Int, reason: String, body: String)
     /// No response, or half of one.
     case unreachable(String)
+    /// A request has outlasted the client's timeout, or a task the time that was allowed for it.
     case timedOut(after: Duration)
     /// A task that was waited for has ended badly.
     case taskFailed(AsyncTask)
@@ -32,6 +33,9 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
         public let message: String
         /// `data` as it came: a text, or an object with more than the message; nil when the body is no envelope.
         public let detail: JSON?
+        /// Set if the server had accepted the jobs, and refused only a read of their task. Do not create them again:
+        /// pass this to ``Scheduler0/waitForJobs(ofTask:atMost:account:)``.
+        public internal(set) var taskID: String?
     }
 
     static let noLocation = "nowhere"
@@ -40,6 +44,21 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
         .undecodable(
             status: response.status, reason: reason, body: String(decoding: response.body.prefix(300), as: UTF8.self))
     }
+
+    /// The same case, with the task's ID if the case has room for it.
+    func naming(task id: String) -> Scheduler0Error {
+        switch self {
+        case .refused(var refusal):
+            refusal.taskID = id
+            return .refused(refusal)
+        case .unreachable(let reason): return .unreachable(reason + Self.remark(onTask: id))
+        case .undecodable(let status, let reason, let body):
+            return .undecodable(status: status, reason: reason + Self.remark(onTask: id), body: body)
+        case .redirected, .timedOut, .taskFailed, .cancelled, .invalidBaseURL: return self
+        }
+    }
+
+    private static func remark(onTask id: String) -> String { " (the jobs had been accepted as task \(id))" }
 
     /// The status of the response, if there was one.
     public var status: Int? {
@@ -57,19 +76,25 @@ extension Scheduler0Error: CustomStringConvertible, LocalizedError {
 
     public var description: String {
         switch self {
-        case .refused(let refusal): "\(refusal.status): \(refusal.message)"
+        case .refused(let refusal):
+            "\(refusal.status): \(refusal.message.ifBlank("the response has no message"))"
+                + (refusal.taskID.map(Self.remark) ?? "")
         case .redirected(Self.noLocation): "a redirect without a Location header"
         case .redirected(let place) where BaseURL(URLParts(place).origin) == nil:
             "a redirect to \(place), which is not a valid http or https URL"
         case .redirected(let place): "too many redirects, the last to \(place)"
-        case .undecodable(let status, let reason, let body): "\(status), but \(reason): \(body)"
+        case .undecodable(let status, let reason, let body): "\(status), but \(reason): \(body.ifBlank("it is empty"))"
         case .unreachable(let reason): "no response: \(reason)"
-        case .timedOut(let limit): "no response within \(limit)"
-        case .taskFailed(let task): "task \(task.requestID) failed: \(task.output)"
+        case .timedOut(let limit): "the request or the awaited task did not finish within \(limit)"
+        case .taskFailed(let task): "task \(task.requestID) failed: \(task.output.ifBlank("it has no output"))"
         case .cancelled: "cancelled"
         case .invalidBaseURL(let text): "\"\(text)\" is not an http or https URL"
         }
     }
+}
+
+extension String {
+    fileprivate func ifBlank(_ replacement: String) -> String { allSatisfy(\.isWhitespace) ? replacement : self }
 }
 
 extension Scheduler0Error.Refusal {

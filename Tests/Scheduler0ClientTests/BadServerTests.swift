@@ -74,4 +74,26 @@ struct BadServerTests {
             #expect(transport.requests.count == 1)
         }
     }
+
+    @Test(arguments: [#"{"total":5,"items":[{"id":1}]}"#, #"{"total":5,"offset":4,"jobs":null}"#, #"{"id":1}"#])
+    func aPageWithoutItsRowsIsAnError(data: String) async throws {
+        let client = try client(ScriptedTransport([.init(status: 200, json: #"{"data":\#(data)}"#)]))
+        let error = await #expect(throws: Scheduler0Error.self) { try await client.jobs().collected() }
+        #expect(error?.description.hasPrefix("200, but /data has no jobs") == true)
+    }
+
+    @Test(arguments: [
+        "{}", #"{"limit":10,"new":1}"#, #"{"total":0,"executors":null}"#, #"{"total":5,"offset":5,"limit":10}"#,
+        #"{"total":5,"limit":0,"executors":[]}"#,
+    ]) func anEmptyPageNeedsNoRows(data: String) async throws {
+        let client = try client(ScriptedTransport([.init(status: 200, json: #"{"data":\#(data)}"#)]))
+        #expect(try await client.listExecutors().items.isEmpty)
+    }
+
+    @Test(arguments: [(502, "502: the response has no message"), (200, "200, but it is not JSON: it is empty")])
+    func anEmptyBodyIsDescribed(status: Int, description: String) async throws {
+        let client = try client(ScriptedTransport([.init(status: status, json: "")]))
+        let error = await #expect(throws: Scheduler0Error.self) { try await client.getJob(1) }
+        #expect(error?.description == description)
+    }
 }

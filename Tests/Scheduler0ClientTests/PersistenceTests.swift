@@ -70,7 +70,8 @@ struct PersistenceTests {
     @Test(arguments: ["/v2/jobs", "../../v2/jobs", "//127.0.0.1:7070/v2/jobs#top"])
     func aRelativeLocationIsFollowed(location: String) async throws {
         let transport = ScriptedTransport([
-            .init(status: 307, json: "", headers: [HeaderField("Location", location)]), Self.job,
+            .init(status: 307, json: "", headers: [HeaderField("Location", location)]),
+            .init(status: 200, json: #"{"data":{"total":0}}"#),
         ])
         _ = try await client(transport).listJobs(.init(limit: 5))
         #expect(transport.requests.last?.url == "http://127.0.0.1:7070/v2/jobs?limit=5")
