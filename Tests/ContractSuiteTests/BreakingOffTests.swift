@@ -63,6 +63,7 @@ struct BreakingOffTests {
         let report = try await Suite(target).run()
         #expect(report.hasFailed)
         #expect(report.counts.failed <= 6)
+        #expect(report.checks.last?.outcome == .skipped(reason: "the run ended early"))
         #expect(report.notes.contains("the server stopped responding: not all scenarios ran"))
         #expect(report.notes.contains { $0.hasSuffix("rows could not be deleted") })
         try await server.stop()

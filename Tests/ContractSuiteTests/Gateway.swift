@@ -91,8 +91,10 @@ final class Gateway: Sendable {
     private static func freePort() async throws -> Int {
         let channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
             .bind(host: "127.0.0.1", port: 0).get()
-        defer { channel.close(promise: nil) }
-        return channel.localAddress?.port ?? 0
+        let port = channel.localAddress?.port ?? 0
+        // While this socket is open, it would pass for the gateway's.
+        try await channel.close()
+        return port
     }
 
     private func waitUntilItListens(_ port: Int) async throws {

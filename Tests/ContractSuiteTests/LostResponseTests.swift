@@ -29,4 +29,10 @@ import WireJSON
         #expect(report.findings.contains { $0.severity == .warning && $0.fault != nil })
         #expect(TerminalReport(report).text.contains("had to be repeated"))
     }
+
+    @Test func aFailedSetupSkipsTheScenarios() async throws {
+        let report = try await report(under: "reset", ["times": 1, "where": ["operation": "addAccountTokens"]])
+        #expect(report.checks.map(\.scenario) == ["setup", "projects"])
+        #expect(report.checks.map(\.outcome) == [.failed, .skipped(reason: "the setup failed")])
+    }
 }

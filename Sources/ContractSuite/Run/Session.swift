@@ -41,6 +41,14 @@ struct Session: Sendable {
         return value
     }
 
+    /// Reports one skipped check for each scenario, since its checks are known only by running it.
+    func skip(_ scenarios: some Sequence<Scenario>, because reason: String) {
+        for scenario in scenarios {
+            let check = Check(name: "all remaining checks", scenario: scenario.name, outcome: .skipped(reason: reason))
+            progress(recorder.add(check, []))
+        }
+    }
+
     /// What could not be removed, one line for each kind.
     var leftovers: [String] {
         recorder.state.withLock { $0.created.descriptions(mark: recorder.runMark) + $0.notUndone }

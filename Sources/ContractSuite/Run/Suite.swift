@@ -81,13 +81,17 @@ public struct Suite: Sendable {
         let isAdmin = try await server.isAdmin(client)
         let setup = AccountSetup(
             target: target, recorder: session.recorder, options: options, mayHarm: await server.mayHarm(client))
-        guard let callers = try await callers(setup, client, isAdmin, session.progress) else { return false }
+        guard let callers = try await callers(setup, client, isAdmin, session.progress) else {
+            session.skip(scenarios, because: "the setup failed")
+            return false
+        }
         var quirks = ExpectedQuirks(options)
         await quirks.verify(for: scenarios, session, callers)
         var isWhole = options.isWhole
-        for scenario in scenarios {
+        for (index, scenario) in scenarios.enumerated() {
             let goesOn = await session.runScenario(scenario.name, callers) { (try? await scenario.run($0)) != nil }
             guard goesOn else {
+                session.skip(scenarios[index...], because: "the run ended early")
                 isWhole = false
                 break
             }
