@@ -34,6 +34,14 @@ package struct ReplayVerdict: Sendable {
     /// One line for each kind of intended change.
     package var notes: [String] { noted.map { $0.text + ($0.count > 1 ? " (and \($0.count - 1) more like it)" : "") } }
 
+    /// Describes the webhooks among the first `count` steps whose handler had not responded when the recording was made.
+    package func unansweredWebhooks(inFirst count: Int) -> [String] {
+        steps.indices.prefix(count).compactMap { index in
+            guard case .webhook = steps[index].action, steps[index].response == nil else { return nil }
+            return place(index)
+        }
+    }
+
     /// Compares a response of the step at `index`; returns a difference that is not intended.
     mutating func compare(_ index: Int, recorded: Recording.Response, status: Int, body: [UInt8]) -> String? {
         guard case .answered(let old) = recorded.outcome, old != status else {

@@ -108,8 +108,12 @@ struct Replay: ParsableCommand {
             let isOwn = recording.revision == Recording.revision
             return notes + ["First difference at \(failure)"] + (isOwn ? [] : ["\(origin)."])
         }
-        let replayed = "Replayed \(verdict.endedAfter ?? count) of \(counted(recording.stepCount, "step"))"
-        if notes.isEmpty { return ["\(replayed): every response matches."] }
-        return notes + ["\(replayed). \(origin), and differs only as noted."]
+        let reached = verdict.endedAfter ?? count
+        let unanswered = verdict.unansweredWebhooks(inFirst: reached).map {
+            "The recording ends before the handler responded to \($0)."
+        }
+        let replayed = "Replayed \(reached) of \(counted(recording.stepCount, "step"))"
+        if notes.isEmpty { return unanswered + ["\(replayed): every response matches."] }
+        return notes + unanswered + ["\(replayed). \(origin), and differs only as noted."]
     }
 }
