@@ -1,5 +1,6 @@
 """Scheduler0Testing under both Swift test runners, the manual's samples, and the example service."""
 
+import json
 import re
 import shutil
 
@@ -41,6 +42,13 @@ def test_swift_testing_reports_and_saves_exactly_the_failed_tests(tests, tmp_pat
     assert "webhooks that are still being handled" in output
     assert len(list((tmp_path / "it's saved").iterdir())) == 5
     succeed(tmp_path, "sh", "-c", re.search("recording: (.*handlerThrows.*) --serve", output)[1])
+    replayed = succeed(tmp_path, "sh", "-c", re.search("recording: (.*handlerHangs.*) --serve", output)[1])
+    assert "The recording ends before the handler responded to step 7 (webhook to" in replayed
+
+
+def test_parallel_tests_outgrow_the_soft_limit_of_open_files(tests, tmp_path):
+    command = [tests, *SWIFT_TESTING, "--filter", "manyAtOnce"]
+    assert "40 test cases passed" in succeed(tmp_path, "sh", "-c", 'ulimit -Sn 64 && exec "$@"', "sh", *command)
 
 
 def test_xctest_reports_and_saves_exactly_the_failed_tests(tests, tmp_path):
@@ -63,6 +71,21 @@ def test_a_sweep_tells_the_cases_of_a_parameterised_test_apart(tests, tmp_path):
     assert set(findings) == {"transient-503:createJobs", "task-fails:createJobs"}
     assert re.findall("Test: +(.*)", output)[:2] == ["AppTests.swept(hidesErrors:) [true]"] * 2
     assert "Expectation failed: (jobs.count → 0) == 1" in output
+
+
+def test_a_sweep_fails_a_handlers_declared_call_and_sees_what_it_throws(tests, tmp_path):
+    skip = "--skip=response-lost,real-server,webhook-new-field,webhook-twice,webhook-overlap,delivery-fails"
+    command = [tests, *SWIFT_TESTING, "--filter", "mailer|cancelsSilently"]
+    code, output, _ = sweep(tmp_path, skip, "--report=json=report.json", "--", *command)
+    rows = json.loads((tmp_path / "report.json").read_text())["sweep"]
+    assert sorted((row["test"], row["rule"]) for row in rows if row["outcome"] != "passed") == [
+        ("AppTests.cancelsSilently()", "handler-raised"),
+        ('AppTests.mailer(style:) ["detaches"]', None),  # It has no variant, because its call is not the handler's.
+        ('AppTests.mailer(style:) ["hides"]', "failure-acknowledged"),
+        ('AppTests.mailer(style:) ["throws"]', "dependency-failure-reported"),
+    ], output
+    assert code == 1
+    assert "OutOfTea" in output
 
 
 def test_a_sweep_finds_the_examples_bugs_and_passes_the_fix(tmp_path):

@@ -26,11 +26,12 @@ public struct TestWorld: Sendable {
     public let api: Scheduler0
 
     let control: ControlClient
-    let testName: String
+    let test: TestIdentity
+    let options: Options
     let receiver = WebhookReceiver()
     private let applicationClient: Scheduler0
 
-    init(_ control: ControlClient, login: Login, testName: String) throws {
+    init(_ control: ControlClient, login: Login, test: TestIdentity, options: Options) throws {
         func client(_ transport: any Transport) throws -> Scheduler0 {
             try Scheduler0(
                 baseURL: control.baseURL, authentication: login.authentication, account: login.accountID,
@@ -38,7 +39,8 @@ public struct TestWorld: Sendable {
         }
         self.control = control
         self.login = login
-        self.testName = testName
+        self.test = test
+        self.options = options
         // Connections are not shared between worlds, because a fault can leave one broken.
         applicationClient = try client(HTTPTransport())
         api = try client(OwnRequests(control: control))

@@ -143,6 +143,23 @@ import Testing
         }
     }
 
+    @Test func aResetRestoresTheOptionsAndKeepsTheHandler() async throws {
+        let job: JSON = ["projectId": 123, "executorId": 456, "spec": "0 0 9 * * *"]
+        let seed: JSON = ["extends": "quickstart", "jobs": [job]]
+        let start: Timestamp = "2026-06-01T00:00:00Z"
+        try await withWorld(.init(seed: .document(seed), now: start, faults: [.status(503).times(1)])) { world in
+            try await world.deliver { _ in throw TestWorld.Rejection(status: 418) }
+            for _ in 1...2 {
+                #expect(try await world.now() == start.date)
+                await #expect(throws: Scheduler0Error.self) { try await world.client().listJobs() }
+                _ = try await world.client().createJobsAndWait([daily])
+                try await world.advance(by: .days(1))
+                #expect(try await world.deliveries().map(\.status) == [418, 418])
+                try await world.reset()
+            }
+        }
+    }
+
     @Test func aWorldEndsWithItsTest() async throws {
         let world = try await withWorld { $0 }
         let error = await #expect(throws: TestWorld.Failure.self) { try await world.jobs() }

@@ -15,6 +15,8 @@ final class FirstFailure: Sendable {
 
     var isAssertion: Bool { assertion() != nil }
 
+    func markUnreported() { isReported.store(false, ordering: .relaxed) }
+
     /// The body of `POST sweep/failure`, once; nil if the test has neither failed an assertion nor thrown.
     func takeReport(thrown error: (any Error)?) -> JSON? {
         let failed = assertion()

@@ -1,5 +1,6 @@
 import Foundation
 import MockServer
+import Sockets
 import Synchronization
 import UserInput
 
@@ -19,6 +20,8 @@ final class TestServer: Sendable {
     private let uses = Mutex<[String: Int]>([:])
 
     private init() async throws {
+        // Swift Testing starts all tests at once, and each has several sockets, wherever the server runs.
+        DescriptorLimit.raise()
         if let given = try Self.givenURL() {
             url = given
             own = nil

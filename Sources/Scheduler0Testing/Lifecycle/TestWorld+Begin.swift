@@ -12,15 +12,32 @@ extension TestWorld {
         let control = ControlClient(
             baseURL: "\(server.url)/worlds/\(server.worldName(for: test.name))", firstFailure: firstFailure)
         do {
-            var begun: Begun = try await control.read("PUT", "test", Self.setUp(of: test, options))
-            if let seed = options.seed { begun = try await Self.load(seed, with: control) }
+            let begun = try await Self.begin(test, options, with: control)
             for warning in begun.warnings { Output.warnOnce(warning) }
-            try self.init(control, login: begun.login, testName: test.name)
+            try self.init(control, login: begun.login, test: test, options: options)
         } catch {
             // A set-up can fail after it has created the world.
             _ = await Task { try await control.call("DELETE", "test?failed=true") }.result
             throw error
         }
+    }
+
+    /// Returns the world to how it began, with its seed, clock, settings and faults.
+    ///
+    /// The webhook handler and the findings of strict mode stay.
+    public func reset() async throws {
+        try await call("POST", "reset")
+        _ = try await Self.begin(test, options, with: control)
+        // A sweep begins a new trace here.
+        control.firstFailure.markUnreported()
+    }
+
+    private static func begin(_ test: TestIdentity, _ options: Options, with control: ControlClient) async throws
+        -> Begun
+    {
+        let begun: Begun = try await control.read("PUT", "test", setUp(of: test, options))
+        guard let seed = options.seed else { return begun }
+        return try await load(seed, with: control)
     }
 
     private static func setUp(of test: TestIdentity, _ options: Options) -> JSON {

@@ -34,7 +34,7 @@ extension TestWorld {
             "clockAdvice": "Let the application read world.now() in place of the system's clock.",
         ]
         let verdict: Verdict = try await control.read("POST", "test/verdict", facts)
-        let test = PlainText.oneLine(testName)
+        let test = PlainText.oneLine(self.test.name)
         for warning in verdict.warnings { Output.write("warning: \(test): \(warning)") }
         if verdict.failed {
             var lines = ["\(test) failed in \(baseURL)", verdict.report]

@@ -9,6 +9,12 @@ actor WebhookReceiver {
     typealias Handler = @Sendable (TestWorld.Webhook) async throws -> Void
     private typealias Call = (request: HTTPRequest, response: AsyncStream<HTTPResponse>.Continuation)
 
+    /// Identifies one webhook to its handler's task, and to the tasks that this starts.
+    private final class Marker: Sendable {}
+
+    @TaskLocal private static var current: Marker?
+
+    private var unanswered: [Marker] = []
     private var running: [(listener: Listener, worker: Task<Void, Never>)] = []
     private var errorCounts: [String: Int] = [:]
 
@@ -16,6 +22,9 @@ actor WebhookReceiver {
     var errors: JSON {
         .array(errorCounts.sorted { $0.key < $1.key }.map { ["text": .string($0.key), "count": .number($0.value)] })
     }
+
+    /// Whether the calling task works for a webhook of this receiver that has no response yet.
+    var isCalledByHandler: Bool { unanswered.contains { $0 === Self.current } }
 
     /// Returns the base URL at which `handler` is served.
     func listen(_ handler: @escaping Handler) async throws -> String {
@@ -51,8 +60,13 @@ actor WebhookReceiver {
     }
 
     private func respond(to request: HTTPRequest, with handler: Handler) async -> HTTPResponse {
+        let marker = Marker()
+        unanswered.append(marker)
+        defer { unanswered.removeAll { $0 === marker } }
         do {
-            for webhook in try TestWorld.Webhook.all(in: request) { try await handler(webhook) }
+            try await Self.$current.withValue(marker) {
+                for webhook in try TestWorld.Webhook.all(in: request) { try await handler(webhook) }
+            }
             return HTTPResponse(status: 200, body: .empty)
         } catch let rejection as TestWorld.Rejection where (400...599).contains(rejection.status) {
             return HTTPResponse(status: rejection.status, body: .empty)

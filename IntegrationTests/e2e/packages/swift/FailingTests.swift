@@ -7,11 +7,11 @@ import XCTest
 private struct OutOfTea: Error {}
 
 extension TestWorld {
-    fileprivate func schedule(_ spec: String = "0 0 9 * * *") async throws {
+    fileprivate func schedule(_ spec: String = "0 0 9 * * *", with scheduler: Scheduler0? = nil) async throws {
         let job = JobCreate(
             projectID: 123, timezone: "UTC", executorID: 456, spec: spec, startDate: "2026-01-01T09:00:00Z",
             createdBy: "me")
-        _ = try await client().createJobsAndWait([job])
+        _ = try await (scheduler ?? client()).createJobsAndWait([job])
     }
 }
 
@@ -77,6 +77,45 @@ struct Outcomes {
         do { try await world.schedule() } catch { #expect(hidesErrors) }
         let jobs = try await world.jobs()
         #expect(jobs.count == 1)
+    }
+}
+
+@MainActor @Test(arguments: ["hides", "throws", "detaches"]) func mailer(style: String) async throws {
+    try await withWorld(.init(now: "2026-01-01T00:00:00Z")) { world in
+        var sent = 0
+        let send = { @MainActor @Sendable in
+            try await world.mustSucceed("mailer.send", error: OutOfTea())
+            sent += 1
+        }
+        try await world.deliver { _ in
+            switch style {
+            case "hides": _ = await Task { try await send() }.result
+            case "detaches": _ = await Task.detached { try await send() }.result
+            default: try await send()
+            }
+        }
+        try await send()
+        try await world.schedule(with: world.api)
+        try await world.advance(by: .days(1))
+        #expect(sent == 2)
+    }
+}
+
+/// The handler runs only if the deletion has failed.
+@Test func cancelsSilently() async throws {
+    try await withWorld(.init(now: "2026-01-01T00:00:00Z")) { world in
+        try await world.deliver { _ in throw OutOfTea() }
+        try await world.schedule(with: world.api)
+        try? await world.client().deleteJob(1, deletedBy: "me")
+        try await world.advance(by: .days(1))
+    }
+}
+
+@Test(arguments: 1...40) func manyAtOnce(_: Int) async throws {
+    try await withWorld { world in
+        try await world.deliver { _ in }
+        try await world.schedule()
+        #expect(try await world.advance(by: .days(1)).succeeded == 1)
     }
 }
 
