@@ -1,5 +1,6 @@
 """A handler that pauses: the webhook timeout, and what is shown meanwhile."""
 
+import contextlib
 import json
 import os
 import subprocess
@@ -8,6 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 import requests
+from raw_world import NOW
 from receivers import receiver
 from test_terminal import on_terminal, tail
 
@@ -91,3 +93,64 @@ def test_the_commands_show_what_they_wait_for_and_ctrl_c_replays(scheduler0_mock
         assert json.loads(early.stdout.readline())["type"] == "webhook"
     assert cli("advance", "1d", *url).stdout.endswith("2026-01-02T09:00:00Z: 1 run, 1 succeeded, 0 failed.\n")
     assert cli("save", "resumed.json", *url).stderr == ""
+
+
+@contextlib.contextmanager
+def paused_advance(server, program):
+    """Advances three jobs of one instant. Job 1 pauses, job 2 gets a 200 and job 3 a 500."""
+    reached, resume, world = threading.Event(), threading.Event(), server.world()
+
+    def respond(handler):
+        job = json.loads(handler.body)["job"]["id"]
+        if job == 1:
+            reached.set()
+            resume.wait()
+        with contextlib.suppress(OSError):
+            handler.reply(500 if job == 3 else 200)
+
+    with receiver(respond) as app:
+        jobs = [{"spec": "0 0 9 * * *", "executorId": 1}] * 3
+        world.load({"executors": [{"id": 1, "webhookUrl": app.url}], "jobs": jobs})
+        command = [program, "advance", "--next", "--url", server.url]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as advance:
+            try:
+                assert reached.wait(30)
+                world.call("GET", "deliveries?atLeast=2&within=PT30S")
+                yield advance
+            finally:
+                resume.set()
+
+
+def test_answered_webhooks_are_shown_beside_a_paused_one(program, cli):
+    with Server(now=NOW, webhook_timeout="none") as server, paused_advance(server, program) as advance:
+
+        def jobs(*arguments):
+            return cli("jobs", *arguments, "--url", server.url).stdout
+
+        for number, selection in enumerate(["--status=running", "--outcome=success", "--outcome=failed"], 1):
+            assert [job["id"] for job in json.loads(jobs(selection, "--json"))["jobs"]] == [number]
+        assert "running" not in jobs(2) and "2026-01-01T09:00:00Z  success" in jobs(2)
+        server.world().call("DELETE", "clock/advance")
+        _, first, second, third, totals = advance.stdout.read().splitlines()
+        assert "running" in first and "success" in second and "1 failed" in third
+        assert totals.endswith("3 runs, 1 succeeded, 1 failed.")
+        assert cli("save", "bug.json", "--url", server.url).stderr == ""
+
+
+def test_a_clean_stop_keeps_the_outcomes_beside_a_paused_webhook(program, tmp_path):
+    options = {"now": NOW, "webhook_timeout": "none", "database": tmp_path / "dev.db"}
+    with Server(**options) as server, paused_advance(server, program):
+        server.stop()
+    with Server(**options) as server:
+        call = server.world().call
+        call("POST", "clock/advance", {"by": "1h"})
+        assert [row["jobIds"] for row in call("GET", "deliveries")["deliveries"]] == [[1]]
+        assert [job["last"]["state"] for job in call("GET", "jobs")["jobs"][1:]] == ["success", "failed"]
+
+
+@pytest.mark.parametrize("ending", ["DELETE clock/advance", "POST reset", "POST seed/reload"])
+def test_an_advance_says_that_it_was_cut_short(program, ending):
+    with Server(now=NOW, webhook_timeout="none") as server, paused_advance(server, program) as advance:
+        server.world().call(*ending.split())
+        assert "The advance was cut short at 2026-01-01T09:00:00Z: 3 runs" in advance.stdout.read()
+        assert advance.wait() == 0

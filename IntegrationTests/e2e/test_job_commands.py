@@ -5,6 +5,8 @@ import re
 
 import pytest
 from raw_world import NOW, RawWorld
+from receivers import receiver
+from test_replay import api
 from test_terminal import JOB, on_terminal, tail
 
 from scheduler0_mock import Server
@@ -110,3 +112,45 @@ def test_failed_runs_are_reported_with_their_job(program):
         assert (row["jobId"], row["count"]) == (7, 3) and "lease" in row["reason"]
     assert re.search(r"run failed: local executor 1 .*job=7", server.log)
     assert re.search(r"webhook POST .*job=8", server.log)
+
+
+@pytest.mark.parametrize(
+    ("fault", "is_sent"),
+    [("webhook-status", False), ("webhook-refused", False), ("webhook-timeout", False), ("webhook-new-field", True)],
+)
+def test_the_commands_name_a_fault(scheduler0_mock, command, fault, is_sent):
+    load(scheduler0_mock, [FAILING])
+    scheduler0_mock.call("PUT", "faults/mine", {"fault": fault})
+    for name in ("run", "resend"):
+        text = command(name, 1, code=1)
+        assert "fault mine" in text and ("from http" in text) == is_sent
+    text = command("advance", "1d")
+    assert "fault mine" in text and ("/__sink/bad" in text) == is_sent
+
+
+def test_forwarding_is_shown_and_resend_keeps_the_first_url(cli):
+    with receiver() as old, receiver() as new, Server(now=NOW, forward_to=old.url) as server:
+        url = ["--url", server.url]
+        server.world().load({"executors": [{"id": 456, "webhookUrl": "/__sink/a/due?token=hush-1234"}], "jobs": [JOB]})
+        assert old.url in cli("status", *url).stdout
+        assert f"forwarded to {old.url}/due?token=***" in cli("jobs", 1, *url).stdout
+        cli("run", 1, *url)
+        assert "forwarded" not in cli("resend", 1, *url).stderr
+        server.world().call("PUT", "forwarding", {"to": new.url.replace("//", "//ada:hush-5678@")})
+        for text in (cli("status", *url).stdout, cli("jobs", 1, *url).stdout, cli("resend", 1, *url).stderr):
+            assert f":{new.server_port}" in text and "hush" not in text
+        assert (len(old.seen), len(new.seen)) == (3, 0)
+
+
+def test_an_advance_lists_the_jobs_that_were_deleted_during_it(scheduler0_mock, command):
+    def delete_and_fail(handler):
+        job = json.loads(handler.body)["job"]["id"]
+        if job == 1:
+            scheduler0_mock.call("POST", "jobs", {"spec": "0 0 20 * * *", "executorId": 456})
+        api(scheduler0_mock, "DELETE", f"/api/v1/jobs/{job}", {"deletedBy": "ada"})
+        handler.reply(500)
+
+    with receiver(delete_and_fail) as app:
+        scheduler0_mock.load({"executors": [{"id": 456, "webhookUrl": app.url}], "jobs": [{**JOB, "data": "tea"}]})
+        rows = re.findall(r"(?m)^(\d) +(\S+) +1 +1 failed .*answered 500", command("advance", "3d"))
+    assert rows == [("1", "tea"), ("2", "(deleted)")]

@@ -1,6 +1,8 @@
 """`save`, and recordings that begin in the middle of a world's life."""
 
+import ctypes
 import json
+import os
 import resource
 import signal
 import sqlite3
@@ -138,12 +140,13 @@ def test_a_damaged_checkpoint_is_named(scheduler0_mock, cli, save, tmp_path):
     assert result.returncode == 2 and "in /start/checkpoint, lastWebhookId is missing or invalid" in result.stderr
 
 
+def limit_file_size():
+    signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
+
+
 @pytest.mark.parametrize("name", ["bug.json", "link.json"])
 def test_a_write_that_fails_keeps_the_earlier_file(scheduler0_mock, cli, tmp_path, name):
-    def limit_file_size():
-        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
-        resource.setrlimit(resource.RLIMIT_FSIZE, (100, 100))
-
     (tmp_path / "bug.json").write_text("earlier")
     (tmp_path / "link.json").symlink_to("bug.json")
     result = cli("save", name, "--url", scheduler0_mock.url, preexec_fn=limit_file_size)
@@ -157,3 +160,52 @@ def test_a_full_device_and_a_directory_exit_2(scheduler0_mock, cli, tmp_path):
         assert cli("save", "-", *url, capture_output=False, stdout=full).returncode == 2
     result = cli("save", "recordings/", *url)
     assert result.returncode == 2 and "is a directory" in result.stderr and not list(tmp_path.iterdir())
+
+
+def test_the_files_of_an_open_database_are_not_replaced(cli, tmp_path):
+    (tmp_path / "link").symlink_to("dev.db")
+    for count in (1, 2):
+        with Server(database=tmp_path / "dev.db", now=NOW) as server:
+            for name in ("dev.db", "link", "dev.db-wal", "dev.db-shm", "dev.db-lock"):
+                result = cli("save", name, "--url", server.url)
+                assert result.returncode == 2 and "open database" in result.stderr
+            assert server.world().call("POST", "jobs", {"spec": "@daily"})["id"] == count
+
+
+@pytest.mark.parametrize("mode", [0o600, 0o666])
+@pytest.mark.parametrize("name", ["bug.json", "link.json"])
+def test_a_replaced_file_keeps_its_permissions_and_links(scheduler0_mock, cli, tmp_path, mode, name):
+    file = tmp_path / "bug.json"
+    file.touch()
+    file.chmod(mode)
+    (tmp_path / "link.json").symlink_to("bug.json")
+    cli("save", name, "--url", scheduler0_mock.url, check=True)
+    assert file.stat().st_mode & 0o777 == mode and "steps" in json.loads(file.read_text())
+
+
+def obey_permissions():
+    """Root would write into any folder."""
+    pr_capbset_drop, cap_dac_override = 24, 1
+    if os.geteuid() == 0:
+        assert ctypes.CDLL(None).prctl(pr_capbset_drop, cap_dac_override, 0, 0, 0) == 0
+
+
+def test_a_writable_file_in_a_read_only_folder_is_overwritten(scheduler0_mock, cli, tmp_path):
+    file, command = tmp_path / "bug.json", ["save", "bug.json", "--url", scheduler0_mock.url]
+    file.write_text("earlier")
+    tmp_path.chmod(0o500)
+    assert cli(*command, preexec_fn=lambda: (obey_permissions(), limit_file_size())).returncode == 2
+    assert file.read_text() == "earlier"
+    cli(*command, preexec_fn=obey_permissions, check=True)
+    assert "steps" in json.loads(file.read_text())
+
+
+def test_dev_stdout_is_written_through(scheduler0_mock, cli):
+    assert '"steps"' in cli("save", "/dev/stdout", "--url", scheduler0_mock.url, check=True).stdout
+
+
+def test_an_invalid_seed_is_named_as_the_recordings(scheduler0_mock, cli, save, tmp_path):
+    file = save(scheduler0_mock)
+    file["start"].update(seed={"extends": "quickstart", "jobs": [{**JOB, "timezone": "Mars"}]}, awaitsSeed=False)
+    (tmp_path / "bug.json").write_text(json.dumps(file))
+    assert "scheduler0-mock: the recording's seed: at " in cli("replay", "bug.json").stderr

@@ -86,3 +86,53 @@ class DebuggingTests(InBrowser):
         undo.click()
         page.get_by_role("button", name="Undo everything").click()
         expect(page.locator("#jobs .job")).to_have_count(1)
+
+    def test_undo_asks_about_a_change_during_the_advance(self):
+        resume, page = self.paused_handler(), self.live()
+        changes = [
+            ("POST", "jobs", {"spec": "@yearly"}),
+            ("PUT", "faults/slow", {"delay": "1ms"}),
+            ("PUT", "faults/slow", {"delay": "2ms"}),
+            ("PUT", "jobs/1", {"status": "inactive"}),
+        ]
+        for change in changes:
+            resume.clear()
+            page.click("[data-move=P1D]")
+            expect(page.locator("#pending")).to_be_visible()
+            self.world.call(*change)
+            resume.set()
+            page.get_by_role("button", name="Undo", exact=True).click()
+            page.get_by_role("button", name="Cancel").click()
+            expect(page.locator("#pending")).to_be_hidden()
+
+    def test_undo_does_not_ask_about_what_the_time_has_changed(self):
+        jobs = [{"startDate": "+1h", "executorId": 456}, {"spec": "@hourly", "endDate": "+3h"}]
+        self.world.call("PUT", "state", {"jobs": jobs})
+        once = {"id": "once", "func": "tasks:once", "trigger": "date", "run_date": "2026-01-01T05:00:00+00:00"}
+        self.world.call("POST", "/scheduler/jobs", once)
+        self.world.call("PUT", "faults/webhook-status", {"times": 1})
+        page = self.live()
+        page.click("[data-move=P1D]")
+        page.get_by_role("button", name="Undo", exact=True).click()
+        expect(page.locator("#say")).to_contain_text("Back at")
+
+    def test_marks_show_the_known_outcomes_while_a_handler_is_paused(self):
+        for hour in (9, 7):
+            self.world.job("fails", f"0 0 {hour} * * *")
+        for job in (2, 3):
+            self.world.call("PUT", f"faults/job-{job}", {"fault": "webhook-status", "where": {"job": job}})
+        resume, page = self.paused_handler(), self.live()
+
+        def expect_marks(*kinds):
+            for job, kind in enumerate(kinds, 1):
+                drawn = page.locator(f".lane[data-job='{job}'] :is(.success, .failed, .running)[d^=M]")
+                expect(drawn).to_have_class([kind])
+
+        page.click("[data-move=P1D]")
+        expect_marks("running", "failed", "failed")
+        page = self.live()
+        expect_marks("running", "failed", "failed")
+        page.get_by_role("button", name="Stop here").click()
+        expect(page.get_by_role("button", name="Stop here")).to_be_hidden()
+        resume.set()
+        expect_marks("success", "failed", "failed")

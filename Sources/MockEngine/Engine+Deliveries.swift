@@ -9,9 +9,14 @@ extension Engine {
         if deliveries.complete(id, outcome) { catchUp() }
     }
 
+    /// The deliveries whose runs have an outcome that is not written down yet.
+    package var heldOutcomes: [(cause: Delivery.Cause, succeeded: Bool)] {
+        deliveries.completed(all: false).filter { !$0.jobs.isEmpty }.map { ($0.delivery.cause, $0.outcome == .success) }
+    }
+
     /// Writes down the deliveries that have ended. When that fails they are kept, and written with the next.
-    func recordCompleted() throws {
-        let completed = deliveries.completed(all: clock.isFrozen)
+    package func recordCompleted(awaitingOthers: Bool = true) throws {
+        let completed = deliveries.completed(all: awaitingOthers && clock.isFrozen)
         guard !completed.isEmpty else { return }
         try store.access { db in
             try transaction(db) {

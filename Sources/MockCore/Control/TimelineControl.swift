@@ -30,7 +30,9 @@ enum TimelineControl {
         let step = Span(milliseconds: parameters.number("step") ?? 60_000)
         let wanted = parameters.text("jobs").map { Set($0.split(separator: ",").map(String.init)) }
         let apis = request.world.apis
-        let history = try request.access { db in try apis.flatMap { try $0.history(from: from, to: to, db) } }
+        let history = try request.access { db in
+            try apis.flatMap { try $0.history(from: from, to: to, evenDeleted: parameters.flag("deleted"), db) }
+        }
         let zones = try request.access { db in Set(try apis.flatMap { try $0.timeZones(db) }) }
         func isShown(_ job: JSON) -> Bool { wanted?.contains(job.stringValue ?? job.text) ?? true }
         var planned = try request.engine.stretches(in: from...to, gap: step, of: isShown)

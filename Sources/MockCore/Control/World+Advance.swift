@@ -128,7 +128,7 @@ extension World {
         switch step {
         case .more: return .more
         case .deliveries: return .deliveries
-        case .finished: return .finished(conclude(advance))
+        case .finished: return .finished(conclude(advance, isCutShort: engine.clock.latest != advance.target))
         }
     }
 
@@ -136,17 +136,19 @@ extension World {
     public func endAdvance() -> HTTPResponse {
         guard let advance = engine.advance else { return ControlResponse.done }
         do { try engine.store.access { db in try engine.saveClock(db) } } catch { engine.failures.append("\(error)") }
-        return conclude(advance)
+        return conclude(advance, isCutShort: true)
     }
 
-    private func conclude(_ advance: Advance) -> HTTPResponse {
+    private func conclude(_ advance: Advance, isCutShort: Bool) -> HTTPResponse {
         engine.advance = nil
         let progress = engine.progress
-        return ControlResponse.json([
+        var result: JSONObject = [
             "from": .string(advance.from.rfc3339()), "to": .string(engine.clock.latest.rfc3339()),
             "fired": .int(Int64(progress.fired)), "succeeded": .int(Int64(progress.succeeded)),
             "failed": .int(Int64(progress.failed)), "stopped": .array(stoppedJobs()),
-        ])
+        ]
+        if isCutShort { result["cutShort"] = true }
+        return ControlResponse.json(.object(result))
     }
 
     private func stoppedJobs() -> [JSON] {

@@ -70,13 +70,14 @@ extension FlaskAPScheduler: MockedAPI {
         return "its function raised an exception: \(message)"
     }
 
-    func history(from: Instant, to: Instant, _ db: Database) throws -> [(job: JSON, runs: ArraySlice<PastRun>)] {
+    func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory] {
         var calls: [String: ArraySlice<PastRun>] = [:]
         _ = try db.all("SELECT job_id, at, failed FROM flask_calls WHERE at BETWEEN ? AND ? ORDER BY at", [from, to]) {
             calls[$0[0], default: []].append(PastRun(at: $0[1], succeeded: !($0[2] as Bool), attempts: 1))
         }
         let ids = try db.all("SELECT DISTINCT id FROM flask_jobs ORDER BY id") { $0[0] as String }
-        return ids.map { (job: .string(FlaskRuns.prefix + $0), runs: calls[$0] ?? []) }
+        let deleted = evenDeleted ? Set(calls.keys).subtracting(ids).sorted() : []
+        return (ids + deleted).map { (job: .string(FlaskRuns.prefix + $0), runs: calls[$0] ?? []) }
     }
 
     func timeZones(_ db: Database) throws -> [String] {

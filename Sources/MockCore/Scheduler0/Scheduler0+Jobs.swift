@@ -108,9 +108,9 @@ extension Scheduler0 {
         return hasExecutor ? "it is scripted to fail" : "its executor was deleted"
     }
 
-    func history(from: Instant, to: Instant, _ db: Database) throws -> [(job: JSON, runs: ArraySlice<PastRun>)] {
+    func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory] {
         try pastRuns.readNews(db)
-        return try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL ORDER BY id") {
+        return try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL OR ? ORDER BY id", [evenDeleted]) {
             (job: .int($0[0]), runs: pastRuns.runs(of: $0[0], from: from, to: to))
         }
     }

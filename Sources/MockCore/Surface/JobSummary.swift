@@ -40,13 +40,15 @@ struct JobSummary {
     }
 }
 
+typealias JobHistory = (job: JSON, runs: ArraySlice<PastRun>)
+
 /// A finished run, with its retries.
 struct PastRun {
     let at: Instant
     var succeeded: Bool
     var attempts: UInt8
 
-    fileprivate var json: JSON {
+    var json: JSON {
         let state = !succeeded ? "failed" : attempts > 1 ? "retried" : "success"
         return ["at": .string(at.rfc3339()), "state": .string(state), "attempts": .int(Int64(attempts))]
     }

@@ -49,7 +49,7 @@ protocol MockedAPI: AnyObject {
     /// Why the run that just ended failed without a webhook.
     func failureReason(of job: Int64, _ db: Database) throws -> String
     /// The finished runs of every job between two instants, inclusive.
-    func history(from: Instant, to: Instant, _ db: Database) throws -> [(job: JSON, runs: ArraySlice<PastRun>)]
+    func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory]
     func timeZones(_ db: Database) throws -> [String]
 }
 

@@ -1,6 +1,6 @@
 import CivilTime
 import Scheduler0API
-import WireJSON
+package import WireJSON
 
 /// What the server has to know about a world's webhooks, beyond sending them.
 extension World {
@@ -38,6 +38,21 @@ extension World {
             WebhookCall(executor: $0, api: scheduler0).delivery(id: 0, body: .null)
         }
     }
+
+    /// The base URL of `PUT forwarding`, or else of `--forward-to`.
+    package var forwardingBase: String? { shared.forwarding?.base ?? options.forwardTo }
+
+    /// The jobs whose webhook has ended while others of its instant have not, as `GET deliveries/pending` lists them.
+    package var heldOutcomes: [JSON] {
+        engine.heldOutcomes.flatMap { cause, succeeded -> [JSON] in
+            let run = PastRun(at: cause.runAt, succeeded: succeeded, attempts: UInt8(clamping: cause.attempt))
+            return cause.jobs.map { ["jobId": $0, "run": run.json] }
+        }
+    }
+
+    /// Keeps the next start from sending those webhooks again. This gives up the fixed order of outcomes, so it is only
+    /// for a world that has served its last request.
+    package func writeHeldOutcomes() throws { try engine.recordCompleted(awaitingOthers: false) }
 
     private func jobs(of delivery: Delivery) -> [StoredJob] {
         let ids = delivery.cause.jobs.compactMap(\.intValue)

@@ -30,7 +30,10 @@ final class PendingDeliveries: WorldObserver {
 
     /// `GET /__admin/deliveries/pending`.
     static func list(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
-        .response(ControlResponse.json(["pending": .array(context.world.pending.rows)]))
+        var lists: JSONObject = ["pending": .array(context.world.pending.rows)]
+        let held = turn.world.heldOutcomes
+        if !held.isEmpty { lists["held"] = .array(held) }
+        return .response(ControlResponse.json(.object(lists)))
     }
 
     func willHandle(_ input: WorldInput, in turn: WorldTurn) {

@@ -25,7 +25,7 @@ extension CompletedDelivery: LogRow {
         let cause = delivery.cause
         var status = JSON.null
         if case .answered(let code) = outcome { status = .int(Int64(code)) }
-        return [
+        var row: JSONObject = [
             "id": .int(id), "at": .string(cause.at.rfc3339()), "jobIds": .array(cause.jobs),
             "executorId": cause.executorID.map(JSON.int) ?? .null, "attempt": .int(cause.attempt),
             "url": .string(SecretMask.shown(url: delivery.url)), "status": status, "outcome": .string(outcome.word),
@@ -33,6 +33,8 @@ extension CompletedDelivery: LogRow {
             "fault": cause.faults.isEmpty ? .null : .string(cause.faults.joined(separator: ", ")),
             "milliseconds": .double((took / .microseconds(10)).rounded() / 100),
         ]
+        if delivery.fault?.end != nil { row["injected"] = true }
+        return row
     }
 
     var whole: JSON {

@@ -119,17 +119,18 @@ async function move(to = state.aim?.at) {
   state.aim = null; state.panTo = 0; ahead = 0; $("until").value = "";
   glide(); drawClock(); drawSay(); drawComing();
   try {
+    const setUp = await readSetUp();
     await call("PUT", UNDO);
-    state.undo = { after: await newestDelivery() };
+    state.undo = { setUp, after: await newestDelivery() };
     if (state.clock.mode !== "frozen") takeClock(await call("PUT", "clock", { mode: "frozen" }));
     const sum = await call("POST", "clock/advance", { to: iso(Math.max(to, now())) });
-    if (state.undo) state.undo.setUp = await setUpText();
+    if (state.undo) state.undo.setUp = setUpAfter(sum, setUp);
     const unfinished = sum.fired - sum.succeeded - sum.failed;
     const stopped = sum.stopped.filter(job => job.reason === "quota").length;
     const trouble = [sum.failed && `${sum.failed.toLocaleString("en")} failed`, unfinished > 0 && `${unfinished.toLocaleString("en")} not finished`, stopped && `the quota stopped ${many(stopped, "job")}`].filter(Boolean).join(", ");
     const result = (sum.fired ? `Ran ${many(sum.fired, "run")}` : "Nothing ran") + (trouble ? "," : sum.fired ? ", all succeeded" : "");
     const failed = trouble && h("span", { class: "bad" }, trouble);
-    state.said = [(Date.parse(sum.to) < to ? "Stopped. " : "") + result, failed];
+    state.said = [(sum.cutShort ? "Stopped. " : "") + result, failed];
     speak(`The clock is at ${fullText(Date.parse(sum.to))}. ${result} ${trouble}`);
   } catch (error) { fail(error); }
   state.moving = null;

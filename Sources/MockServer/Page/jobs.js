@@ -33,7 +33,7 @@ function dot(kind, words = OUTCOMES[kind]) {
 function rowOf(job) {
   if (rows.has(job.id)) return rows.get(job.id);
   const marks = {};
-  for (const kind of ["planned", "would", "success", "retried", "halo", "failed", "cursor"]) marks[kind] = svg("path", { class: kind });
+  for (const kind of ["planned", "would", "success", "retried", "running", "halo", "failed", "cursor"]) marks[kind] = svg("path", { class: kind });
   const row = {
     paths: marks, lane: svg("svg", { class: "lane", "aria-hidden": "true", "data-job": job.id }, ...Object.values(marks)),
     what: h("button", { class: "what", tabindex: -1, onclick: () => open(`job-${job.id}`) }), next: h("div", { class: "next" }),

@@ -5,7 +5,7 @@ const LOAD = {
   async clock() { takeClock(await call("GET", "clock")); },
   async jobs() {
     const { jobs, total } = await call("GET", `jobs?limit=${MOST_ROWS}`);
-    state.jobs = jobs.map(job => ({ ...job, id: String(job.id) }));
+    state.jobs = jobs.map(job => ({ ...job, id: String(job.id), last: heldRun(job) ?? job.last }));
     state.jobsTotal = total;
     chooseZone();
     if (!jobs.length && !state.loaded && !address.get("tab")) { state.tab = "new"; drawTabs(); drawList(); }
@@ -25,6 +25,7 @@ const LOAD = {
     }
     const cut = Math.min(...data.lanes.map(lane => Date.parse(lane.truncatedAt) || Infinity));
     if (cut < Infinity && !state.said) { state.said = [`Some runs after ${fullText(cut)} are not drawn: zoom in`]; drawSay(); }
+    addUnfinishedMarks(lanes);
     state.lanes = lanes;
     state.idle = data.idle.map(gap => ({ from: Date.parse(gap.from), to: Date.parse(gap.to) }));
     state.shifts = data.shifts.map(shift => ({ ...shift, at: Date.parse(shift.at) }));
@@ -83,7 +84,7 @@ async function loadNow() {
       pending: () => parts.has("journal"),
       resources: () => isNeeded.quota() && (!state.jobs.length || ["new", "data"].includes(state.tab)),
     };
-    for (const part of ["clock", "jobs", "quota", "resources", "operations", "pending", "timeline", "journal"]) {
+    for (const part of ["clock", "pending", "jobs", "quota", "resources", "operations", "timeline", "journal"]) {
       if (parts.has(part) || isNeeded[part]?.()) await LOAD[part]();
     }
     drawClock(); drawComing();

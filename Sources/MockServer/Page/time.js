@@ -11,7 +11,7 @@ const address = new URLSearchParams(location.hash.slice(1));
 const state = {
   clock: null, jobs: [], jobsTotal: 0, lanes: new Map(), idle: [], shifts: [],
   loaded: null,                                          // {from, to}: the stretch of time whose marks are here
-  deliveries: [], pending: [], requests: [], faults: [], catalog: [], tasks: null, totals: {},
+  deliveries: [], pending: [], held: new Map(), requests: [], faults: [], catalog: [], tasks: null, totals: {},
   zone: address.get("zone") || "", tab: address.get("tab") || "deliveries", open: address.get("open") || "",
   filter: address.get("jobs") || "", only: address.get("only") || "",
   searches: { [address.get("tab") || "deliveries"]: address.get("search") || "" },   // by tab

@@ -4,7 +4,7 @@
 const STAND = 0.42;                                      // where on the axis the clock stands
 const FOLD = 32, ROOM = 20;                              // pixels: of a folded stretch, and left open beside what it parts
 const OUTCOMES = {
-  success: "succeeded", retried: "succeeded after a retry", failed: "failed", planned: "will run",
+  success: "succeeded", retried: "succeeded after a retry", failed: "failed", running: "is running", planned: "will run",
   would: "would run if the clock moved there",
 };
 let width = 0, folds = [], pins = [];
@@ -68,10 +68,10 @@ function cross(a, b, y) {
   const one = px => `M${(px - 4).toFixed(1)} ${y - 4}l8 8m0 -8l-8 8`;
   return one(a) + (b - a > 8 ? `M${a + 4} ${y}H${b - 4}${one(b)}` : "");
 }
-/** One path a lane for each kind of mark. What the line has passed has run, until the server says how it went. */
+/** One path a lane for each kind of mark. What the line has passed stays hollow until the server says how it went. */
 function paths(marks, y) {
-  const d = { success: "", planned: "", would: "", retried: "", failed: "" }, limit = state.aim ? state.aim.at : shown;
-  const pieces = [["success", -Infinity, shown], ["would", shown, limit], ["planned", limit, Infinity]];
+  const d = { success: "", planned: "", would: "", retried: "", running: "", failed: "" }, limit = state.aim ? state.aim.at : shown;
+  const pieces = [["planned", -Infinity, shown], ["would", shown, limit], ["planned", limit, Infinity]];
   let open = null;                                       // marks closer than 9 px grow together
   const close = () => { if (open) d[open.kind] += pill(open.a, open.b, open.b - open.a > 1 ? 2.5 : 4, y); open = null; };
   const add = (kind, a, b) => {
@@ -82,6 +82,7 @@ function paths(marks, y) {
     const a = x(at), b = x(until);
     if (b < -20 || a > width + 20) continue;
     if (outcome === "failed") { d.failed += cross(a, b, y); continue; }
+    if (outcome === "running") { d.running += pill(a, b, 4, y); continue; }
     if (outcome === "retried") { d.retried += pill(a, b, 3, y); continue; }
     for (const [kind, from, to] of outcome === "success" ? [["success", -Infinity, Infinity]] : pieces) {
       const start = Math.max(at, from), end = Math.min(until, to);

@@ -55,7 +55,7 @@ extension Recording {
         options.leaseTTL = try start.read("leaseTtl") { $0.stringValue.flatMap { Span(iso8601: $0) } }
         options.maxEvents = min(try start.number("maxEvents"), 1 << 40)
         options.seed = try start.read("seed") { seed -> WorldOptions.Seed? in
-            if seed.objectValue != nil { return .document(seed, name: "of the recording") }
+            if seed.objectValue != nil { return .document(seed, name: "the recording's seed") }
             return seed == "quickstart" ? .quickstart : seed == "empty" ? .empty : nil
         }
         return options

@@ -51,6 +51,7 @@ enum ControlTable {
         "getSink": .init(.core),
         "setSinkAnswers": .init(.core),
         "forgetSink": .init(.core),
+        "getForwarding": .init(.turn(ForwardingOverview.show), isObserved: false),
         "setForwarding": .init(.core),
         "endForwarding": .init(.core),
         "unmuteJobs": .init(.core),

@@ -189,6 +189,9 @@ final class Worlds: Sendable {
 
     /// Called after the last request, so that the database file is complete without its write-ahead log.
     func closeDatabase() async {
+        do { try await find(.default)?.withTurn { try $0.world.writeHeldOutcomes() } } catch {
+            recipe.logger.warning("some answered webhooks will be sent again at the next start: \(error)")
+        }
         do { try await find(.default)?.withTurn { try $0.world.closeDatabase() } } catch {
             recipe.logger.warning("keep the -wal file with the database, because it still holds data: \(error)")
         }

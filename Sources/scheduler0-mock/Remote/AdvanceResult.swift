@@ -10,7 +10,7 @@ struct AdvanceResult {
         let failed: Int64
         let reason: String?
 
-        var runs: Int64 { finished + (job.unfinishedRun == nil ? 0 : 1) }
+        var runs: Int64 { finished + (job.unfinishedRun == nil || job.isHeld ? 0 : 1) }
         var hasTrouble: Bool { failed > 0 || job.isRetrying }
     }
 
@@ -23,6 +23,10 @@ struct AdvanceResult {
     let continued: Int64
 
     var retrying: Int64 { Int64(rows.count(where: \.job.isRetrying)) }
+    var succeeded: Int64 { json.number("succeeded") + Int64(held.count { $0["state"] != "failed" }) }
+    var failed: Int64 { json.number("failed") + Int64(held.count { $0["state"] == "failed" }) }
+    /// An advance that was cut short has not counted these outcomes.
+    private var held: [JSON] { rows.compactMap(\.job.held) }
 
     /// Compares the history of the jobs before and after `advance`.
     init(_ client: ControlClient, advance: () throws -> JSON) throws {
@@ -39,11 +43,13 @@ struct AdvanceResult {
         let after = try client.jobList().rows("jobs").map { ListedJob($0) }
         let counts = try Self.counts(of: after, from: from, to: max(latest, response.instant("to") ?? start), client)
         let reasons = try Self.failureReasons(of: after, since: lastDelivery, client)
-        // Flask-APScheduler removes a job after its last run.
-        let remaining = Set(after.map(\.id))
-        let removed = before.filter { !remaining.contains($0.id) && counts[$0.id] != nil }
-        rows = (after + removed).map { job in
-            let old: Count = earlier[job.id] ?? (0, 0), new: Count = counts[job.id] ?? (0, 0)
+        let open: JSON = response["cutShort"] == true ? client.openWebhooks : [:]
+        let deleted = Self.deletedJobs(Set(counts.keys).subtracting(after.map(\.id)), before: before)
+        rows = (after.map(\.json) + deleted).map { row -> Row in
+            let job = ListedJob(row, open: open), old: Count = earlier[job.id] ?? (0, 0)
+            var new: Count = counts[job.id] ?? (0, 0)
+            if job.isHeld { new.finished += 1 }
+            if job.held?["state"] == "failed" { new.failed += 1 }
             return Row(
                 job: job, finished: new.finished - old.finished, failed: new.failed - old.failed,
                 reason: reasons[job.id])
@@ -52,10 +58,19 @@ struct AdvanceResult {
         continued = Int64(unfinished.count)
     }
 
+    /// A handler may delete jobs, and Flask-APScheduler removes one after its last run.
+    private static func deletedJobs(_ ids: Set<JSON>, before: [ListedJob]) -> [JSON] {
+        let labels = Dictionary(before.map { ($0.id, $0.label) }) { first, _ in first }
+        let sorted = ids.sorted { ($0.intValue ?? .max, $0.text) < ($1.intValue ?? .max, $1.text) }
+        return sorted.map { ["id": $0, "label": .string(labels[$0] ?? "(deleted)")] }
+    }
+
     private static func counts(of jobs: [ListedJob], from: Instant, to: Instant, _ client: ControlClient) throws
         -> [JSON: Count]
     {
-        let timeline = try client.call("GET", "timeline?from=\(from)&to=\(to)&step=\(Span.days(365).milliseconds)")
+        let path = "timeline?from=\(from)&to=\(to)&step=\(Span.days(365).milliseconds)"
+        // A server of an earlier release does not know `deleted`.
+        let timeline = try (try? client.call("GET", "\(path)&deleted=true")) ?? client.call("GET", path)
         func sum(_ marks: [JSON]) -> Int64 { marks.reduce(0) { $0 + $1.number("runs") } }
         var counts: [JSON: Count] = [:]
         for lane in timeline.rows("lanes") {
@@ -85,7 +100,11 @@ struct AdvanceResult {
         for job in jobs { reasons[job.id] = leases[job.json["executorId"]] }
         let failures = "deliveries?outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)"
         for row in try client.call("GET", failures).rows("deliveries") {
-            for job in row.rows("jobIds") { reasons[job] = "\(row.shown("url")): \(row.shown("reason"))" }
+            let reason =
+                row["injected"] == true
+                ? "fault \(row.shown("fault")): \(row.shown("reason"))"
+                : "\(row.shown("url")): \(row.shown("reason"))\(row.faultSuffix)"
+            for job in row.rows("jobIds") { reasons[job] = reason }
         }
         return reasons
     }

@@ -4,7 +4,9 @@ import WireJSON
 /// Webhooks that are being handled, and the calls that wait for them.
 extension ControlClient {
     /// A server of an earlier release does not tell.
-    var pendingWebhooks: [JSON] { (try? call("GET", "deliveries/pending"))?.rows("pending") ?? [] }
+    var openWebhooks: JSON { (try? call("GET", "deliveries/pending")) ?? [:] }
+
+    var pendingWebhooks: [JSON] { openWebhooks.rows("pending") }
 
     /// Waits for as long as the server does, and says on standard error which webhook holds the call up.
     @discardableResult
@@ -39,6 +41,9 @@ extension JSON {
     var webhookSubject: String {
         rows("jobIds").isEmpty ? "test" : "job \(rows("jobIds").map(\.text).joined(separator: ","))"
     }
+
+    /// `, fault NAME` for a webhook that a fault has touched.
+    var faultSuffix: String { shown("fault").isEmpty ? "" : ", fault \(shown("fault"))" }
 
     /// How long a pending webhook has had no response.
     var waitingTime: String { Terminal.duration(seconds: number("milliseconds") / 1000) }

@@ -67,6 +67,14 @@ struct ControlClient: Sendable {
 
     func jobList() throws -> JSON { try call("GET", "jobs?limit=\(Self.mostRows)") }
 
+    /// A server of an earlier release does not tell.
+    var forwarding: JSON { (try? call("GET", "forwarding")) ?? .null }
+
+    /// Where the webhooks of a job's or a webhook's executor go now, if they are forwarded.
+    func forwardedURL(of row: JSON) -> String? {
+        forwarding.rows("executors").first { $0["id"] == row["executorId"] }?.shown("url")
+    }
+
     /// Prints the result as JSON with `--json`, and otherwise as lines for people.
     func print(_ json: JSON, or lines: @autoclosure () throws -> [String]) rethrows {
         Standard.output.write((printsJSON ? [json.prettyPrinted()] : try lines()).map { $0 + "\n" }.joined())

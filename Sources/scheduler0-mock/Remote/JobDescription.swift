@@ -10,6 +10,7 @@ struct JobDescription {
 
     private let job: ListedJob
     private let executor: JSON
+    private let forwardedURL: String?
     private let nextRuns: [JSON]
     /// These and the webhooks have the newest first.
     private var lastRuns: [JSON] = []
@@ -20,6 +21,7 @@ struct JobDescription {
         let id = PercentEncoding.segment(job.id.stringValue ?? job.id.text)
         let executors = try client.call("GET", "resources")["executors"]?.rows("rows") ?? []
         executor = executors.first { $0["id"] == job.json["executorId"] } ?? .null
+        forwardedURL = client.forwardedURL(of: job.json)
         nextRuns = try client.call("GET", "jobs/\(id)/schedule?count=\(Self.runCount)").rows("next")
         let logged = try client.call("GET", "deliveries?job=\(id)&limit=\(Self.runCount)").rows("deliveries")
         webhooks = try logged.reversed().map { try client.call("GET", "deliveries/\($0.number("id"))") }
@@ -27,7 +29,8 @@ struct JobDescription {
         guard let last = job.last.instant("at") else { return }
         let timeline = try client.call("GET", "timeline?jobs=\(id)&from=\(last - Span.days(90))&to=\(last)&step=1000")
         let marks = timeline.rows("lanes").flatMap { $0.rows("marks") }.filter { $0["state"] != "planned" }
-        let runs = marks.map { mark -> JSON in ["at": mark["until"] ?? .null, "state": mark["state"] ?? .null] }
+        var runs = marks.map { mark -> JSON in ["at": mark["until"] ?? .null, "state": mark["state"] ?? .null] }
+        if job.isHeld { runs = runs.filter { $0.instant("at") != last } + [job.last] }
         lastRuns = runs.isEmpty ? [job.last] : Array(runs.reversed().prefix(Self.runCount))
     }
 
@@ -35,6 +38,7 @@ struct JobDescription {
         [
             "job": job.json, "executor": executor, "pending": job.pending ?? .null, "nextRuns": .array(nextRuns),
             "lastRuns": .array(lastRuns), "webhooks": .array(webhooks),
+            "forwardedTo": forwardedURL.map(JSON.string) ?? .null,
         ]
     }
 
@@ -60,6 +64,7 @@ struct JobDescription {
             return "\(stored); being handled by \(pending.shown("url")) for \(pending.waitingTime)"
         }
         if job.isRunning { return "\(stored); running" }
+        if job.isHeld { return "\(stored); waiting for the other webhooks of this instant" }
         return job.isRetrying ? "\(stored); waiting for a retry" : stored
     }
 
@@ -71,7 +76,7 @@ struct JobDescription {
             case "local": "local: \(executor.shown("command"))"
             default: executor.shown("cloudResourceUrl")
             }
-        return ["\(id) (\(job.json.shown("executor")))", target]
+        return ["\(id) (\(job.json.shown("executor")))", target, forwardedURL.map { "forwarded to \($0)" } ?? ""]
     }
 
     private static func lines(ofWebhook row: JSON) -> [String] {
@@ -79,8 +84,7 @@ struct JobDescription {
             row.shown("status").isEmpty
             ? row.shown("reason") : "\(row.shown("status")) in \(row.shown("milliseconds")) ms"
         let attempt = row.number("attempt") > 1 ? ", attempt \(row.number("attempt"))" : ""
-        let fault = row.shown("fault").isEmpty ? "" : ", fault \(row.shown("fault"))"
         let body = PlainText.short(row["answer"]?.shown("body") ?? "", bodyCharacters)
-        return ["\(row.date("at"))  \(result)\(attempt)\(fault)", body].filter { !$0.isEmpty }
+        return ["\(row.date("at"))  \(result)\(attempt)\(row.faultSuffix)", body].filter { !$0.isEmpty }
     }
 }

@@ -22,8 +22,8 @@ struct JobsCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let list = try client.jobList(), pending = client.pendingWebhooks
-        let jobs = list.rows("jobs").map { ListedJob($0, pending: pending) }.filter(filter.matches)
+        let list = try client.jobList(), open = client.openWebhooks
+        let jobs = list.rows("jobs").map { ListedJob($0, open: open) }.filter(filter.matches)
         if let id {
             guard let job = jobs.first(where: { ($0.id.stringValue ?? $0.id.text) == id }) else {
                 throw CommandFailure.cannotStart(
@@ -34,7 +34,7 @@ struct JobsCommand: ParsableCommand {
         } else {
             let total = list.number("total")
             var json: JSONObject = ["total": .int(total), "jobs": .array(jobs.map(\.json))]
-            if !pending.isEmpty { json["pending"] = .array(pending) }
+            for name in ["pending", "held"] where !open.rows(name).isEmpty { json[name] = open[name] }
             try client.print(.object(json), or: lines(jobs, of: total, clock: client.call("GET", "clock")))
         }
         client.warnOfQuota()

@@ -15,20 +15,25 @@ struct ListedJob {
     let json: JSON
     /// Its webhook that is being handled.
     let pending: JSON?
+    /// The outcome of its webhook, which the server holds until the other webhooks of that instant have ended.
+    let held: JSON?
 
-    init(_ json: JSON, pending: [JSON] = []) {
+    /// - Parameter open: The response of `GET deliveries/pending`.
+    init(_ json: JSON, open: JSON = [:]) {
         self.json = json
-        self.pending = pending.first { $0.rows("jobIds").contains(json["id"] ?? .null) }
+        pending = open.rows("pending").first { $0.rows("jobIds").contains(json["id"] ?? .null) }
+        held = json["unfinished"] == .none ? .none : open.rows("held").first { $0["jobId"] == json["id"] }?["run"]
     }
 
+    var isHeld: Bool { held != .none }
     var id: JSON { json["id"] ?? .null }
     var label: String { PlainText.short(json.shown("label"), 40) }
-    var last: JSON { json["last"] ?? .null }
+    var last: JSON { held ?? json["last"] ?? .null }
     /// The time of a run that has begun and not ended.
     var unfinishedRun: Instant? { json["unfinished"]?.instant("at") }
-    var isRetrying: Bool { json["unfinished"]?.number("failedAttempts") ?? 0 > 0 }
+    var isRetrying: Bool { !isHeld && json["unfinished"]?.number("failedAttempts") ?? 0 > 0 }
     /// A run without a pending webhook may be queued behind others, or have a scripted delay.
-    var isRunning: Bool { pending != .none || unfinishedRun != nil && !isRetrying }
+    var isRunning: Bool { pending != .none || unfinishedRun != nil && !isRetrying && !isHeld }
 
     private var reason: String { json.shown("reason") }
     var noNextRun: String? { reason.isEmpty ? nil : "none: \(Self.reasons[reason]?.0 ?? reason)" }
@@ -38,7 +43,7 @@ struct ListedJob {
     }
 
     var pipedCells: [Table.Cell] {
-        let handled = pending.map { " (being handled for \($0.waitingTime))" } ?? ""
+        let handled = pending.map { " (being handled for \($0.waitingTime))" } ?? (isHeld ? " (done)" : "")
         let texts: [String] = [
             json.shown("id"), label, "\(json.shown("words")) (\(json.shown("timezone")))",
             (noNextRun ?? json.shown("next")) + handled,
@@ -64,6 +69,7 @@ struct ListedJob {
 
     private func nextRunCell(now: Instant) -> Table.Cell {
         if isRunning { return Table.Cell(pending.map { "running \($0.waitingTime)" } ?? "running", colour: .yellow) }
+        if isHeld { return Table.Cell("after others") }
         guard let next = json.instant("next") else {
             return Table.Cell(Self.reasons[reason]?.1 ?? reason, colour: reason == "quota" ? .red : nil)
         }

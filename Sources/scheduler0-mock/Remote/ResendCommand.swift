@@ -5,7 +5,10 @@ import WireJSON
 struct ResendCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resend", abstract: "Send a webhook again and print the receiver's response.",
-        discussion: "The job's schedule and its last outcome do not change. Exits 1 when the webhook fails.")
+        discussion: """
+            It goes to the same URL as before, even if the executor or the forwarding has changed. The job's schedule \
+            and its last outcome do not change. Exits 1 when the webhook fails.
+            """)
 
     @Argument(help: "The webhook's ID, as 'scheduler0-mock jobs ID' and 'scheduler0-mock tail' show it.")
     var webhook: Int64
@@ -18,6 +21,9 @@ struct ResendCommand: ParsableCommand {
         let sent = try client.call("GET", "deliveries/\(id)"), failed = sent["outcome"] != "success"
         let outcome = Colour(failed: failed)(failed ? "failed: \(sent.shown("reason"))" : "succeeded")
         client.print(sent, or: ["Webhook \(webhook), sent again as \(id), \(outcome)"] + RunCommand.lines(sent))
+        if let url = client.forwardedURL(of: sent), url != sent.shown("url") {
+            client.note("A webhook keeps its URL. New ones are forwarded to \(url); 'scheduler0-mock run' sends one.")
+        }
         if failed { throw CommandFailure.exit(1) }
     }
 }

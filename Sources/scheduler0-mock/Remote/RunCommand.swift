@@ -31,8 +31,10 @@ struct RunCommand: ParsableCommand {
     }
 
     static func lines(_ webhook: JSON) -> [String] {
-        guard let body = webhook["answer"]?["body"] else { return ["No response from \(webhook.shown("url"))"] }
-        return ["\(webhook.shown("status")) from \(webhook.shown("url")) in \(webhook.shown("milliseconds")) ms"]
+        let url = webhook.shown("url"), fault = webhook.faultSuffix
+        if webhook["injected"] == true { return ["Injected by fault \(webhook.shown("fault")); not sent to \(url)"] }
+        guard let body = webhook["answer"]?["body"] else { return ["No response from \(url)\(fault)"] }
+        return ["\(webhook.shown("status")) from \(url) in \(webhook.shown("milliseconds")) ms\(fault)"]
             + (body.isNull ? [] : [PlainText.block(body.stringValue ?? body.prettyPrinted())])
     }
 }

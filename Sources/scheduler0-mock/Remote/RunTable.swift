@@ -18,13 +18,14 @@ struct RunTable {
     }
 
     var totals: [String] {
-        let json = result.json, succeeded = json.number("succeeded"), failed = json.number("failed")
+        let json = result.json, succeeded = result.succeeded, failed = result.failed
         let runs = json.number("fired") + result.continued, rest = runs - succeeded - failed - result.retrying
         var parts = [PlainText.count(Int(runs), "run", "runs"), "\(succeeded) succeeded", "\(failed) failed"]
         if result.retrying > 0 { parts.append("\(result.retrying) retrying") }
         // A local executor reports its runs later, for example. Scripts may compare the piped line.
         if rest > 0, Terminal.current != nil { parts.append("\(rest) without an outcome") }
-        let halves = ["Advanced to \(json.date("to")):", parts.joined(separator: ", ") + "."]
+        let opening = json["cutShort"] == true ? "The advance was cut short at" : "Advanced to"
+        let halves = ["\(opening) \(json.date("to")):", parts.joined(separator: ", ") + "."]
         let line = halves.joined(separator: " ")
         return line.count <= Terminal.current?.width ?? .max ? [line] : halves.flatMap(Terminal.fitted)
     }

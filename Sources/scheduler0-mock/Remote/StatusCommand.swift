@@ -15,14 +15,17 @@ struct StatusCommand: ParsableCommand {
         for part in ["login", "settings", "clock", "quota"] { status[part] = try client.call("GET", part) }
         status["faults"] = try client.call("GET", "faults")["faults"]
         status["pending"] = .array(client.pendingWebhooks)
+        status["forwarding"] = client.forwarding
         client.print(.object(status), or: Table(rows: Self.rows(.object(status), url: url)).lines())
         client.warnOfQuota()
     }
 
     private static func rows(_ status: JSON, url: String) -> [[String]] {
         let settings = status["settings"] ?? .null, faults = FaultsOff.descriptions(status)
+        let forwarding: [String] = [status["forwarding"]?.shown("to") ?? ""].filter { !$0.isEmpty }
         return [["Web UI", url]] + connection(url: url, login: status["login"] ?? .null, settings: settings)
             + [["Clock", ClockCommand.description(status["clock"] ?? .null)], ["Profile", settings.shown("profile")]]
+            + Table.rows("Forward to", forwarding)
             + Table.rows("Faults", faults.isEmpty ? ["none"] : faults)
             + Table.rows("Quota", QuotaCommand.lines(status["quota"] ?? .null))
             + Table.rows("Webhooks", lines(pending: status.rows("pending")))

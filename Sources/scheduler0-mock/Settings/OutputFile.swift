@@ -4,6 +4,12 @@
     import Foundation
 #endif
 
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
+
 /// A file that an option tells a command to write.
 struct OutputFile {
     let path: String
@@ -16,6 +22,7 @@ struct OutputFile {
         guard !Self.isFolder(path), !path.hasSuffix("/") else {
             throw .cannotStart("\(option): \(path) is a directory")
         }
+        guard !isPartOfOpenDatabase else { throw failure("it is part of an open database; choose another name") }
         if files.fileExists(atPath: target) || files.isWritableFile(atPath: path) {
             guard files.isWritableFile(atPath: path) else { throw failure("permission denied") }
             return
@@ -35,16 +42,61 @@ struct OutputFile {
 
     /// Replaces a regular file in one step. A symbolic link stays, and a pipe or a device is written through.
     func write(_ text: String) throws(CommandFailure) {
-        let type = (try? FileManager.default.attributesOfItem(atPath: target))?[.type] as? FileAttributeType
-        let isReplaced = (type ?? .typeRegular) == .typeRegular && !Self.isDescriptor(target)
+        let data = Data(text.utf8)
+        var earlier = stat()
+        let exists = stat(target, &earlier) == 0
         do {
-            try Data(text.utf8).write(to: URL(fileURLWithPath: target), options: isReplaced ? [.atomic] : [])
+            if !exists {
+                try data.write(to: url, options: .atomic)
+            } else if earlier.st_mode & S_IFMT != S_IFREG || Self.isDescriptor(target) {
+                try data.write(to: url)
+            } else if try !replace(earlier, with: data) {
+                try overwrite(with: data)
+            }
         } catch {
             let folder = Self.folder(of: target)
             throw failure(
                 Self.isFolder(folder) ? "check permissions and free space" : "there is no directory \(folder)")
         }
     }
+
+    /// Keeps the file's permissions. Returns false if its folder or its mount does not let it be replaced.
+    private func replace(_ earlier: stat, with data: Data) throws -> Bool {
+        var template = Array("\(Self.folder(of: target))/.scheduler0-mock-XXXXXX".utf8CString)
+        let descriptor = mkstemp(&template)
+        guard descriptor >= 0 else {
+            guard [EACCES, EPERM, EROFS].contains(errno) else { throw CocoaError(.fileWriteUnknown) }
+            return false
+        }
+        defer {
+            close(descriptor)
+            unlink(template)
+        }
+        let temporary = String(decoding: template.dropLast().map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+        try data.write(to: URL(fileURLWithPath: temporary))
+        // Only root may keep another user as the owner, and some file systems have neither owners nor modes.
+        _ = fchown(descriptor, geteuid() == 0 ? earlier.st_uid : geteuid(), earlier.st_gid)
+        _ = fchmod(descriptor, earlier.st_mode & 0o777)
+        return rename(temporary, target) == 0
+    }
+
+    /// Writes in place, and puts the earlier contents back if that fails.
+    private func overwrite(with data: Data) throws {
+        let earlier = try? Data(contentsOf: url)
+        do { try data.write(to: url) } catch {
+            try earlier?.write(to: url)
+            throw error
+        }
+    }
+
+    /// SQLite keeps a `-wal` file beside a database until that is closed cleanly.
+    private var isPartOfOpenDatabase: Bool {
+        let suffix = ["-wal", "-shm", "-lock"].first { target.hasSuffix($0) } ?? ""
+        let database = String(target.dropLast(suffix.count))
+        return [database, "\(database)-wal"].allSatisfy { FileManager.default.fileExists(atPath: $0) }
+    }
+
+    private var url: URL { URL(fileURLWithPath: target) }
 
     /// Where symbolic links lead, whether or not a file is there.
     private var target: String {
