@@ -86,7 +86,7 @@ let package = Package(
         module("BodyCoding", ["CScheduler0Zlib", nioHTTP1]),
         module("Sockets", ["HTTPSyntax", nioCore, nioHTTP1, nioPosix, nioSSL]),
         module("Cron", ["CivilTime"]),
-        module("SweepPlanner", ["CivilTime"]),
+        module("SweepPlanner", ["CivilTime", "UserInput"]),
         module("APSchedulerTriggers", ["CivilTime"]),
         module("ScheduleLanguage", ["CivilTime", "Cron", "WireJSON"]),
         module("Suggestions", ["CivilTime", "WireJSON"]),
@@ -167,7 +167,8 @@ let package = Package(
         tests(
             "MockServerTests",
             [
-                "CivilTime", "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Sockets", "WireJSON", logging,
+                "CivilTime", "ContractReport", "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Sockets",
+                "WireJSON", logging,
                 nioCore, nioPosix,
             ]),
         tests(

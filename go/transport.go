@@ -50,9 +50,6 @@ func (e errorResponse) Error() string {
 	if json.Unmarshal(e.body, &problem) != nil || problem.Error == "" {
 		return fmt.Sprintf("%d: %s", e.status, bytes.TrimSpace(e.body))
 	}
-	if e.status == http.StatusUnauthorized {
-		problem.Hint = "set SCHEDULER0_MOCK_TOKEN to the server's --admin-token"
-	}
 	return fmt.Sprintf("%d: %s\nhint: %s", e.status, problem.Error, problem.Hint)
 }
 

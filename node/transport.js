@@ -16,8 +16,7 @@ class MockError extends Error {
     try {
       problem = JSON.parse(body);
     } catch { /* The body is quoted instead. */ }
-    const hint = status === 401 ? "set SCHEDULER0_MOCK_TOKEN to the server's --admin-token" : problem?.hint;
-    super(`${request}: ${status}: ${problem?.error ? `${problem.error}\nhint: ${hint}` : body.trim()}`);
+    super(`${request}: ${status}: ${problem?.error ? `${problem.error}\nhint: ${problem.hint}` : body.trim()}`);
     this.status = status;
   }
 }

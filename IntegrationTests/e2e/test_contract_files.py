@@ -58,6 +58,39 @@ def test_references_to_other_files_are_followed(check, tmp_path, version):
     assert missing.returncode == 2 and "project.json cannot be read" in missing.stderr
 
 
+def write_document(folder, **fields):
+    document = {"openapi": "3.1.0", "info": {"title": "A", "version": "1"}, "servers": [{"url": "/api/v1"}], **fields}
+    (folder / "api.json").write_text(json.dumps(document))
+    return "--openapi=api.json"
+
+
+def paths_with(schema, **fields):
+    response = {"description": "", "content": {"application/json": {"schema": schema}}}
+    return {"/projects/1": {"get": {"responses": {"200": response}, **fields}}}
+
+
+INDEX, NAMED = {"$ref": "index.json"}, {"$ref": "#/components/schemas/A"}
+
+
+@pytest.mark.parametrize(("place", "fields", "code"), [
+    ("paths", {"paths": INDEX}, 2),
+    ("schemas", {"paths": paths_with(NAMED), "components": {"schemas": INDEX}}, 2),
+    ("components", {"paths": paths_with(NAMED), "components": INDEX}, 2),
+    ("properties", {"paths": paths_with({"properties": INDEX})}, 2),
+    ("parameters", {"paths": paths_with({}, parameters=INDEX)}, 2),
+    ("responses", {"paths": paths_with({}, responses=INDEX)}, 0),
+])
+def test_a_reference_in_place_of_a_whole_list_gets_a_remedy(check, tmp_path, place, fields, code):
+    result = check([entry()], write_document(tmp_path, **fields))
+    assert result.returncode == code
+    assert f"/{place}/$ref: OpenAPI allows no $ref here; give each entry" in result.stdout + result.stderr
+
+
+def test_a_document_without_statuses_reaches_no_minimum_coverage(check, tmp_path):
+    result = check([entry()], write_document(tmp_path, paths=paths_with({}, responses={})), "--min-coverage=100")
+    assert result.returncode == 1 and "coverage 0.0 %: 0 of 0" in result.stdout
+
+
 def write_schemas(folder, schemas):
     """A project's `id` has the schema in `s/0.json`."""
     options = write_split_document(folder, "3.1.0", {"$ref": "s/0.json"})

@@ -79,7 +79,7 @@ def assert_reason(tmp_path):
 
     def check(result, words, code=1):
         assert result.returncode == (code if words else 0), result
-        for name, failures in failures_by_format(tmp_path, result.stdout).items():
+        for name, failures in failures_by_format(tmp_path, result.stdout + (result.stderr or "")).items():
             assert words.lower() in "\n".join(failures).lower() if words else not failures, (name, failures)
 
     return check
@@ -130,6 +130,67 @@ def test_reports_say_why_a_test_failed_the_run(tmp_path, assert_reason, option, 
     assert_reason(run_pytest(tmp_path, option, *PYTEST_FLAGS), words)
 
 
+@pytest.mark.parametrize(("options", "body", "words", "code"), [
+    ([], "raise KeyboardInterrupt", "interrupted", 2),
+    (["--scheduler0-mock-accept-difference=none"], "pass", "unknown difference none", 4),
+    ([SWEEP], f"{requesting(CLEAN)}; app.os.mkdir('once')", "no variant could be tried", 1),
+    (
+        [SWEEP, "-n1", "--max-worker-restart=0"],
+        f"{requesting(CLEAN)}; app.os._exit(1) if app.os.path.exists('once') else app.os.mkdir('once')",
+        "the sweep is incomplete",
+        4,
+    ),
+], ids=["interrupt", "usage", "nothing-swept", "lost-worker"])
+def test_reports_say_why_pytest_could_not_finish(tmp_path, assert_reason, options, body, words, code):
+    write_test(tmp_path, body)
+    assert_reason(run_pytest(tmp_path, *options, *PYTEST_FLAGS), words, code)
+
+
+@pytest.mark.parametrize(("marker", "body", "breaches"), [
+    ("xfail", requesting(DIFFERENCE[0]), 0),
+    ("xfail", f"{OWN_SERVER}app.get(server.url, {DIFFERENCE[0]!r})", 0),
+    ("xfail(False, reason='')", requesting(DIFFERENCE[0]), 1),
+    ("xfail(raises=KeyError)", requesting(DIFFERENCE[0]), 1),
+], ids=["expected", "own-server", "condition", "other-error"])
+def test_an_expected_failure_is_no_breach_when_another_test_fails(cli, tmp_path, marker, body, breaches):
+    write_test(tmp_path, body, f"def test_other(): assert False\n@pytest.mark.{marker}")
+    cli("exec", "--report=json=exec.json", "--", sys.executable, "-m", "pytest", STRICT, *PYTEST_FLAGS)
+    counts = [json.loads((tmp_path / name).read_text())["counts"] for name in ("r.json", "exec.json")]
+    assert [each["breaches"] for each in counts] == [breaches] * 2
+    assert counts[0]["differences"] == 1
+
+
+def test_a_failed_command_is_not_counted_as_a_check(cli, tmp_path):
+    cli("exec", *FLAGS, "--", "false")
+    assert [name for name in ("r.html", "r.txt", "r.md") if "checks passed" in (tmp_path / name).read_text()] == []
+
+
+@pytest.mark.parametrize(("command", "arguments", "words", "code"), [
+    ("exec", ["--", "./missing"], "cannot run ./missing", 2),
+    ("exec", ["--seed-file=missing.yaml", "--", "true"], "missing.yaml", 2),
+    ("exec", ["--", "sh", "-c", "kill -TERM $PPID; exec sleep 60"], "interrupted", 143),
+    ("sweep", ["--skip=nothing", "--", "true"], "nothing", 2),
+    ("sweep", ["--", "sh", "-c", "kill -TERM $PPID; exec sleep 60"], "interrupted", 143),
+    ("contract", ["--har=missing.har"], "missing.har", 2),
+    ("proxy", [], "--target is missing", 2),
+    ("report", ["missing.json"], "missing.json", 2),
+])
+def test_reports_say_why_a_command_could_not_finish(cli, assert_reason, command, arguments, words, code):
+    assert_reason(cli(command, *FLAGS, *arguments), words, code)
+
+
+def test_a_merge_that_fails_keeps_the_report_that_it_was_to_replace(cli, tmp_path):
+    cli("exec", "--report=json=r.json", "--", "true")
+    before = (tmp_path / "r.json").read_text()
+    assert cli("report", "./r.json", "missing.json", *FLAGS).returncode == 2
+    assert (tmp_path / "r.json").read_text() == before
+
+
+def test_reports_say_that_the_server_rejected_the_credentials(cli, scheduler0_mock, assert_reason):
+    login = ["--api-key=api-key", "--api-secret=wrong", "--account-id=123"]
+    assert_reason(cli("contract", "--base-url", scheduler0_mock.url, *login, *FLAGS), "rejects the credentials", 2)
+
+
 def test_reports_name_a_strict_failure_on_an_external_server(tmp_path, assert_reason):
     write_test(tmp_path, requesting(DIFFERENCE[0]))
     with mock() as url:
@@ -159,6 +220,12 @@ def test_only_our_own_commands_reach_the_log_of_pytest(tmp_path):
 ])
 def test_reports_say_why_an_exec_option_failed_the_run(cli, assert_reason, option, path, words):
     assert_reason(cli("exec", option, *FLAGS, "--", sys.executable, "app.py", path), words)
+
+
+@pytest.mark.parametrize(("options", "words"), [([], None), (["--strict-contract"], "/data/name")])
+def test_reports_name_the_response_that_fails_strict_contract(cli, tmp_path, assert_reason, options, words):
+    (tmp_path / "seed.yaml").write_text("extends: quickstart\nprojects: [{id: 123, name: ''}]")
+    assert_reason(cli("exec", "--seed-file=seed.yaml", *options, *FLAGS, "--", sys.executable, "app.py", CLEAN), words)
 
 
 def test_a_failed_command_is_named_beside_a_violation_and_after_a_merge(cli, tmp_path, assert_reason):
@@ -202,21 +269,27 @@ def test_reports_say_why_the_contract_suite_failed(cli, assert_reason, options, 
         assert_reason(cli("contract", "--base-url", front.url, *KEY, *options, *FLAGS), words)
 
 
-def test_reports_say_that_the_contract_suite_was_interrupted(program, tmp_path, assert_reason):
-    is_under_way = threading.Event()
+@pytest.mark.parametrize("requests", [0, 8, 100], ids=["connecting", "set-up", "scenarios"])
+def test_reports_say_that_the_contract_suite_was_interrupted(program, tmp_path, assert_reason, requests):
+    is_under_way, is_interrupted = threading.Event(), threading.Event()
 
     def respond(request):
-        if len(front.requests) > 30:
+        if len(front.requests) > requests:
             is_under_way.set()
+            is_interrupted.wait(60)
         return request.send(url)
 
     with mock() as url, gateway(respond) as front:
         command = [program, "contract", "--base-url", front.url, *KEY, *FLAGS]
-        with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as suite:
+        pipe = subprocess.PIPE
+        with subprocess.Popen(command, cwd=tmp_path, stdout=pipe, stderr=pipe, text=True) as suite:
             assert is_under_way.wait(60)
             suite.send_signal(signal.SIGINT)
+            assert "interrupted" in suite.stderr.readline()
+            is_interrupted.set()
             output = suite.communicate(timeout=120)[0]
     assert_reason(subprocess.CompletedProcess(command, suite.returncode, output), "interrupted", code=130)
+    assert json.loads((tmp_path / "r.json").read_text())["verdict"] == "INTERRUPTED: no breach so far"
 
 
 TRAFFIC = pytest.mark.parametrize(("options", "path", "words"), [

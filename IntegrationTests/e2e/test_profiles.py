@@ -14,6 +14,7 @@ import random
 import re
 
 import pytest
+from raw_world import RawWorld
 from scheduler0_mock import Server
 
 PAGE = (pathlib.Path(__file__).parents[2] / "docs/differences.md").read_text(encoding="utf-8")
@@ -162,3 +163,17 @@ def test_a_paused_job_that_returns_with_another_time_is_reported(server):
     assert "planned-run-stays" in run(server, steps, {"profile": "documented"})[1]
     webhooks = run(server, steps, {"quirks": {"planned-run-stays": True}})[0][-1]
     assert len(webhooks) == len(run(server, steps, {"profile": "server"})[0][-1]) == 1
+
+
+@pytest.mark.parametrize("field", ["startDate", "endDate"])
+def test_the_advice_on_a_stored_date_is_to_send_it_again(scheduler0_mock, field):
+    world, date = RawWorld(scheduler0_mock.url), {field: "2026-07-01T09:00:00-04:00"}
+    world.job("0 0 9 * * *", timezone="America/New_York", **date)
+
+    def advice_after(changes):
+        world.api("PUT", "jobs/1", {**AUTHOR, "data": "new", **changes})
+        differences = world.admin("GET", "differences")["differences"]
+        return [each["instead"] for each in differences if each["name"] == "zulu-dates-are-local"]
+
+    assert advice_after(date) == []
+    assert advice_after({})[0].startswith(f"Send {field} again in the PUT")

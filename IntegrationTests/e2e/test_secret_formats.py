@@ -93,13 +93,49 @@ def texts(format_name, count):
     return [rng.choice(WRAPPERS)(write(document(rng, format_name in FLAT))) for _ in range(count)]
 
 
-@pytest.mark.parametrize("format_name", NESTING | FLAT)
-def test_export_leaves_no_piece_of_a_secret(scheduler0_mock, cli, format_name):
-    written = texts(format_name, 100)
-    scheduler0_mock.load({"jobs": [{"startDate": "2040-01-01", "data": text} for text in written]})
-    result = cli("export", "--base-url", scheduler0_mock.url, *KEY)
+def exported_data(world, cli, written):
+    world.load({"jobs": [{"startDate": "2040-01-01", "data": text} for text in written]})
+    result = cli("export", "--base-url", world.url, *KEY)
     exported = {written[job["id"] - 1]: job["data"] for job in json.loads(result.stdout)["jobs"]}
     assert len(exported) == len(written)
+    return exported
+
+
+#: No serialiser writes these. Each has a secret at `§`.
+SPELLINGS = [
+    "DB_PASS=§", '{"smtpPass": "§"}', "token[0]=§", "token[eu]=§", "GITHUB_TOKEN_2=§", "API_KEY_PROD=§",
+    "API_KEY_STRIPE=§", "SLACK_TOKEN_STAGING=§", "AccountName=a;AccountKey=§", '{"apiKeys": ["§"]}',
+    '{"tokens": ["§"]}', '{"credentials": "§"}', '{"credentials": {"key": "§"}}', "credentials:\n  - §",
+    'os.environ["API_TOKEN"] = "§"', "ENV['PASSWORD']='§'", 'curl -H "X-Token:§" a', "curl --header api-key:§",
+    "Authorization:§", "curl -u § a", "curl -s --user '§' a", "curl --user=§ a", "DSN=app:§@tcp(db:3306)/a",
+    "-----BEGIN RSA PRIVATE KEY-----\n§\n-----END RSA PRIVATE KEY-----\na",
+]
+HARMLESS = [
+    '{"secretary": "Ada", "passwordless": "link", "bypass": "cache", "token_type": "access", "tokens": 3}',
+    '{"credentials": [{"id": 1}]}', "max_tokens=100", "docker run -u 1000:1000 app", "password-reset:42",
+    "-----BEGIN PUBLIC KEY-----\nabc\n-----END PUBLIC KEY-----",
+]
+
+
+def test_export_removes_secrets_from_commands_and_code_and_nothing_else(scheduler0_mock, cli):
+    expected = {text.replace("§", f"a:{MARK}"): text.replace("§", "REMOVED") for text in SPELLINGS}
+    for marker in ("EOT", "-EOT", "'EOT'"):
+        expected[f"password = <<{marker}\n{MARK}\nEOT{MARK}\n  EOT\na = 1"] = "password = REMOVED\na = 1"
+    expected |= {text: text for text in HARMLESS}
+    assert exported_data(scheduler0_mock, cli, list(expected)) == expected
+
+
+def test_export_keeps_ordinary_values_that_also_stand_beside_a_secret(scheduler0_mock, cli):
+    beside = ["/a?sortKey=created_at", "auth:\n  type: oauth2\n  name: Ada Lovelace", "secretRegion=us-east-1"]
+    secrets = ["/a?sortKey=Zq77x9Kw", '{"passwords": ["correct-horse"]}']
+    ordinary = "created_at oauth2 Ada Lovelace us-east-1"
+    other = f"{ordinary} Zq77x9Kw correct-horse"
+    assert exported_data(scheduler0_mock, cli, [*beside, *secrets, other])[other] == f"{ordinary} REMOVED REMOVED"
+
+
+@pytest.mark.parametrize("format_name", NESTING | FLAT)
+def test_export_leaves_no_piece_of_a_secret(scheduler0_mock, cli, format_name):
+    exported = exported_data(scheduler0_mock, cli, texts(format_name, 100))
     assert {text: copy for text, copy in exported.items() if MARK in copy or "visible" not in copy} == {}
 
 

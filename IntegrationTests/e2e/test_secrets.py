@@ -71,6 +71,7 @@ def receiver():
             self.rfile.read(int(self.headers["Content-Length"]))
             body = json.dumps({"url": self.path, "headers": dict(self.headers), "accessToken": "wordLEAK0x"}).encode()
             self.send_response_only(302 if self.path == "/moved" else 500)
+            self.send_header("X-Refused", self.headers.get("X-Webhook-Secret", ""))
             self.send_header("Set-Cookie", "session=LEAK0")
             self.send_header("Location", "ftp://ada:LEAK0@127.0.0.1/?token=LEAK0")
             self.send_header("Content-Length", str(len(body)))
@@ -93,6 +94,8 @@ def plant(world, planter, receiver, keys):
     assert api(world, "GET", "/api/v1/jobs", headers={**keys, "X-Secret-Key": secret(plain=True)}).status_code == 401
     headers = {**KEYS, "Cookie": f"a={secret(plain=True)}", "Referer": planter.url("https://app.example/")}
     api(world, "GET", f"/api/v1/jobs?limit=x&code={secret(plain=True)}&token={secret(plain=True)}", headers=headers)
+    api(world, "GET", f"/api/v1/jobs&token={secret(plain=True)}")
+    api(world, "GET", f"/api/v1/jobs?limit={keys['X-Secret-Key']}", headers=keys)
     api(world, "POST", "/api/v1/executors", data=f'{{"webhookSecret": "{secret(plain=True)}", ')
     api(world, "POST", "/api/v1/executors", {"webhookSecret": 70707079999, "tags": planter.url("http://app.example")})
     api(world, "PUT", "/api/v1/ai/settings", {"openai_api_key": secret(), "bedrock_secret_key": secret()})
@@ -181,6 +184,28 @@ def test_secrets_that_look_like_other_values_still_replay(scheduler0_mock, cli, 
     assert "tk-5f1" not in text
     result = cli("replay", "recording.json")
     assert result.returncode == 0, result.stdout
+
+
+@pytest.mark.parametrize("data", [
+    {"passwordReset": {"timezone": "Europe/London"}},
+    {"passwordResetTimezone": "Europe/London"},
+    {"rotateSecret": {"cron": "0 0 9 * * *"}},
+    {"auth": {"host": "127.0.0.1", "scope": "/api/v1/jobs", "version": 1}},
+    {"auth": {"value": "wordLEAK1", "old": "a-longer-wordLEAK2"}, "copy": "wordLEAK1 a-longer-wordLEAK2"},
+    {"auth": {"value": "a-LEAK1-b"}, "token": "a-LEAK1-b", "copy": "a-LEAK1-b"},
+    {"token": "a", "pwd": 12, "jwt": "LEAK1"},
+], ids=["zone", "name", "spec", "address", "repeated", "named-later", "short"])
+def test_masked_data_at_the_size_limit_replays(scheduler0_mock, cli, tmp_path, data):
+    world = scheduler0_mock
+    target = executor(world, world.sink("a").url)
+    job = {**JOB, "timezone": "Europe/London", "spec": "0 0 9 * * *", "executorId": target}
+    for size, status in ((3072, 202), (3073, 400)):
+        assert api(world, "POST", "/api/v1/jobs", [{**job, "data": json.dumps(data).ljust(size)}]).status_code == status
+    world.advance(days=1)
+    api(world, "GET", "/api/v1/jobs")
+    (tmp_path / "recording.json").write_text(text := json.dumps(world.call("GET", "recording")))
+    result = cli("replay", "recording.json")
+    assert (result.returncode, leaks(text)) == (0, []), result.stdout
 
 
 def test_export_says_what_it_replaced_and_kept(scheduler0_mock, cli):

@@ -94,6 +94,18 @@ def test_null_and_the_zero_date_are_absent(world):
     assert load(world, shop(data=None, endDate="0001-01-01T00:00:00Z", lastExecutionDate=None)) == load(world, shop())
 
 
+def test_a_null_quirk_is_absent(world):
+    world.settings(quirks={"zero-dates": True})
+    assert load(world, {"settings": {"quirks": {"zero-dates": None}}})["settings"]["quirks"] == {"zero-dates": True}
+
+
+def test_a_null_unit_of_a_flask_trigger_is_absent(world):
+    def seed(**units):
+        return {"clock": CLOCK, "flaskJobs": [{"id": "a", "func": "a:b", "trigger": {"type": "interval", **units}}]}
+
+    assert load(world, seed(hours=1, seconds=None, weeks=None)) == load(world, seed(hours=1))
+
+
 def test_a_short_seed_gets_ids_an_account_and_a_project(world):
     load(world, {"jobs": [DAILY, {"id": 1, "projectId": 123, "executorId": 456, **DAILY}], "projects": None})
     assert sorted((job["id"], job["projectId"]) for job in rows(world, "jobs")) == [(1, 123), (2, 123)]

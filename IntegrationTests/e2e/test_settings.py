@@ -99,6 +99,19 @@ def test_marked(scheduler0_mock):
     assert done.returncode == 0 and "2 passed" in done.stdout, done.stdout
 
 
+def test_a_variable_that_exec_has_read_beats_the_ini_file(cli, tmp_path, monkeypatch):
+    (tmp_path / "pytest.ini").write_text("[pytest]\nscheduler0_mock_execution_quota = 35")
+    (tmp_path / "test_it.py").write_text("def test_it(scheduler0_mock): print(scheduler0_mock.settings())")
+    monkeypatch.setenv("SCHEDULER0_MOCK_EXECUTION_QUOTA", "30")
+    assert "'executionQuota': 30" in cli("exec", "--", sys.executable, "-m", "pytest", "-s").stdout
+
+
+@pytest.mark.parametrize("headers", [{}, {"Authorization": "Bearer wrong"}])
+def test_a_refused_admin_token_names_the_variable(headers):
+    with Server(admin_token="right") as server:
+        assert "SCHEDULER0_MOCK_TOKEN" in requests.get(f"{server.url}/__admin/jobs", headers=headers).json()["hint"]
+
+
 def test_a_quirk_found_absent_is_not_a_difference(pytester, program):
     write(pytester.path / "p.json", {"profile": "server", "apiLevel": "1.0", "quirks": {QUIRK: False}})
     pytester.makepyfile("""

@@ -143,7 +143,7 @@ package struct Trial {
             if try run(variant, 1).trace.lostRuns.first?.ending != lost.ending { verdict = .failedOnce }
         }
         var result = self.result(check, verdict, first)
-        result.failure = lost.failure
+        result.failure = lost.failure.withoutSecrets
         return result
     }
 
@@ -159,7 +159,7 @@ package struct Trial {
         result.remedy = variant.remedy(route: call?.route, catalogue)
         let caller = call?.caller ?? trace.failedDependency?.call.caller ?? callMeetingQuirk(of: variant)?.caller
         result.caller = caller == "application" ? nil : caller
-        result.failure = run.failure
+        result.failure = run.failure?.withoutSecrets
         let neutral = runs.first { $0.isOnNeutralDate && !$0.hasFailed }?.trace
         result.differences = WorldComparison(trace, passing: passing, neutral: neutral, variant).differences
         return result

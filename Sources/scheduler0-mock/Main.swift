@@ -14,10 +14,9 @@ enum Main {
         exit(outcome(of: arguments))
     }
 
-    private static func outcome(of arguments: [String]) -> Int32 {
+    private static func run(_ parsed: any ParsableCommand, _ arguments: [String]) throws {
+        var command = parsed
         do {
-            try Scheduler0Mock.checkSubcommand(in: arguments[...])
-            var command = try Scheduler0Mock.parseAsRoot(arguments)
             try Environment.ofProcess.check {
                 Scheduler0Mock.configuration.subcommands.map {
                     Scheduler0Mock.helpMessage(for: $0, includeHidden: true)
@@ -25,6 +24,17 @@ enum Main {
             }
             try GivenOptions(arguments).check(for: command, .ofProcess)
             try command.run()
+        } catch {
+            // If this fails too, the first error is the one to show. It may be about `--report` itself.
+            try? (command as? any ReportingCommand)?.reportEarlyEnd(error, .ofProcess)
+            throw error
+        }
+    }
+
+    private static func outcome(of arguments: [String]) -> Int32 {
+        do {
+            try Scheduler0Mock.checkSubcommand(in: arguments[...])
+            try run(Scheduler0Mock.parseAsRoot(arguments), arguments)
             return 0
         } catch let failure as CommandFailure {
             if let message = failure.message { Standard.error.write("scheduler0-mock: \(message)\n") }

@@ -93,7 +93,8 @@ struct SecretTests {
     /// Each would take minutes, or overflow the stack, if a part of the text were read again for each repetition.
     @Test(arguments: [
         "\"", "\\\"", "a=", "token:[", "://a:", "Bearer/", "x=%2525", " ", "\"a\" ", "'", "pwd: ", "pwd='a'b",
-        "pwd:\n ", "\n", "- ", "[", "pwd='\n", "a='%41", "'\"",
+        "pwd:\n ", "\n", "- ", "[", "pwd='\n", "a='%41", "a:@tcp(", "curl -u '", "pwd=<<A\n", "-----BEGIN ", "x-pwd:",
+        "tokens=1", "'\"",
     ])
     func longRepetitionsAreReadOnce(_ piece: String) {
         let text = String(repeating: piece, count: 20_000)

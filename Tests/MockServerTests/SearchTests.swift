@@ -1,3 +1,4 @@
+import ContractReport
 import MockCore
 import Synchronization
 import Testing
@@ -83,7 +84,8 @@ struct SearchTests {
 
         func makeSearchEntry() -> SearchEntry {
             didMask()
-            return SearchEntry(method: "GET", url: "/tea", status: "200", labels: [], bodies: [])
+            let mask = ExchangeMask(url: "/tea", headers: [], bodies: [])
+            return SearchEntry(method: "GET", url: "/tea", status: "200", labels: [], bodies: [], mask: mask)
         }
     }
 

@@ -39,8 +39,8 @@ struct LocalResponse {
         if let undocumented = checked.undocumented {
             faults.append("expected \(undocumented.expected), found \(undocumented.found)")
         }
-        let shown = faults.map { SecretMask.shown(text: $0) }
-        let call = "\(exchange.method) \(exchange.path)"
+        let mask = ExchangeMask(exchange), shown = faults.map { mask.shown($0) }
+        let call = "\(exchange.method) \(mask.shown(exchange.path))"
         let message = "contract proxy: \(call) returned \(exchange.status ?? 0): \(shown.first ?? "")"
         var answer = LocalResponse(
             status: 502,

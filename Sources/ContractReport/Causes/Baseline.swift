@@ -48,7 +48,7 @@ public struct Baseline: Sendable, Hashable {
         try checkFields(of: json, at: "", ["accepted"])
         for (index, entry) in entries.enumerated() {
             try checkFields(of: entry, at: "/accepted/\(index)", ["what", "cause", "where"])
-            guard let cause = entry["cause"]?.stringValue else {
+            guard let cause = entry["cause"]?.stringValue.map(Cause.masked) else {
                 throw fault("/accepted/\(index)/cause", "expected a string")
             }
             let list = entry["where"] ?? []

@@ -43,7 +43,7 @@ extension Finding {
         // Statuses keep their numbers; all other numbers change from run to run.
         guard expectation.isAboutStatus else {
             let found = checkName == nil ? ", not \(Cause.lasting(expectation.found))" : ""
-            return Cause(id: scenario + Cause.lasting(expectation.expected) + found, place: checkName)
+            return Cause(id: Cause.masked(scenario + Cause.lasting(expectation.expected) + found), place: checkName)
         }
         return Cause(id: "\(scenario)\(expectation.expected), not \(expectation.found.prefix(40))", place: checkName)
     }
@@ -56,6 +56,11 @@ extension Finding.Expectation {
 }
 
 extension Cause {
+    /// The ID of an unknown route quotes its path, which can hold a secret.
+    static func masked(_ id: String) -> String {
+        id.hasPrefix("a path of the document") ? SecretMask.shown(text: id) : id
+    }
+
     /// `text` without what changes: each word with a digit in it becomes `#`.
     static func lasting(_ text: String) -> String {
         var result = ""

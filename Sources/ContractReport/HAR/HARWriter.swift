@@ -15,44 +15,46 @@ public struct HARWriter: Sendable {
     }
 
     private func entry(_ exchange: RecordedExchange) -> JSON {
-        let time = JSON.double(exchange.durationMilliseconds)
+        let time = JSON.double(exchange.durationMilliseconds), mask = ExchangeMask(exchange)
         return [
             "startedDateTime": .string((exchange.startedAt ?? .epoch).rfc3339()), "time": time,
-            "request": request(exchange), "response": response(exchange), "cache": [:],
+            "request": request(exchange, mask), "response": response(exchange, mask), "cache": [:],
             "timings": ["send": 0, "wait": time, "receive": 0],
         ]
     }
 
-    private func request(_ exchange: RecordedExchange) -> JSON {
+    private func request(_ exchange: RecordedExchange, _ mask: ExchangeMask) -> JSON {
         let body = exchange.requestBody.bytes
         var request: JSONObject = [
-            "method": .string(exchange.method), "url": .string(SecretMask.shown(url: exchange.url)),
-            "httpVersion": "HTTP/1.1", "cookies": [], "headers": headers(exchange.requestHeaders),
-            "queryString": pairs(exchange.query, SecretMask.shown(_:ofParameter:)), "headersSize": -1,
+            "method": .string(exchange.method), "url": .string(mask.shown(exchange.url)),
+            "httpVersion": "HTTP/1.1", "cookies": [],
+            "headers": pairs(exchange.requestHeaders, mask.shown(_:ofHeader:)),
+            "queryString": pairs(exchange.query, mask.shown(_:ofParameter:)), "headersSize": -1,
             "bodySize": .int(Int64(body.count)),
         ]
         if !body.isEmpty {
-            request.append("postData", ["mimeType": type(exchange.requestHeaders), "text": text(body)])
+            request.append(
+                "postData", ["mimeType": type(exchange.requestHeaders), "text": .string(mask.shown(body: body))])
         }
         return .object(request)
     }
 
-    private func response(_ exchange: RecordedExchange) -> JSON {
+    private func response(_ exchange: RecordedExchange, _ mask: ExchangeMask) -> JSON {
         // The mock logs the body that GET would have returned.
         let body = exchange.method == "HEAD" ? [] : exchange.responseBody.bytes
         let location = exchange.responseHeaders["Location"] ?? ""
         return [
             "status": .int(Int64(exchange.status ?? 0)), "statusText": "", "httpVersion": "HTTP/1.1", "cookies": [],
-            "headers": headers(exchange.responseHeaders), "redirectURL": .string(SecretMask.shown(url: location)),
+            "headers": pairs(exchange.responseHeaders, mask.shown(_:ofHeader:)),
+            "redirectURL": .string(mask.shown(location)),
             "headersSize": -1,
             "bodySize": .int(Int64(body.count)),
             "content": [
-                "size": .int(Int64(body.count)), "mimeType": type(exchange.responseHeaders), "text": text(body),
+                "size": .int(Int64(body.count)), "mimeType": type(exchange.responseHeaders),
+                "text": .string(mask.shown(body: body)),
             ],
         ]
     }
-
-    private func headers(_ fields: [RecordedExchange.Field]) -> JSON { pairs(fields, SecretMask.shown(_:of:)) }
 
     private func pairs(_ fields: [RecordedExchange.Field], _ shown: (_ value: String, _ name: String) -> String) -> JSON
     {
@@ -61,9 +63,5 @@ public struct HARWriter: Sendable {
 
     private func type(_ headers: [RecordedExchange.Field]) -> JSON {
         .string(headers["Content-Type"] ?? "")
-    }
-
-    private func text(_ body: [UInt8]) -> JSON {
-        .string(SecretMask.shown(text: String(decoding: body, as: UTF8.self)))
     }
 }

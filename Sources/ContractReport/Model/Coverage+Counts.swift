@@ -41,14 +41,14 @@ extension Coverage {
         provocablePairCount - unseenPairs.count { provocable?.contains($0) ?? true }
     }
 
-    /// Answers seen, of a hundred that a request can provoke; 100 when there are none.
+    /// Answers seen, of a hundred that a request can provoke; 0 when there are none.
     public var provocablePercentage: Double {
-        provocablePairCount == 0 ? 100 : Double(seenProvocablePairCount) * 100 / Double(provocablePairCount)
+        provocablePairCount == 0 ? 0 : Double(seenProvocablePairCount) * 100 / Double(provocablePairCount)
     }
 
-    /// Documented answers seen, of a hundred; 100 when there are none to see.
+    /// Documented answers seen, of a hundred; 0 when there are none to see.
     public var percentage: Double {
         let all = documentedPairCount
-        return all == 0 ? 100 : Double(seenPairCount) * 100 / Double(all)
+        return all == 0 ? 0 : Double(seenPairCount) * 100 / Double(all)
     }
 }

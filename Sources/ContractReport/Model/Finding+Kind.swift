@@ -65,6 +65,6 @@ extension Finding {
         }
         return Occurrence(
             operationID: operationID, checkName: checkName, source: source, exchange: call,
-            message: FindingText(self).label)
+            message: FindingText(self).observation)
     }
 }

@@ -89,17 +89,24 @@ public struct Finding: Sendable, Hashable {
         finding.causes = [cause]
         finding.seriousness = Seriousness(of: self, [expectation].compactMap(\.self) + consequences)
         for consequence in consequences { finding.causes.insert(Finding.cause(consequence, checkName)) }
-        if occurrences.isEmpty { finding.occurrences = [occurrence] }
         var seen: Set<String> = []
-        finding.operationIDs = finding.occurrences.compactMap(\.operationID).filter { seen.insert($0).inserted }
+        let operations = occurrences.isEmpty ? [operationID] : occurrences.map(\.operationID)
+        finding.operationIDs = operations.compactMap(\.self).filter { seen.insert($0).inserted }
         finding.checkNames = [checkName].compactMap(\.self)
+        return finding
+    }
+
+    /// With its own occurrence, and fit to be shown. This reads the bodies, so it is only for what a report keeps.
+    func kept(asExample isExample: Bool = false) -> Finding {
+        var finding = withoutRepeatedSecrets(isExample: isExample)
+        if occurrences.isEmpty { finding.occurrences = [finding.occurrence] }
         return finding
     }
 
     /// Counts another finding of the same cause. Beyond `occurrenceLimit`, only an operation's first occurrence is kept.
     mutating func add(_ other: Finding, occurrenceLimit: Int) {
         if occurrences.count < occurrenceLimit || !other.operationIDs.allSatisfy(operationIDs.contains) {
-            occurrences += other.occurrences
+            occurrences += other.kept().occurrences
         }
         count += other.count
         seriousness = min(seriousness, other.seriousness)

@@ -29,8 +29,10 @@ extension Report {
             omit(kind, severities[kind] ?? severity, count: try Self.count(row["count"]))
         }
         for check in json["checks"]?.arrayValue ?? [] where check["outcome"] == "failed" {
-            checks.append(Check(name: check.string("name"), scenario: check.string("story"), outcome: .failed))
+            let reason = SecretMask.shown(text: check.string("name"))
+            checks.append(Check(name: reason, scenario: check.string("story"), outcome: .failed))
         }
+        if json["interrupted"]?.boolValue == true { isInterrupted = true }
         add(strictFailures: (json["strictFailures"]?.arrayValue ?? []).map(StrictFailure.init))
         sweepRows += (json["sweep"]?.arrayValue ?? []).map { SweepRow($0) }
         notes += json.strings("notes").filter { !notes.contains($0) }

@@ -56,6 +56,7 @@ public struct Report: Sendable {
     public var notes: [String] = []
     /// Whether the run was broken off, so that nothing found is not all is well.
     public var isInterrupted = false
+    private var couldNotRun = false
     /// The least ``Coverage/provocablePercentage`` that is enough.
     public var minimumCoverage: Double?
 
@@ -97,7 +98,7 @@ public struct Report: Sendable {
             case .violation where isNews: check.outcome = .failed
             case .violation, .accepted, .deviation:
                 guard check.outcome == .passed else { continue }
-                check.outcome = .skipped(reason: "\(finding.severity.again): \(FindingText(finding).label)")
+                check.outcome = .skipped(reason: "\(finding.severity.again): \(FindingText(finding.kept()).label)")
             }
         }
         checks.append(check)
@@ -118,7 +119,7 @@ public struct Report: Sendable {
         if kind == .tests ? keptByKind[finding.kind, default: 0] < findingLimit : findings.count < findingLimit {
             keptByKind[finding.kind, default: 0] += 1
             for key in keys { placeByCause[key] = findings.count }
-            findings.append(finding)
+            findings.append(finding.kept(asExample: true))
         } else {
             omit(finding.kind, finding.severity, count: finding.count)
         }
@@ -210,6 +211,15 @@ public struct Report: Sendable {
         // Reasons are few words of ours; a bound all the same, since some name what a server sent.
         let key = unchecked[reason] != nil || unchecked.count < 100 ? reason : "other reasons"
         unchecked[key, default: 0] += count
+    }
+
+    /// Whether the checks only name why the run has failed: its command failed, or it could not begin.
+    var checksAreReasons: Bool { kind == .tests || couldNotRun }
+
+    /// Makes this the report of a run that has ended before it had a result.
+    package mutating func abandon(_ command: String, because reason: String) {
+        checks = [Check(name: SecretMask.shown(text: reason), scenario: command, outcome: .failed)]
+        couldNotRun = true
     }
 
     /// Whether the contract is broken: exit code 1.

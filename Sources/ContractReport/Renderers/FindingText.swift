@@ -17,8 +17,10 @@ struct FindingText {
     }
 
     /// The cause in one line, as one example shows it.
-    var label: String {
-        if let deviation = finding.deviation { return deviation.sentence }
+    var label: String { finding.deviation?.sentence ?? observation }
+
+    /// What was seen in this example, even if a known deviation explains it.
+    var observation: String {
         if let summary = finding.summary { return PlainText.oneLine(summary.message) }
         if let fault = finding.fault {
             return PlainText.short(GatewayText(fault, finding, coverage).label, Self.lineLimit)
@@ -59,7 +61,8 @@ struct FindingText {
             return PlainText.oneLine(finding.checkName ?? finding.operationID ?? finding.summary?.cause ?? "finding")
         }
         let answer = exchange.status.map { "→ \($0)" } ?? "→ no response"
-        let call = "\(PlainText.oneLine(exchange.method)) \(PlainText.oneLine(exchange.path)) \(answer)"
+        let path = SecretMask.shown(url: exchange.path)
+        let call = "\(PlainText.oneLine(exchange.method)) \(PlainText.oneLine(path)) \(answer)"
         return PlainText.short(finding.operationID.map { "\($0): \(call)" } ?? call, Self.lineLimit)
     }
 

@@ -56,7 +56,9 @@ extension HTMLReport {
         .faults { margin: .4rem 0; } .faults td { width: 33%; } .faults small { display: block; }
         .matrix { font-size: .75rem; overflow-wrap: normal; } .matrix code { font-size: .72rem; }
         .matrix th, .matrix td { padding: .15rem .25rem; text-align: center; white-space: nowrap; }
-        .matrix :is(th, td):is(:nth-child(1), :nth-child(2)) { text-align: left; }
+        .matrix :is(th, td):is(:nth-child(1), :nth-child(2)) { text-align: left; white-space: normal;
+          overflow-wrap: anywhere; min-width: 9rem; }
+        .matrix thead th { white-space: normal; }
         .matrix tbody th { font-weight: 600; }
         .matrix .seen { background: var(--green-back); color: var(--green); }
         .matrix .unseen { background: var(--amber-back); } .unseen { color: var(--amber); }

@@ -1,7 +1,7 @@
 extension HTMLReport {
     /// The checks, folded by scenario; those with a failure are open.
     var scenarios: String {
-        guard !report.checks.isEmpty else { return "" }
+        guard !report.checks.isEmpty, !report.checksAreReasons else { return "" }
         var order: [String] = []
         var checks: [String: [Check]] = [:]
         for check in report.checks {

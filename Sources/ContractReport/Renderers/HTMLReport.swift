@@ -77,7 +77,7 @@ public struct HTMLReport: Sendable {
         var figures = report.sweepRows.isEmpty ? [] : sweepFigures
         // A command's sweep checks no exchanges.
         if !figures.isEmpty, counts.exchanges == 0 { return figures }
-        if figures.isEmpty, !report.checks.isEmpty {
+        if !report.checks.isEmpty, !report.checksAreReasons {
             figures.append(
                 Self.figure(
                     "\(counts.passed)", "of \(report.checks.count) checks passed",

@@ -73,7 +73,7 @@ public struct JUnitReport: Sendable {
         return cases.map { test in
             var test = test
             if namesakes[[test.suite, test.name], default: []].count > 1, let finding = test.failures.first {
-                test.name += ": \(PlainText.oneLine(SecretMask.shown(text: finding.cause.id)))"
+                test.name += ": \(PlainText.oneLine(finding.cause.id))"
             }
             let number = counts[[test.suite, test.name], default: 0] + 1
             counts[[test.suite, test.name]] = number

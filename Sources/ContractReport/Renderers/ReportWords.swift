@@ -33,8 +33,8 @@ struct ReportWords {
                     ? PlainText.count(report.findings.count(where: \.isOpenSweepFinding), "finding", "findings")
                     : PlainText.count(counts.contractViolations, "breach", "breaches"))
         }
-        if report.kind == .tests {
-            // These checks are no findings: the tests have failed, or could not be swept. Shards may repeat one.
+        if report.checksAreReasons {
+            // Shards may repeat a reason.
             let failed = report.checks.filter { $0.outcome == .failed }.map { PlainText.oneLine($0.fullName) }
             reasons += Set(failed).sorted()
         } else if counts.contractViolations == 0, counts.failed > 0 {
@@ -66,7 +66,7 @@ struct ReportWords {
     var summary: String {
         let counts = report.counts
         var parts: [String] = []
-        if !report.checks.isEmpty {
+        if !report.checks.isEmpty, !report.checksAreReasons {
             parts.append(
                 "\(PlainText.count(counts.passed, "check", "checks")) passed, \(counts.failed) failed, "
                     + "\(counts.skipped) skipped")

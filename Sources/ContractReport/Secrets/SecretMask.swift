@@ -9,11 +9,6 @@ public enum SecretMask {
         SecretWalk.masked(value, as: SecretName(name.utf8))
     }
 
-    /// The value of a query parameter.
-    static func shown(_ value: String, ofParameter name: String) -> String {
-        SecretWalk.masked(value, as: SecretName(name.utf8, isInQuery: true))
-    }
-
     /// A URL without its login and the secrets of its query.
     public static func shown(url: String) -> String { SecretWalk.masked(url) }
 
@@ -22,7 +17,7 @@ public enum SecretMask {
 
     /// A violation's `found`, which quotes from the value that `pointer` leads to.
     public static func shown(found: String, at pointer: String) -> String {
-        let isSecret = pointer.utf8.split(separator: UInt8(ascii: "/")).contains { SecretName($0) != nil }
+        let isSecret = pointer.utf8.split(separator: UInt8(ascii: "/")).contains { SecretName.hidesContents($0) }
         guard isSecret, let type = ["string ", "integer ", "number "].first(where: found.hasPrefix) else {
             return shown(text: found)
         }

@@ -117,7 +117,9 @@ public struct Suite: Sendable {
             throw error
         } catch {
             if let reason = recorder.end { throw CouldNotRun("\(client.baseURL): \(reason)") }
-            findings = TestContext.findings(recorder.endCheck(), after: error, nil, recorder)
+            let seen = recorder.endCheck()
+            if Task.isCancelled { return nil }
+            findings = TestContext.findings(seen, after: error, nil, recorder)
         }
         let check = recorder.add(
             Check(name: "accounts and credentials can be made", scenario: "setup", outcome: .passed), findings)

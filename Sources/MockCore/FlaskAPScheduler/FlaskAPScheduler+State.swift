@@ -18,6 +18,11 @@ extension FlaskAPScheduler {
         try input.rows(of: .flaskJobs) { row, pointer in
             row["name"] = row["name"] ?? row["id"]
             try reader.check(row["state"], at: "\(pointer)/state", among: FlaskJob.State.allCases.map(\.rawValue))
+            if let trigger = row["trigger"]?.objectValue {
+                // The API refuses null only for these. In a seed it is the same as omitted.
+                let units = TriggerParameters.units.map(\.name)
+                row["trigger"] = .object(JSONObject(trigger.filter { !$0.value.isNull || !units.contains($0.key) }))
+            }
             do throws(TriggerProblem) {
                 _ = try TriggerParameters(seed: row["trigger"] ?? .null).canonical(now: 0)
             } catch {

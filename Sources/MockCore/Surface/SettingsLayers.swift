@@ -16,7 +16,7 @@ package struct SettingsLayers: Sendable {
     package static func resolve(_ layers: [JSON]) -> JSON {
         var all = JSONObject()
         for layer in layers {
-            for (name, value) in layer.objectValue ?? [:] {
+            for (name, value) in layer.objectValue ?? [:] where !value.isNull {
                 all[name] = name == "quirks" ? resolve([all[name] ?? [:], value]) : value
             }
         }

@@ -122,6 +122,7 @@ extension WorldOptions {
                 throw ControlError.body(
                     "unknown quirk \"\(name)\"", hint: "scheduler0-mock differences lists them")
             }
+            if value.isNull { continue }
             guard let value = value.boolValue else { throw ControlError.body("quirks.\(name) is not true or false") }
             options.quirks[name] = value
         }

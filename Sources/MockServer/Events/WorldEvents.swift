@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import MockCore
 import Synchronization
 import WireJSON
@@ -41,7 +42,7 @@ final class WorldEvents: WorldObserver {
         publish(
             "request", row: row.summary, id: id,
             [
-                "method": .string(row.call.sentMethod), "path": .string(row.call.path),
+                "method": .string(row.call.sentMethod), "path": .string(SecretMask.shown(url: row.call.path)),
                 "status": .int(Int64(row.intendedStatus)),
             ])
         if wantsRows { publish(differences: differences.withLock { $0.take(afterRequest: id) }) }

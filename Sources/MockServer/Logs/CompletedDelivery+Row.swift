@@ -37,11 +37,18 @@ extension CompletedDelivery: LogRow {
         return row
     }
 
+    var mask: ExchangeMask {
+        let sent = delivery.headers.map { (name: $0.name, value: $0.value) }
+        let headers = sent + delivered.headers.map { (name: $0.name, value: $0.value) }
+        return ExchangeMask(url: delivery.url, headers: headers, bodies: [delivery.body, delivered.body])
+    }
+
     var whole: JSON {
+        let mask = mask
         var object = summary
-        object.append("request", .message(delivery.headers, delivery.body))
+        object.append("request", .message(delivery.headers, delivery.body, mask))
         if case .answered = outcome {
-            object.append("answer", .message(delivered.headers, delivered.body))
+            object.append("answer", .message(delivered.headers, delivered.body, mask))
         } else {
             object.append("answer", .null)
         }

@@ -50,28 +50,36 @@ struct RequestRow: LogRow {
 
     // MARK: As the control API shows it
 
+    /// The mask for a row of a list, which would be slow if it read every body.
+    private var maskOfHead: ExchangeMask {
+        ExchangeMask(url: call.target, headers: call.headers.map { ($0.name, $0.value) }, bodies: [])
+    }
+
     var summary: JSONObject {
         let checked = checked
+        let faults = checked.request + violations
+        let mask = faults.isEmpty && notes.hint == nil ? maskOfHead : ExchangeMask(recorded)
         let query = URLParts(requestTarget: call.target).query ?? ""
         return [
             "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(call.sentMethod),
-            "path": .string(call.path), "query": .string(String(SecretMask.shown(url: "?\(query)").dropFirst())),
+            "path": .string(mask.shown(call.path)), "query": .string(String(mask.shown("?\(query)").dropFirst())),
             "operation": operation.map(JSON.string) ?? .null, "status": status == 0 ? .null : .int(Int64(status)),
             "milliseconds": milliseconds, "fault": notes.fault.map(JSON.string) ?? .null,
             "differences": .array(differences.map(\.json)),
-            "violations": .array((checked.request + violations).map(\.note)),
+            "violations": .array(faults.map { $0.note(mask) }),
             "ignored": .array(checked.input.ignored.map(\.json)),
-            "hint": notes.hint.map(JSON.string) ?? .null,
+            "hint": notes.hint.map { JSON.string(mask.withoutRepetitions($0)) } ?? .null,
         ]
     }
 
     func whole(_ document: OpenAPIDocument) -> JSON {
         var object = summary
+        let mask = ExchangeMask(recorded)
         let nearest = operation == nil ? document.lookalikes(method: call.method, path: call.path) : []
         object.append("nearest", .array(nearest.map(JSON.string)))
-        object.append("request", .message(call.headers, call.body))
-        object.append("answer", .message(responseHeaders, responseBody))
-        object.append("curl", .string(CurlLine(recorded).text))
+        object.append("request", .message(call.headers, call.body, mask))
+        object.append("answer", .message(responseHeaders, responseBody, mask))
+        object.append("curl", .string(CurlLine(mask.withoutRepetitions(recorded)).text))
         return .object(object)
     }
 
@@ -97,14 +105,15 @@ extension Difference {
 }
 
 extension Violation {
-    fileprivate var note: JSON {
+    fileprivate func note(_ mask: ExchangeMask) -> JSON {
         let isInResponse =
             switch location {
             case .status, .responseBody, .responseHeader: true
             case .value, .requestBody, .pathParameter, .queryParameter, .requestHeader, .cookie: false
             }
         let isBody = location == .requestBody || location == .responseBody
-        let sentence = "expected \(expected), found \(SecretMask.shown(found: found, at: pointer))"
+        let shown = SecretMask.shown(found: mask.withoutRepetitions(found), at: pointer)
+        let sentence = "expected \(expected), found \(shown)"
         return [
             "in": isInResponse ? "answer" : "request", "pointer": .string(pointer),
             "sentence": .string(isBody ? sentence : "\(location): \(sentence)"),
@@ -115,10 +124,12 @@ extension Violation {
 extension JSON {
     /// A request or response as the logs show it, with secrets masked. The body is JSON if it parses, null if it is
     /// empty, and otherwise a string.
-    static func message(_ headers: some Sequence<(name: String, value: String)>, _ body: [UInt8]) -> JSON {
+    static func message(_ headers: some Sequence<(name: String, value: String)>, _ body: [UInt8], _ mask: ExchangeMask)
+        -> JSON
+    {
         var fields = JSONObject()
-        for (name, value) in headers { fields.add(header: name, SecretMask.shown(value, of: name)) }
-        let text = SecretMask.shown(text: String(decoding: body, as: UTF8.self))
+        for (name, value) in headers { fields.add(header: name, mask.shown(value, ofHeader: name)) }
+        let text = mask.shown(body: body)
         let json: JSON = body.isEmpty ? .null : (try? JSON.parse(text)) ?? .string(text)
         var message: JSONObject = ["headers": .object(fields), "body": json]
         if json.hasInexactNumber { message["text"] = .string(text) }

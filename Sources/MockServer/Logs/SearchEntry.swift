@@ -12,10 +12,10 @@ struct SearchEntry: Sendable {
     /// All searchable text: the method, status, URL, labels and bodies.
     let text: SearchText
 
-    init(method: String, url: String, status: String, labels: [String?], bodies: [[UInt8]]) {
+    init(method: String, url: String, status: String, labels: [String?], bodies: [[UInt8]], mask: ExchangeMask) {
         (self.method, self.status) = (method, status)
-        let url = Self.withDecoded(SecretMask.shown(url: url))
-        let bodies = bodies.map { Self.withDecoded(SecretMask.shown(text: String(decoding: $0, as: UTF8.self))) }
+        let url = Self.withDecoded(mask.shown(url))
+        let bodies = bodies.map { Self.withDecoded(mask.shown(body: $0)) }
         self.url = SearchText(url)
         text = SearchText(([method, status, url] + labels.compactMap(\.self) + bodies).joined(separator: " "))
     }
@@ -37,7 +37,7 @@ extension RequestRow: SearchableRow {
     func makeSearchEntry() -> SearchEntry {
         SearchEntry(
             method: call.sentMethod, url: call.path + call.queryText, status: status == 0 ? "" : String(status),
-            labels: [operation, notes.fault], bodies: [call.body, responseBody])
+            labels: [operation, notes.fault], bodies: [call.body, responseBody], mask: ExchangeMask(recorded))
     }
 
     /// Whether the path or the query names a job. The ID of a Flask-APScheduler job begins with `flask:`.
@@ -57,7 +57,7 @@ extension CompletedDelivery: SearchableRow {
         return SearchEntry(
             method: delivery.method, url: delivery.url, status: status,
             labels: [outcome.succeeded ? nil : outcome.description] + delivery.cause.faults,
-            bodies: [delivery.body, delivered.body])
+            bodies: [delivery.body, delivered.body], mask: mask)
     }
 
     func names(job id: String) -> Bool { delivery.cause.jobs.contains { ($0.stringValue ?? $0.text) == id } }

@@ -13,6 +13,7 @@ final class StandIns {
     }()
 
     private var standIns: [String: String] = [:]
+    private var countsByLength: [Int: Int] = [:]
     private var known = KnownSecrets()
     /// The default credentials, and what the mock has generated.
     private var kept: Set<String> = ["api-key", "api-secret", "password", "username", SecretWalk.hidden]
@@ -34,25 +35,30 @@ final class StandIns {
 
     private func add(_ secret: Secret, isSupplied: Bool) {
         let value = secret.value
-        guard standIns[value] == nil, !kept.contains(value) else { return }
+        guard !kept.contains(value) else { return }
         // What first appears in the mock's own output, it has generated, unless a message quotes it in part.
-        guard isSupplied || value.contains("…" as Character) else {
+        guard isSupplied || standIns[value] != nil || value.contains("…" as Character) else {
             kept.insert(value)
             return
         }
-        let standIn = Self.standIn(for: secret, number: String(standIns.count + 1))
+        let standIn = standIns[value] ?? newStandIn(for: secret)
         standIns[value] = standIn
         let isWord = !value.contains(where: \.isNumber) && Self.vocabulary.contains(ArraySlice(value.utf8))
-        if !isWord { known.add(value, replacement: standIn) }
+        if secret.isSecretAnywhere, !isWord { known.add(value, replacement: standIn) }
     }
 
-    /// It passes the checks that the secret passed: its type, its length if that is long, hexadecimal digits.
-    private static func standIn(for secret: Secret, number: String) -> String {
+    /// It passes the checks that the secret passed: its type, its length, hexadecimal digits.
+    private func newStandIn(for secret: Secret) -> String {
         let length = secret.value.utf8.count
+        countsByLength[length, default: 0] += 1
+        let number = String(countsByLength[length, default: 0]), room = length - number.count
+        guard room > 0 else { return number }
         let isNumber = secret.form == .number || Double(secret.value) != nil
-        guard isNumber || length >= 16 && secret.value.allSatisfy(\.isHexDigit) else {
-            return "masked-\(number)-" + String(repeating: "*", count: max(3, length - number.count - 8))
+        if isNumber || length >= 16 && secret.value.allSatisfy(\.isHexDigit) {
+            return "9" + String(repeating: "0", count: room - 1) + number
         }
-        return "9" + String(repeating: "0", count: max(9, length) - number.count - 1) + number
+        let long = "masked-\(standIns.count + 1)-\(SecretWalk.hidden)"
+        let label = long.count <= length ? long : "m\(number)"
+        return label + String(repeating: "*", count: length - label.count)
     }
 }

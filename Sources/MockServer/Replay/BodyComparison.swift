@@ -38,7 +38,7 @@ enum BodyComparison {
         case (.object(let old)?, .object(let new)?):
             return (old.keys + new.keys.filter { old[$0] == nil }).flatMap { key -> [BodyDifference] in
                 // What the mock derives from a secret differs for its stand-in.
-                let isDerived = SecretName(key.utf8) != nil && old[key]?.kindName == new[key]?.kindName
+                let isDerived = SecretName.hidesContents(key.utf8) && old[key]?.kindName == new[key]?.kindName
                 return isDerived || ignored.contains(key) ? [] : differences(old[key], new[key], at: path + [key])
             }
         case (.array(let old)?, .array(let new)?):

@@ -40,6 +40,7 @@ struct Correction {
         Correction(revision: 2, "GET /__admin/jobs", .body("/jobs/*/reason"), idleReason),
         Correction(revision: 2, "PUT /__admin/jobs/*", .body("/reason"), idleReason),
         Correction(revision: 2, "GET /__admin/jobs/*/schedule", .body("/reason"), idleReason),
+        Correction(revision: 2, "POST /__admin/deliveries/*/send", .text("=***"), "`secretary` names no secret"),
     ]
 
     /// The first `Recording.revision` with the corrected result.

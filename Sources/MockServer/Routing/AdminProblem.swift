@@ -20,6 +20,9 @@ enum AdminProblem {
             status: status, headers: [("Content-Type", "application/json")] + extraHeaders, body: .json(body))
     }
 
+    private static let tokenHint =
+        "send Authorization: Bearer <the value of --admin-token>; in tests, set SCHEDULER0_MOCK_TOKEN to that value"
+
     private var status: Int {
         switch self {
         case .noToken, .wrongToken: 401
@@ -41,8 +44,8 @@ enum AdminProblem {
 
     private var words: (error: String, hint: String) {
         switch self {
-        case .noToken: ("the control API needs a token", "send Authorization: Bearer <the value of --admin-token>")
-        case .wrongToken: ("the admin token is incorrect", "send the value of --admin-token")
+        case .noToken: ("the control API needs a token", Self.tokenHint)
+        case .wrongToken: ("the admin token is incorrect", Self.tokenHint)
         case .unknownWorld(let name): ("there is no world \(name)", "GET /__admin/worlds lists the worlds")
         case .badWorldName(let name): ("\"\(name)\" is not a valid world name", WorldName.rule)
         case .defaultWorld: ("the default world cannot be deleted", "POST /__admin/reset reloads its seed")

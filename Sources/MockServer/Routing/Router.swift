@@ -1,4 +1,5 @@
 import CivilTime
+import ContractReport
 import Logging
 import MockCore
 import OpenAPIContract
@@ -154,14 +155,16 @@ struct Router: Sendable {
         for violation in violations {
             logger.error(
                 "contract violation \(violation)",
-                metadata: ["method": "\(call.method)", "path": "\(call.path)", "world": "\(world)"])
+                metadata: [
+                    "method": "\(call.method)", "path": "\(SecretMask.shown(url: call.path))", "world": "\(world)",
+                ])
         }
     }
 
     /// Neither headers nor bodies nor the query are logged: they hold secrets.
     private func log(_ method: String, _ path: String, _ response: HTTPResponse, took: Duration) {
         logger.debug(
-            "\(method) \(path) \(response.status)",
+            "\(method) \(SecretMask.shown(url: path)) \(response.status)",
             metadata: [
                 "bytes": "\(response.encoded?.length.map(String.init) ?? "unknown")",
                 "microseconds": "\(Int(took / .microseconds(1)))",

@@ -14,8 +14,10 @@ enum SharedWorldControl {
         let strictMode = try StrictMode(options: options, environment)
         var reports = try context.worlds.statistics.unclaimed.take(context.call.body.has("worlds") ? worlds : [nil])
         let failures = reports.flatMap { strictMode.failures(in: $0) }
-        context.worlds.statistics.liveReport.add(failures: failures)
-        if !reports.isEmpty { reports[0].add(strictFailures: failures.map { StrictFailure($0.finding) }) }
+        if !failures.isEmpty, !context.call.body.flag("expectsFailure") {
+            context.worlds.statistics.liveReport.add(failures: failures)
+            reports[0].add(strictFailures: failures.map { StrictFailure($0.finding) })
+        }
         return ControlResponse.json([
             "reports": .array(reports.map { JSONReport($0).partial }),
             "findings": .array(failures.map(\.json)),

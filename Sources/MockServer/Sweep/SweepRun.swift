@@ -48,7 +48,7 @@ struct SweepRun {
             trace.violation = "the application deleted jobs that it had not created"
         }
         if checksHandler, let lost = trace.lostRuns.first {
-            trace.violation = "the handler failed every attempt of a run: \(lost.failure.text)"
+            trace.violation = "the handler failed every attempt of a run: \(lost.failure.withoutSecrets.text)"
         }
         return trace
     }

@@ -13,7 +13,7 @@ enum TestVerdict {
         let hasPassed = body.text("outcome") == "passed", isUnfinished = body.text("outcome") == "unfinished"
         let met = isUnfinished ? [] : world.test.takeNew(setUp.strictMode.failures(in: world.reports.own.report))
         let findings = hasPassed ? met : []
-        world.reports.add(failures: findings)
+        if !body.flag("expectsFailure") { world.reports.add(failures: findings) }
         var failure = StrictMode.lines(findings), warnings: [String] = []
 
         if let variant = setUp.variant, hasPassed, !body.flag("continues") {

@@ -9,7 +9,7 @@ public struct DocumentError: Error, Hashable, Sendable, CustomStringConvertible 
         public var description: String { "\(pointer): \(message)" }
     }
 
-    /// Never empty, in the order of the document.
+    /// Never empty, in the order of the document, except that a misplaced `$ref` comes first.
     public let problems: [Problem]
 
     /// One line: the first fault and how many more there are.

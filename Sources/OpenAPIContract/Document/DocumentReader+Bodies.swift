@@ -3,6 +3,10 @@ import WireJSON
 extension DocumentReader {
     func parameters(_ part: DocumentPart?) -> [Parameter] {
         guard let part else { return [] }
+        if let reference = part["$ref"] {
+            compiler.refuseReference(at: reference.display)
+            return []
+        }
         guard part.json.arrayValue != nil else {
             problem(part, "parameters must be a list, not \(part.json.shortDescription)")
             return []
@@ -88,7 +92,8 @@ extension DocumentReader {
         guard isObject(part, "responses") else { return [] }
         return part.ownMembers.compactMap { status, member in
             guard let range = StatusRange(status) else {
-                finding(.malformedField, member, "\(status) is not a status (200, 2XX, default): ignored")
+                let ignored = "\(status) is not a status (200, 2XX, default): ignored"
+                finding(.malformedField, member, status == "$ref" ? SchemaCompiler.misplacedReference : ignored)
                 return nil
             }
             guard isObject(member, "a response"), let target = resolved(member) else { return nil }

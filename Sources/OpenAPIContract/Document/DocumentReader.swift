@@ -106,7 +106,11 @@ final class DocumentReader {
     /// Whether `part` is an object; reported as a problem when not.
     func isObject(_ part: DocumentPart, _ what: String) -> Bool {
         if part.json.objectValue != nil { return true }
-        problem(part, "\(what) must be an object, not \(part.json.shortDescription)")
+        if part.pointer.hasSuffix("/$ref") {
+            compiler.refuseReference(at: part.display)
+        } else {
+            problem(part, "\(what) must be an object, not \(part.json.shortDescription)")
+        }
         return false
     }
 }

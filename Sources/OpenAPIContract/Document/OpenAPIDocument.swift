@@ -60,6 +60,9 @@ public struct OpenAPIDocument: Sendable {
         routes = reader.routes(of: operations)
         placeById = Dictionary(zip(operations.map(\.id), operations.indices), uniquingKeysWith: { first, _ in first })
         if compilesAll { reader.compiler.finish() }
+        if !reader.compiler.problems.isEmpty, let reference = reader.root["components"]?["$ref"] {
+            reader.compiler.refuseReference(at: reference.display)
+        }
         findings = reader.compiler.findings
         guard reader.compiler.problems.isEmpty else { throw DocumentError(problems: reader.compiler.problems) }
     }

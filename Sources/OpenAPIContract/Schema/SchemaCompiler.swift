@@ -106,6 +106,7 @@ final class SchemaCompiler {
         switch json {
         case .bool(let always) where dialect == .jsonSchema202012: draft.rules.always = always
         case .object(let members): draft.read(members)
+        case .string where location.pointer.hasSuffix("/$ref"): refuseReference(at: resources.display(location))
         case .null, .bool, .int, .double, .bigNumber, .string, .array:
             problem(resources.display(location), "a schema must be an object, not \(json.shortDescription)")
         }
@@ -156,6 +157,14 @@ final class SchemaCompiler {
     func notGiven(_ uri: String, at pointer: String) {
         if let failure = files?.failures[uri] { return problem(pointer, failure) }
         finding(.externalReference, pointer, "refers to \(uri), which was not given: nothing is checked here")
+    }
+
+    static let misplacedReference =
+        "OpenAPI allows no $ref here; give each entry a $ref of its own, or bundle the files into one"
+
+    /// For a `$ref` in place of a whole list or map. It comes first, because references to the entries fail with it.
+    func refuseReference(at pointer: String) {
+        problems.insert(DocumentError.Problem(pointer: pointer, message: Self.misplacedReference), at: 0)
     }
 
     func problem(_ pointer: String, _ message: String) {

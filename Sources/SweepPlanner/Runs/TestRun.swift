@@ -1,3 +1,5 @@
+import UserInput
+
 /// One run of a test, with or without a variant.
 package struct TestRun: Codable, Sendable {
     /// The ID of the variant; empty for a plain run.
@@ -67,7 +69,7 @@ package struct TestFailure: Codable, Sendable {
     }
 
     let kind: Kind
-    package let message: String
+    package private(set) var message: String
     /// The file and line.
     package let location: String?
     /// Whether it is a programming error, such as a missing key, that no `raise` of the application made.
@@ -81,5 +83,12 @@ package struct TestFailure: Codable, Sendable {
         self.kind = kind
         self.message = message
         self.location = location
+    }
+
+    /// The message is the user's own text, and a result ends up in reports that are shared.
+    package var withoutSecrets: TestFailure {
+        var failure = self
+        failure.message = SecretWalk.masked(message)
+        return failure
     }
 }

@@ -20,6 +20,17 @@ package struct KnownSecrets {
         if !others.contains(bytes.count) { lengths[beginning] = (others + [bytes.count]).sorted(by: >) }
     }
 
+    /// Masks the beginning of a secret in a quotation that was cut short with `…`.
+    package func maskingCutSecret(in quotation: String) -> String {
+        guard let cut = quotation.lastIndex(of: "…") else { return quotation }
+        let text = ScannedText(Array(quotation[..<cut].utf8))
+        let start = text.whole.first { place in
+            lengths[Self.beginning(text, at: place)] != nil
+                && replacements.keys.contains { $0.starts(with: text[place..<text.end]) }
+        }
+        return start.map { text.string(0..<$0) + SecretWalk.hidden + quotation[cut...] } ?? quotation
+    }
+
     func edits(in text: ScannedText) -> [TextEdit] {
         guard !lengths.isEmpty else { return [] }
         var edits: [TextEdit] = []

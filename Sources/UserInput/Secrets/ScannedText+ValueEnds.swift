@@ -42,6 +42,7 @@ extension ScannedText {
 
     /// The end of a value without quotes.
     func endOfBareValue(from start: Int, in setting: TextField.Setting) -> Int {
+        if setting == .line || setting == .list, let end = endOfHeredoc(at: start) { return end }
         switch setting {
         case .json: return endOfWord(from: start)
         case .query:
@@ -57,6 +58,20 @@ extension ScannedText {
         case .line: break
         }
         return endOfLines(from: start)
+    }
+
+    /// The end of the line that closes `<<EOT`, or else of the text.
+    private func endOfHeredoc(at start: Int) -> Int? {
+        guard has("<<", at: start) else { return nil }
+        func word(at place: Int) -> ArraySlice<UInt8> { self[place..<skipping(from: place, while: \.beginsName)] }
+        let marker = word(at: skipping(from: start) { $0.isOne(of: "<-~ '\"") })
+        var stop = lineEnd(from: start)
+        while stop < end {
+            let content = skipping(from: stop, while: \.isBlank)
+            stop = lineEnd(from: content)
+            if word(at: content) == marker { break }
+        }
+        return stop
     }
 
     /// The first blank that a shell would not take as quoted.

@@ -89,6 +89,7 @@ struct ScannedText {
 extension UInt8 {
     var isDigit: Bool { self >= 0x30 && self <= 0x39 }
     var isLetter: Bool { self | 0x20 >= 0x61 && self | 0x20 <= 0x7a }
+    var isCapital: Bool { self >= 0x41 && self <= 0x5a }
     var isLetterOrDigit: Bool { isLetter || isDigit }
     var isBlank: Bool { self <= 0x20 }
     var isLineBreak: Bool { self == 0x0A }

@@ -10,6 +10,7 @@ extension SecretFinder {
     /// Takes what follows a secret's name and its sign.
     mutating func takeValue(from sign: Int, _ name: SecretName, in setting: TextField.Setting) -> Int {
         let start = text.skipping(from: sign) { setting == .json ? $0.isBlank : $0.isSpace && setting != .query }
+        if name == .plural, isCountOrRows(at: start) { return start }
         if text[start].isQuote { return takeQuoted(at: start, name, in: setting) }
         if text[start].isOne(of: "{[") {
             let end = takeLeaves(at: start, isJSON: setting == .json)
@@ -25,6 +26,11 @@ extension SecretFinder {
         let next = text.skipping(from: start, while: \.isBlank)
         let isValue = text[next].isOne(of: "\"{") && text.field(at: next) == nil
         return isValue ? takeValue(from: next, name, in: setting) : start
+    }
+
+    private func isCountOrRows(at start: Int) -> Bool {
+        if text[start].isDigit { return text.isNumber(start..<text.endOfWord(from: start)) }
+        return text[start].isOne(of: "[") && text[text.skipping(from: start + 1, while: \.isBlank)].isOne(of: "{")
     }
 
     private mutating func takeQuoted(at start: Int, _ name: SecretName, in setting: TextField.Setting) -> Int {
@@ -75,7 +81,7 @@ extension SecretFinder {
         } else if word == value {
             takeScalar(value, name, isJSON: setting == .json)
         } else {
-            takeSecret(value, name == .login ? .login : .secret)
+            takeSecret(value, name == .key ? .secret : name)
             if word.upperBound <= value.upperBound { takeScalar(word, name, isJSON: false) }
         }
         return min(word.upperBound, value.upperBound)
@@ -94,7 +100,9 @@ extension SecretFinder {
 
     /// Takes every value inside an object or an array.
     private mutating func takeLeaves(at start: Int, isJSON: Bool) -> Int {
-        var (place, open, name) = (start, 0, SecretName.enclosed)
+        var (place, open) = (start, 0)
+        // The items of a secret array are what its name says. Those of an object have names of their own.
+        var name = SecretName.secret
         repeat {
             let byte = text[place]
             if byte.isLineBreak, !isJSON, text.field(at: place + 1)?.hasEqualsSign == true {
@@ -106,7 +114,7 @@ extension SecretFinder {
                 open += byte.isOne(of: "{[") ? 1 : byte.isOne(of: "}]") ? -1 : 0
                 place += 1
             } else if let key = key(at: place) {
-                name = self.name(of: key) == nil ? .enclosed : .secret
+                name = self.name(of: key)?.isCertain == true ? .secret : .doubtful
                 place = key.end
             } else if byte.isQuote {
                 place = takeQuoted(at: place, name, in: isJSON ? .json : .list)
@@ -130,7 +138,7 @@ extension SecretFinder {
     private mutating func takeScalar(_ range: Range<Int>, _ name: SecretName, isJSON: Bool) {
         // That a secret is null, true or false is what a reader needs to know, and no secret.
         guard !text.isKeyword(range) else { return }
-        if isJSON, text.isNumber(range) { offer(range, .number) } else { takeSecret(range, name) }
+        if isJSON, text.isNumber(range) { offer(range, .number, name) } else { takeSecret(range, name) }
     }
 
     /// Takes the token or login behind `Bearer` or `Basic` in any text, unless these are ordinary words.
@@ -151,17 +159,13 @@ extension SecretFinder {
         var range = text[whole].drop(while: \.isBlank).indices
         while text[range].last?.isBlank == true { range = range.dropLast() }
         if name == .login { return takeLogin(range) }
+        if name == .plural, text.isNumber(range) || text.isKeyword(range) { return }
         let first = text[range].prefix { !$0.isBlank }.indices
         if first != range, text.isScheme(first) {
             range = text.skipping(from: first.upperBound, while: \.isBlank)..<range.upperBound
             if text.string(first).lowercased() == "basic", takeBasicLogin(range) { return }
         }
-        offer(range, name == .key ? .key : name == .enclosed && isAddress(range) ? .address : .text)
-    }
-
-    private func isAddress(_ range: Range<Int>) -> Bool {
-        let parts = text[range].split(separator: UInt8(ascii: "@"))
-        return parts.count == 2 && parts[1].contains(UInt8(ascii: ".")) && parts.joined().allSatisfy(\.beginsName)
+        offer(range, name == .key ? .key : .text, name)
     }
 
     /// A user without a password may be a token.
@@ -184,10 +188,9 @@ extension SecretFinder {
 
     /// Returns whether the secret was replaced.
     @discardableResult
-    private mutating func offer(_ range: Range<Int>, _ form: Secret.Form) -> Bool {
-        guard !range.isEmpty, let new = walk.replacement(Secret(value: text.string(range), form: form)) else {
-            return false
-        }
+    private mutating func offer(_ range: Range<Int>, _ form: Secret.Form, _ name: SecretName = .secret) -> Bool {
+        let secret = Secret(value: text.string(range), form: form, isCertain: name.isCertain)
+        guard !range.isEmpty, let new = walk.replacement(secret) else { return false }
         edits.append(TextEdit(range: range, text: Array(new.utf8)))
         return true
     }

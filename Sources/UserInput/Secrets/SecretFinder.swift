@@ -18,6 +18,9 @@ struct SecretFinder {
     var endOfShellWord = 0
     /// The end of the lines that are indented under a secret's name.
     var endOfSecretBlock = 0
+    /// The last `@` in an address of a database driver.
+    var endOfDriverLogin = 0
+    private(set) var hasSeenCurl = false
     private var endOfJSON = 0
     private var isInSecretTable = false
 
@@ -63,6 +66,7 @@ struct SecretFinder {
                 decoding(place + 3..<end, .percent) { $0.takeSecret($0.text.whole, .login) }
                 place += 3
             } else {
+                if byte.isOne(of: "@") { takeDriverPassword(before: place) }
                 place += 1
             }
         }
@@ -105,22 +109,30 @@ struct SecretFinder {
         let start = text.content(ofLine: line)
         guard start >= endOfBareValue, !text[start].isOne(of: "#\n") else { return start }
         if start >= endOfSecretBlock, let parts = text.tableName(at: start) {
-            isInSecretTable = parts.contains { walk.name($0) != nil }
+            isInSecretTable = parts.contains { SecretName($0) != nil }
             return start
         }
         guard isInsideSecret(start) else { return start }
         // In YAML, `abc=` is a value.
         guard let field = text.field(at: start), isInSecretTable || !field.hasEqualsSign else {
-            return takeValue(from: start, .enclosed, in: .line)
+            return takeValue(from: start, .doubtful, in: .line)
         }
-        return takeValue(from: field.end, name(of: field) ?? .enclosed, in: .line)
+        return takeValue(from: field.end, name(of: field) ?? .doubtful, in: .line)
     }
 
-    /// A field, or `Bearer token`.
+    /// A field, or a word that announces a secret, as `Bearer` does.
     private mutating func scanName(at start: Int, decodesValue: Bool) -> Int {
         let next = text[start].isQuote ? start + 1 : text.endOfName(from: start)
+        let word = start..<next
+        if text[start].isOne(of: "-"), let end = takePrivateKey(after: word) ?? takeCurlLogin(after: word) {
+            return end
+        }
         guard let field = text.field(at: start) else {
-            takeCredentials(after: start..<next)
+            if let header = text.header(named: word), let name = name(of: header) {
+                return takeValue(from: header.end, name, in: text.setting(of: header))
+            }
+            if word.count == 4, text.has("curl", at: start) { hasSeenCurl = true }
+            takeCredentials(after: word)
             return next
         }
         // Two stray quotes may have other fields between them.
@@ -141,6 +153,6 @@ struct SecretFinder {
         let written = text[field.name]
         let word = EscapedText(written, field.isQuoted ? .backslash : .percent)?.bytes[...] ?? written
         let isInQuery = field.hasEqualsSign && text[field.start - 1].isOne(of: "?&")
-        return isInQuery ? SecretName(word, isInQuery: true) : walk.name(word)
+        return SecretName(word, isInQuery: isInQuery)
     }
 }

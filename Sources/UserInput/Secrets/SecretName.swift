@@ -1,3 +1,5 @@
+import Synchronization
+
 /// The one definition of a secret: what the name of a field, a header or a parameter says about its value.
 ///
 /// Case and punctuation do not matter: `apiSecret`, `X-Secret-Key`, `openai_api_key`. `docs/secrets.md` has these lists.
@@ -8,54 +10,115 @@ package enum SecretName: Sendable {
     case key
     /// `user:password`.
     case login
-    /// The value has no such name itself, but is inside an object or an array that has.
-    case enclosed
+    /// The value is often ordinary data: it is inside a secret object, or has a name such as `passwordResetUrl`.
+    case doubtful
+    /// `tokens` or `credentials`, which also name a count or a list of rows. Those are no secrets.
+    case plural
+
+    private typealias Word = [UInt8]
 
     private static let parts = words("secret password passwd passphrase signature")
-    private static let endings = words(
+    private static let privateKeys = words(
         """
-        token pwd jwt hmac auth authorization cookie bearer privatekey accesskey signingkey encryptionkey authkey \
-        subscriptionkey functionskey
+        secretkey privatekey accesskey signingkey encryptionkey authkey accountkey masterkey subscriptionkey \
+        functionskey
         """)
+    private static let endings = parts + privateKeys + words("token pwd jwt hmac auth authorization cookie bearer")
     private static let keyEndings = words("apikey accesskeyid")
-    private static let wholeNames = words("sig pass")
-    /// Elsewhere these are ordinary names, such as an error's `code` or a cache's `key`.
-    private static let queryEndings = words("key credential")
+    private static let mentions = parts + privateKeys + keyEndings
+    private static let plurals = words("tokens cookies credential credentials")
+    /// These also end ordinary words, such as `bypass`.
+    private static let lastWords = words("sig pass")
+    private static let environments = words("prod production staging dev test live")
+    /// The beginnings of ordinary words that contain one of the parts.
+    private static let lookalikes = words("secretary secretari secretion passwordless")
     /// A longer text is a sentence that mentions a secret, not its name.
     private static let longestName = 80
 
+    /// The same few names come up in every request. Names in a query are few, and are not kept.
+    private static let cache = Mutex<[Word: SecretName?]>([:])
+    private static let cacheLimit = 4_096
+
     /// Nil for an ordinary name.
     package init?(_ name: some Collection<UInt8>, isInQuery: Bool = false) {
-        // The last part of `db.pass` or `db[pass]` is a name of its own.
-        let name = Array(name), lastPart = name.lastIndex { $0.isOne(of: ".[+") }.map { name[$0...] }
-        let found =
-            Self(whole: name[...], isInQuery: isInQuery) ?? lastPart.flatMap { Self(whole: $0, isInQuery: false) }
-        guard let found else { return nil }
+        let name = Word(name), isCached = !isInQuery && name.count <= Self.longestName
+        guard let found = isCached ? Self.cached(name) : Self(reading: name, isInQuery: isInQuery) else { return nil }
         self = found
     }
 
-    private init?(whole name: ArraySlice<UInt8>, isInQuery: Bool) {
-        guard name.count <= Self.longestName else { return nil }
-        let word = name.filter(\.isLetterOrDigit).map { $0 | 0x20 }
-        func has(_ part: [UInt8], at start: Int) -> Bool {
-            start >= 0 && word[start] == part[0] && word[start...].starts(with: part)
+    private static func cached(_ name: Word) -> SecretName? {
+        if let known = cache.withLock({ $0[name] }) { return known }
+        let found = Self(reading: name, isInQuery: false)
+        cache.withLock { cache in
+            if cache.count >= cacheLimit { cache = [:] }
+            cache[name] = .some(found)
         }
-        func ends(with ending: [UInt8]) -> Bool { has(ending, at: word.count - ending.count) }
-        func contains(_ part: [UInt8]) -> Bool { word.indices.dropLast(part.count - 1).contains { has(part, at: $0) } }
-        if word.elementsEqual("flaskauth".utf8) {
-            self = .login
-        } else if Self.parts.contains(where: contains) {
-            self = .secret
-        } else if Self.keyEndings.contains(where: ends) {
-            self = .key
-        } else if Self.endings.contains(where: ends) || Self.wholeNames.contains(word) {
-            self = .secret
-        } else if isInQuery, word.elementsEqual("code".utf8) || Self.queryEndings.contains(where: ends) {
-            self = .secret
+        return found
+    }
+
+    private init?(reading name: Word, isInQuery: Bool) {
+        // Of a long path such as `a.b.token`, the last part still counts.
+        let lastPart = name.lastIndex { $0.isOne(of: ".[+") }.map { name[$0...] }
+        let judged = name.count <= Self.longestName ? name[...] : lastPart ?? []
+        if let found = Self(whole: judged, isInQuery: isInQuery) {
+            self = found
+        } else if let bracket = name.firstIndex(of: UInt8(ascii: "[")),
+            Self(whole: name[..<bracket], isInQuery: false) != nil
+        {
+            // `token[eu]` is a field of a secret object.
+            self = .doubtful
         } else {
             return nil
         }
     }
 
-    private static func words(_ list: String) -> [[UInt8]] { list.utf8.split(separator: 0x20).map { Array($0) } }
+    private init?(whole name: ArraySlice<UInt8>, isInQuery: Bool) {
+        guard name.count <= Self.longestName else { return nil }
+        var words = Self.words(in: name).filter { word in !Self.lookalikes.contains { word.starts(with: $0) } }
+        if let last = words.last, Self.environments.contains(last) { words.removeLast() }
+        let letters = Word(words.joined())
+        func has(_ part: Word, at start: Int) -> Bool {
+            start >= 0 && letters[start] == part[0] && letters[start...].starts(with: part)
+        }
+        func ends(with ending: Word) -> Bool { has(ending, at: letters.count - ending.count) }
+        func contains(_ part: Word) -> Bool { letters.indices.dropLast(part.count - 1).contains { has(part, at: $0) } }
+        if letters.elementsEqual("flaskauth".utf8) {
+            self = .login
+        } else if Self.keyEndings.contains(where: ends) {
+            self = Self.parts.contains(where: contains) ? .secret : .key
+        } else if Self.endings.contains(where: ends) || Self.lastWords.contains(words.last ?? []) {
+            self = .secret
+        } else if Self.mentions.contains(where: contains) {
+            self = .doubtful
+        } else if isInQuery, letters.elementsEqual("code".utf8) || ends(with: Word("key".utf8)) {
+            // Elsewhere these are ordinary names, such as an error's `code` or a cache's `key`.
+            self = .doubtful
+        } else if Self.plurals.contains(where: ends) {
+            self = .plural
+        } else {
+            return nil
+        }
+    }
+
+    /// Whether a field of this name hides everything that is inside it.
+    package static func hidesContents(_ name: some Collection<UInt8>) -> Bool {
+        SecretName(name).map { $0 != .plural } ?? false
+    }
+
+    var isCertain: Bool { self != .doubtful && self != .plural }
+
+    /// The words of `dbPass` or `DB_PASS_2`, in lower case and without numbers.
+    private static func words(in name: ArraySlice<UInt8>) -> [Word] {
+        var words: [Word] = []
+        var previous: UInt8 = 0
+        for byte in name {
+            defer { previous = byte }
+            guard byte.isLetter else { continue }
+            if !previous.isLetter || byte.isCapital && !previous.isCapital { words.append([]) }
+            words[words.count - 1].append(byte | 0x20)
+        }
+        return words
+    }
+
+    private static func words(_ list: String) -> [Word] { words(in: ArraySlice(list.utf8)) }
 }

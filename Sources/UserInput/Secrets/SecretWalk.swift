@@ -8,12 +8,27 @@ package struct Secret {
         case number
         /// A whole `user:password`. If it gets no replacement, its password is offered next.
         case login
-        /// An e-mail address inside a secret object. Elsewhere it is no secret.
-        case address
     }
 
     package let value: String
     package let form: Form
+    /// Whether its name leaves no doubt that it is a secret.
+    let isCertain: Bool
+
+    /// Whether to replace it also where no name marks it. That must not happen to `Europe/London` only because it
+    /// stands in an object named `auth`.
+    package var isSecretAnywhere: Bool { isCertain || looksRandom && !isAddress }
+
+    private var looksRandom: Bool {
+        value.utf8.split { !$0.isLetterOrDigit }.contains { run in
+            run.count >= (run.contains(where: \.isLetter) && run.contains(where: \.isDigit) ? 7 : 16)
+        }
+    }
+
+    private var isAddress: Bool {
+        let parts = value.utf8.split(separator: UInt8(ascii: "@"))
+        return parts.count == 2 && parts[1].contains(UInt8(ascii: ".")) && parts.joined().allSatisfy(\.beginsName)
+    }
 }
 
 /// Replaces the secrets in a text and leaves every other byte as it is. Logs, reports, recordings and `export` differ
@@ -28,8 +43,6 @@ package final class SecretWalk {
     let known: KnownSecrets
     /// Nil leaves the secret as it is.
     let replacement: (Secret) -> String?
-    /// The same few names come up again and again.
-    private var names: [ArraySlice<UInt8>: SecretName?] = [:]
 
     package init(known: KnownSecrets = KnownSecrets(), replacement: @escaping (Secret) -> String?) {
         self.known = known
@@ -47,28 +60,9 @@ package final class SecretWalk {
         String(decoding: rewrite(Array(text.utf8), as: name), as: UTF8.self)
     }
 
-    func name(_ word: ArraySlice<UInt8>) -> SecretName? {
-        if let name = names[word] { return name }
-        let name = SecretName(word)
-        names.updateValue(name, forKey: word)
-        return name
-    }
-
     /// The text with asterisks for its secrets, also where it repeats one of them under another name.
     package static func masked(_ text: String, as name: SecretName? = nil) -> String {
         var known = KnownSecrets()
-        let collector = SecretWalk { secret in
-            if secret.form != .address { known.add(secret.value, replacement: hidden) }
-            return secret.form == .login ? nil : ""
-        }
-        guard collector.rewrite(text, as: name) != text else { return text }
-        let masker = SecretWalk(known: known) { secret in
-            switch secret.form {
-            case .text, .login, .address: hidden
-            case .key: String(secret.value.prefix(min(4, secret.value.count / 3))) + hidden
-            case .number: "\"\(hidden)\""
-            }
-        }
-        return masker.rewrite(text, as: name)
+        return known.collect(in: Array(text.utf8), as: name) ? known.masker.rewrite(text, as: name) : text
     }
 }

@@ -1,4 +1,4 @@
-/// A name and the sign after it, in a text of any format: `name=`, `name: `, `'name':` or `"name" =`.
+/// A name and the sign after it, in a text of any format: `name=`, `name: `, `'name':`, `"name" =` or `env["name"] =`.
 struct TextField {
     /// What surrounds a field. It decides where the value can end.
     enum Setting: Equatable {
@@ -32,13 +32,26 @@ extension ScannedText {
         guard !name.isEmpty else { return nil }
         let isQuoted = self[name.upperBound].isQuote
         // YAML doubles the quotes of a name that is inside a string.
-        let closed = skipping(from: name.upperBound) { isQuoted && $0 == self[name.upperBound] }
+        var closed = skipping(from: name.upperBound) { isQuoted && $0 == self[name.upperBound] }
+        let isSubscript = isInQuotes && self[start - 1].isOne(of: "[") && self[start - 2].isLetter
+        if isSubscript, self[closed].isOne(of: "]") { closed += 1 }
         let sign = skipping(from: closed) { isInQuotes ? $0.isBlank : $0.isSpace }
         let hasEqualsSign = self[sign].isOne(of: "=")
         // The colons in `auth:8080` and `token:read` follow no name.
         let isSeparated = isQuoted || self[sign + 1].isBlank || self[sign + 1].isOne(of: "'\"=")
         guard hasEqualsSign || self[sign].isOne(of: ":") && isSeparated else { return nil }
         return TextField(start: start, name: name, isQuoted: isQuoted, hasEqualsSign: hasEqualsSign, end: sign + 1)
+    }
+
+    /// An HTTP header without a blank after its colon. Its name, or the option before it, tells it from `auth:8080`.
+    func header(named name: Range<Int>) -> TextField? {
+        guard self[name.upperBound].isOne(of: ":"), !self[name.lowerBound - 1].isOne(of: "/@") else { return nil }
+        let optionEnd = skippingBack(from: name.lowerBound) { $0.isSpace || $0.isQuote || $0.isOne(of: "=") }
+        let option = string(skippingBack(from: optionEnd, while: \.beginsName)..<optionEnd)
+        let word = string(name).lowercased()
+        guard ["-H", "--header"].contains(option) || word.hasPrefix("x-") || word == "authorization" else { return nil }
+        return TextField(
+            start: name.lowerBound, name: name, isQuoted: false, hasEqualsSign: false, end: name.upperBound + 1)
     }
 
     /// A name is one word, or two if the second is "key", as in `API key`.

@@ -24,7 +24,7 @@ struct SecretRemoval: Sendable {
         var known = KnownSecrets()
         let collector = SecretWalk { secret in
             let replacement = Double(secret.value) == nil ? Self.removed : "0"
-            if secret.form != .address { known.add(secret.value, replacement: replacement) }
+            if secret.isSecretAnywhere { known.add(secret.value, replacement: replacement) }
             return nil
         }
         for row in rows { _ = collector.rewrite(row.serialized()) }

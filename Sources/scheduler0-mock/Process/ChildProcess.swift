@@ -59,11 +59,12 @@ struct ChildProcess {
     }
 
     /// Waits for the child's end and passes signals on meanwhile. Returns its exit code, 128+n when signal n ended it.
-    func wait() -> Int32 {
+    func wait(onSignal: () -> Void = {}) -> Int32 {
         var signals = Self.signalSet(Self.forwarded + [SIGCHLD])
         while true {
             let (signal, isTyped) = Self.next(&signals)
             if Self.forwarded.contains(signal) {
+                onSignal()
                 // What is typed at the terminal (Ctrl-C) has reached the child already.
                 if !isTyped { kill(processID, signal) }
             } else if let code = exitCode() {

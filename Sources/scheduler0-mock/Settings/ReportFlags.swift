@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContractReport
+import Synchronization
 
 #if canImport(FoundationEssentials)
     import FoundationEssentials
@@ -15,6 +16,11 @@ struct ReportFlags: ParsableArguments {
             "Write the report: junit=FILE, json=FILE, html=FILE, text=FILE (- for standard output) or github. Repeatable.",
             valueName: "format=file"), completion: .file())
     var texts: [String] = []
+
+    private static let written = Atomic(false)
+
+    /// Whether this process has come as far as its reports.
+    static var hasWritten: Bool { written.load(ordering: .relaxed) }
 
     /// Where reports go. In the environment several are separated by commas.
     func destinations(_ environment: Environment, createsFolders: Bool = true) throws(CommandFailure)
@@ -40,6 +46,7 @@ struct ReportFlags: ParsableArguments {
     static func write(
         _ report: Report, to destinations: [ReportDestination], _ environment: Environment
     ) throws(CommandFailure) {
+        written.store(true, ordering: .relaxed)
         var failures: [String] = []
         for destination in destinations {
             let text = destination.format.render(report)

@@ -61,12 +61,13 @@ struct Exec: ParsableCommand {
 
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
         server.statistics.startReport(with: report)
+        var wasSignalled = false
         let result = Result {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
             let accepted = report.acceptedDifferences.sorted()
             variables["SCHEDULER0_EXEC"] =
                 try Self.pluginInstructions(server, world, options.world, environment, accepting: accepted).text
-            return try ChildProcess(command: command, environment: variables).wait()
+            return try ChildProcess(command: command, environment: variables).wait { wasSignalled = true }
         }
         try waitFor { try await server.stop() }
         let exitCode = try result.get()
@@ -74,6 +75,7 @@ struct Exec: ParsableCommand {
         report = server.statistics.liveReport.report ?? report
         if exitCode != 0 {
             report.checks.append(Check(name: "exited with code \(exitCode)", scenario: "command", outcome: .failed))
+            report.isInterrupted = wasSignalled || exitCode == Interruptible.exitCode
             report.countStrictFailures()
         }
         Standard.error.write(

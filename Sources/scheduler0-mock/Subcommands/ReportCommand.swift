@@ -52,6 +52,6 @@ struct ReportCommand: ParsableCommand {
             RunSummary(report).text(
                 prefix: "scheduler0-mock: ", showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
         try ReportFlags.write(report, to: destinations, environment)
-        if report.hasFailed { throw CommandFailure.exit(1) }
+        if report.hasFailed || report.isInterrupted { throw CommandFailure.exit(1) }
     }
 }

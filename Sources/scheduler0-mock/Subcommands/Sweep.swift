@@ -108,20 +108,11 @@ struct Sweep: ParsableCommand {
         var report = Report(
             kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
         let all = try environment.isSet(self.all, "all")
-        let tests: [SweptTest]
-        do {
-            var commandSweep = try CommandSweep(runner, skipping: Causes(skipped), saving: folder)
-            tests = try commandSweep.results(
-                all: all, budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget,
-                accept: accepted,
-                hasProfileFile: try world.profileFile.read(environment) != nil)
-        } catch let failure as CommandFailure {
-            // Without this, CI would show no report, or that of an earlier run.
-            let reason = String((failure.message ?? "interrupted").prefix { !$0.isNewline })
-            report.checks = [Check(name: reason, scenario: "sweep", outcome: .failed)]
-            try ReportFlags.write(report, to: destinations, environment)
-            throw failure
-        }
+        var commandSweep = try CommandSweep(runner, skipping: Causes(skipped), saving: folder)
+        let tests = try commandSweep.results(
+            all: all, budget: try environment.value(budget, "budget")?.number ?? Plan.defaultBudget,
+            accept: accepted,
+            hasProfileFile: try world.profileFile.read(environment) != nil)
         let note = "API calls without the header X-Mock-Caller: test count as the application's."
         let style = SummaryStyle(
             acceptOption: "--accept", isVerbose: try environment.isSet(verbose, "verbose"),

@@ -18,6 +18,7 @@ from ..server import Server
 from ..world import World, sdk_level
 from . import run_report
 from .options import EXEC, IS_RERUN, environment_lines, fail, marked
+from .pytest_internals import expects_failure
 from .run_servers import servers_of
 from .run_world import CopiedState, Writes, copy_of, unmute
 from .set_up import set_up_request
@@ -202,7 +203,8 @@ class WorldsOfTest:
 
     def _judge(self, name: str) -> None:
         if name in self._strict and name not in self._saved:
-            self._forbidden += self.worlds[name].call("POST", "test/verdict", {"outcome": "passed"})["findings"]
+            facts = {"outcome": "passed", "expectsFailure": expects_failure(self._item)}
+            self._forbidden += self.worlds[name].call("POST", "test/verdict", facts)["findings"]
 
     def _fail_on_new_findings(self) -> None:
         new = [finding for finding in self._forbidden if finding["cause"] not in self._reported]

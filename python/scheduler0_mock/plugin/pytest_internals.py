@@ -6,6 +6,7 @@ from types import SimpleNamespace
 from typing import Any, Optional
 
 import pytest
+from _pytest.skipping import evaluate_xfail_marks
 
 
 def ini_text(config: pytest.Config, key: str) -> str:
@@ -60,6 +61,16 @@ def prepare_rerun(item: pytest.Item) -> None:
 def failure_of(item: pytest.Item, call: "pytest.CallInfo[None]") -> "Optional[pytest.ExceptionInfo[BaseException]]":
     """For `pytest_runtest_makereport`: unittest keeps its failures aside until pytest's own implementation runs."""
     return call.excinfo or next(iter(getattr(item, "_excinfo", None) or []), None)
+
+
+def expects_failure(item: pytest.Item) -> bool:
+    """Whether `pytest.fail` would end the test as xfailed."""
+    if item.config.getoption("runxfail", True):  # Without pytest's skipping plugin the mark has no effect.
+        return False
+    mark = evaluate_xfail_marks(item)
+    if mark is None or mark.raises is None:
+        return mark is not None
+    return isinstance(mark.raises, (type, tuple)) and issubclass(pytest.fail.Exception, mark.raises)
 
 
 def raise_from_wrapper(outcome: Any, error: BaseException) -> None:

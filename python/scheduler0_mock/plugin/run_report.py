@@ -119,7 +119,28 @@ def pytest_sessionstart(session: pytest.Session) -> None:
     if arguments and not hasattr(config, "workerinput"):
         code, text = _run(config, [], [*arguments, "--dry-run"])
         if code:
-            raise pytest.UsageError(re.sub("--(?=report|accept-difference)", "--scheduler0-mock-", text))
+            reason = re.sub("--(?=report|accept-difference)", "--scheduler0-mock-", text)
+            # The session will not finish, and the reports of an earlier run must not stay.
+            add_failure(config, "pytest", reason)
+            _, output = _run(config, config.stash[_PARTS], [each for each in arguments if each.startswith("--report=")])
+            annotations = [line for line in output.splitlines() if line.startswith("::")]
+            raise pytest.UsageError("\n".join([reason, *annotations]))
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(_Interrupts(config))
+
+
+class _Interrupts:
+    """A plugin of its own, because pytest does not pass this hook the configuration."""
+
+    def __init__(self, config: pytest.Config) -> None:
+        self._config = config
+
+    def pytest_keyboard_interrupt(self, excinfo: "pytest.ExceptionInfo[BaseException]") -> None:
+        # pytest raises subclasses for errors in the collection and for `--maxfail`.
+        if excinfo.type is KeyboardInterrupt and is_requested(self._config):
+            add_part(self._config, {"kind": "tests", "findings": [], "interrupted": True})
 
 
 @pytest.hookimpl(optionalhook=True)

@@ -17,6 +17,7 @@ from ..server import Server
 from . import run_report
 from .options import EXEC, IS_RERUN, has_gate, marked, option
 from .overlap import Overlap
+from .pytest_internals import expects_failure
 from .set_up import options_of_run, strict_options
 from .strict import fail_on
 
@@ -58,6 +59,7 @@ class RunServers:
         #: The running test's options of strict mode; None if no finding can fail it.
         self._gate: Optional[dict[str, Any]] = None
         self._is_rerun = False
+        self._expects_failure = False
 
     def start_own(self) -> Server:
         """That of `scheduler0-mock exec`, the one given by URL, or a new one."""
@@ -123,7 +125,7 @@ class RunServers:
         """The findings since the last call. The first call for a world starts to collect them."""
         if watch.names == set():
             return
-        body = {**options_of_run(self._config), "options": self._gate}
+        body = {**options_of_run(self._config), "options": self._gate, "expectsFailure": self._expects_failure}
         if watch.names is not None:
             body["worlds"] = sorted(watch.names)
         try:
@@ -159,6 +161,7 @@ class RunServers:
             return
         with suppress(pytest.fail.Exception):  # The fixture reports a wrong marker.
             gate = strict_options(self._config, marked(item))
+            self._expects_failure = expects_failure(item)
             if has_gate(self._config):
                 self._gate = gate
             elif gate.get("strict"):

@@ -54,8 +54,8 @@ struct JobRules {
             try api.refuse(.executorRequired, .jobExecutorRequired, at: "\(sent.place)/executorId")
         }
         try check(data: body.data ?? "")
-        let start = try date(body.startDate, "startDate", in: zone, sent)
-        let end = try date(body.endDate, "endDate", in: zone, sent)
+        let start = try date(body.startDate, "startDate", isSent: sent.body.startDate != nil, in: zone, sent)
+        let end = try date(body.endDate, "endDate", isSent: sent.body.endDate != nil, in: zone, sent)
         if body.spec == nil, start == nil { throw Problem.jobNeedsSpecOrStart }
         try check(start: start, end: end, sent)
         return JobValues(
@@ -144,7 +144,9 @@ struct JobRules {
     /// The real server requires an offset, and reads `Z` as the job's time zone. A PUT also shifts stored dates that
     /// way.
     /// Read in source: server-behaviour 4.4, Dates ending in `Z`.
-    private func date(_ text: String?, _ name: String, in zone: Zone, _ sent: SentFields) throws -> Instant? {
+    private func date(_ text: String?, _ name: String, isSent: Bool, in zone: Zone, _ sent: SentFields) throws
+        -> Instant?
+    {
         guard let text, let instant = try Fields.date(text, field: "Job.\(name)", in: zone) else { return nil }
         let place = "\(sent.place)/\(name)"
         guard Instant(rfc3339: text) != nil else {
@@ -162,7 +164,10 @@ struct JobRules {
         // In an update, shifting a date that has already passed would affect no run.
         let matters = sent.isNew || instant > api.engine.clock.now
         let words = "the real server reads \(text) as local time: \(there)"
-        return matters && api.follows(.zuluDatesAreLocal, at: place, words) ? there : instant
+        func read() -> Instant { matters && api.follows(.zuluDatesAreLocal, at: place, words) ? there : instant }
+        if isSent { return read() }
+        let advice = "Send \(name) again in the PUT, with the offset of the job's time zone: the stored date ends in Z."
+        return api.differences.advising(advice, read)
     }
 
     private func check(start: Instant?, end: Instant?, _ sent: SentFields) throws {

@@ -1,0 +1,88 @@
+import OpenAPIContract
+import UserInput
+
+/// Masks the parts of one request and its response. A secret that any part names is hidden in all of them, because a
+/// server may quote the key that it refuses.
+package struct ExchangeMask {
+    private let known: KnownSecrets
+    private let walk: SecretWalk
+
+    package init(url: String, headers: [(name: String, value: String)], bodies: [[UInt8]]) {
+        var known = KnownSecrets()
+        for text in [Array(url.utf8)] + bodies { known.collect(in: text) }
+        for (name, value) in headers { known.collect(in: Array(value.utf8), as: SecretName(name.utf8)) }
+        (self.known, walk) = (known, known.masker)
+    }
+
+    package init(_ exchange: RecordedExchange) {
+        self.init(
+            url: exchange.url,
+            headers: (exchange.requestHeaders + exchange.responseHeaders).map { ($0.name, $0.value) },
+            bodies: [exchange.requestBody.bytes, exchange.responseBody.bytes])
+    }
+
+    /// A URL or a message.
+    package func shown(_ text: String) -> String { walk.rewrite(known.maskingCutSecret(in: text)) }
+
+    package func shown(body: [UInt8]) -> String { String(decoding: walk.rewrite(body), as: UTF8.self) }
+
+    package func shown(_ value: String, ofHeader name: String) -> String {
+        walk.rewrite(value, as: SecretName(name.utf8))
+    }
+
+    func shown(_ value: String, ofParameter name: String) -> String {
+        walk.rewrite(value, as: SecretName(name.utf8, isInQuery: true))
+    }
+
+    /// For renderers, which mask each part by itself. Only the parts that repeat a secret are changed.
+    package func withoutRepetitions(_ exchange: RecordedExchange) -> RecordedExchange {
+        var result = exchange
+        result.url = withoutRepetitions(exchange.url)
+        result.requestHeaders = exchange.requestHeaders.map(withoutRepetitions)
+        result.responseHeaders = exchange.responseHeaders.map(withoutRepetitions)
+        result.requestBody = withoutRepetitions(exchange.requestBody)
+        result.responseBody = withoutRepetitions(exchange.responseBody)
+        return result
+    }
+
+    package func withoutRepetitions(_ text: String) -> String {
+        let masked = shown(text)
+        return masked == text || masked == SecretMask.shown(text: text) ? text : masked
+    }
+
+    private func withoutRepetitions(_ header: RecordedExchange.Field) -> RecordedExchange.Field {
+        SecretName(header.name.utf8) == nil ? .init(header.name, withoutRepetitions(header.value)) : header
+    }
+
+    private func withoutRepetitions(_ body: RecordedBody) -> RecordedBody {
+        let masked = walk.rewrite(body.bytes)
+        guard masked != body.bytes, masked != KnownSecrets().masker.rewrite(body.bytes) else { return body }
+        if case .beginning(_, let length) = body { return .beginning(masked, length: length) }
+        return .whole(masked)
+    }
+}
+
+extension Finding {
+    /// A copy in which no part quotes a secret of another.
+    ///
+    /// - Parameter isExample: Whether its headers and bodies will be shown. Otherwise only its URL is.
+    func withoutRepeatedSecrets(isExample: Bool) -> Finding {
+        guard let exchange else { return self }
+        let mask = ExchangeMask(exchange)
+        var result = self
+        // The label of a gateway's fault quotes its page.
+        if isExample || fault != nil {
+            result.exchange = mask.withoutRepetitions(exchange)
+        } else {
+            result.exchange?.url = mask.withoutRepetitions(exchange.url)
+        }
+        result.violations = violations.map {
+            Violation(
+                location: $0.location, pointer: $0.pointer, keyword: $0.keyword, schemaPointer: $0.schemaPointer,
+                expected: $0.expected, found: mask.withoutRepetitions($0.found))
+        }
+        if let expectation { result.expectation?.found = mask.withoutRepetitions(expectation.found) }
+        if case .redirect(let place) = fault { result.fault = .redirect(to: mask.withoutRepetitions(place)) }
+        return result
+    }
+}
