@@ -201,3 +201,16 @@ def test_unchecked_retries_of_the_system_account_do_not_overflow(retries):
         world.advance("PT20S")
         assert world.admin("GET", "sinks/down")["total"] == 5
         world.round_trip()
+
+
+@pytest.mark.parametrize(
+    "date", ["2031-05-06 07:08:09.5+02:00", "May 6 2031 7:08 PM GMT+3", "6/5/31 17h30m5s -0330", "Monday 20310506 07"]
+)
+def test_a_huge_number_in_any_part_of_a_flask_date_gets_a_response(world, date):
+    for part in re.finditer(r"\d+", date):
+        for number in (MAX // 10, MAX, f"00{MAX}", 10**30):
+            text = f"{date[: part.start()]}{number}{date[part.end() :]}"
+            job = {"id": text, "func": "a:b", "trigger": "date", "run_date": text}
+            status, body = world.send("POST", "/scheduler/jobs", job)()
+            assert status == 200 or body["error_message"], text
+    world.round_trip()

@@ -174,9 +174,11 @@ struct LenientDateParser {
     /// Reads the rest of an offset such as `+02:00`, `-0330` or `+02` after its sign.
     private mutating func readOffset(isBehind: Bool) throws(TriggerProblem) {
         guard case .number(let digits, _) = tokens.take() else { throw unknown }
-        var seconds = (Int(digits.prefix(2)) ?? 0) * 3600 + (Int(digits.dropFirst(2)) ?? 0) * 60
-        if digits.count <= 2, tokens.take(":"), let minutes = tokens.take()?.integer { seconds += minutes * 60 }
-        guard seconds < 86_400 else { throw .offsetTooLarge }
+        let hours = Int(digits.prefix(2)) ?? 0
+        var minutes = digits.count > 2 ? Int(digits.dropFirst(2)) ?? .max : 0
+        if digits.count <= 2, tokens.take(":") { minutes = tokens.take()?.integer ?? 0 }
+        guard minutes < (24 - hours) * 60 else { throw .offsetTooLarge }
+        let seconds = hours * 3600 + minutes * 60
         offsetSeconds = isBehind != offsetIsFromThere ? -seconds : seconds
     }
 
