@@ -1,10 +1,14 @@
 """The events of the sweep are ordinary faults: they work without a sweep, with a sink too, and they replay."""
 
+import contextlib
 import json
+import threading
+import time
 import uuid
 
 import pytest
 import requests
+from receivers import receiver
 from record_release import LOGIN
 from test_save import fill
 
@@ -52,6 +56,47 @@ def test_a_job_that_is_due_at_once_is_sent_early_only_once(world):
     assert len(handled) == 1
     world.advance(hours=1)
     assert len(handled) == 1
+
+
+@contextlib.contextmanager
+def paused_receiver(world):
+    """Executor 456 gets no response before the end of the block. Yields an event for the first arrival."""
+    reached, resume = threading.Event(), threading.Event()
+
+    def respond(handler):
+        reached.set()
+        resume.wait()
+        with contextlib.suppress(OSError):
+            handler.reply(200)
+
+    with receiver(respond) as app:
+        world.load({"executors": [{"id": 456, "webhookUrl": app.url, "webhookSecret": "hush-1234"}]})
+        try:
+            yield reached
+        finally:
+            resume.set()
+        deadline = time.monotonic() + 60
+        while world.call("GET", "deliveries/pending")["pending"]:
+            assert time.monotonic() < deadline
+            time.sleep(0.01)
+
+
+def test_early_webhooks_that_overlap_replay(world):
+    with paused_receiver(world):
+        world.fault("webhook-early")
+        create(world)
+        create(world)
+    assert world.advance(hours=1).succeeded == 2
+
+
+@pytest.mark.parametrize("fault", ["webhook-twice", "webhook-overlap", "wrong-secret"])
+def test_copies_from_before_a_reset_are_not_logged(world, fault):
+    with paused_receiver(world) as reached:
+        world.fault(fault)
+        create(world, startDate="2025-01-01T00:00:00Z")
+        assert reached.wait(30)
+        world.call("POST", "reset")
+    assert world.deliveries() == []
 
 
 def test_a_new_field_leaves_the_data_alone(world):

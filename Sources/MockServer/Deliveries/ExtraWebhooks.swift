@@ -11,6 +11,7 @@ final class ExtraWebhooks {
     private let clock: WallClock
     /// The webhooks that were sent early, by their jobs. Each stands in for the first delivery of its run.
     private var early: [[JSON]: (delivery: Delivery, outcome: Task<Delivered, Never>)] = [:]
+    private var unansweredEarly: Set<Delivery.ID> = []
 
     init(clock: WallClock) { self.clock = clock }
 
@@ -18,15 +19,19 @@ final class ExtraWebhooks {
     func deliver(_ delivery: Delivery, sinkResponse: SinkResponse?, through world: isolated WorldActor) async
         -> Delivered
     {
+        let generation = world.turn.world.generation
         if delivery.copies == .overlapping { return await overlap(delivery, sinkResponse, through: world) }
         if delivery.copies == .forged {
             for secret in ["not-the-secret", nil] {
                 let forgery = delivery.setting(Delivery.secretHeader, to: secret)
-                if await sendCopy(of: forgery, through: world).succeeded { break }
+                let forged = await sendCopy(of: forgery, through: world)
+                if world.turn.hasDropped(delivery, since: generation) { return forged }
+                if forged.outcome.succeeded { break }
             }
         }
         let delivered = await world.send(delivery, sinkResponse: sinkResponse)
-        if delivery.copies == .repeated, delivered.outcome.succeeded {
+        let isRepeated = delivery.copies == .repeated && delivered.outcome.succeeded
+        if isRepeated, !world.turn.hasDropped(delivery, since: generation) {
             _ = await sendCopy(of: delivery, through: world)
         }
         return delivered
@@ -34,10 +39,16 @@ final class ExtraWebhooks {
 
     /// Returns when the receiver has responded, or after `longestHold`. The delivery then continues in the background.
     func sendEarly(_ due: Delivery, through world: isolated WorldActor) async {
-        let delivery = due.twin.setting(Delivery.urgentHeader, to: "true")
+        var urgent = due.twin.setting(Delivery.urgentHeader, to: "true")
+        // The world has given it no ID, and a recording needs a different one for each webhook under way.
+        while !unansweredEarly.insert(urgent.id).inserted { urgent.id -= 1 }
+        let delivery = urgent
         let (ends, end) = AsyncStream<Void>.makeStream()
         let outcome = Task {
-            defer { end.finish() }
+            defer {
+                unansweredEarly.remove(delivery.id)
+                end.finish()
+            }
             return await ExtraWebhooks.send(delivery, through: world)
         }
         early[due.cause.jobs] = (due, outcome)
@@ -72,22 +83,35 @@ final class ExtraWebhooks {
         _ delivery: Delivery, _ sinkResponse: SinkResponse?, through world: isolated WorldActor
     ) async -> Delivered {
         let paired = delivery.setting(Delivery.urgentHeader, to: "pair"), start = clock.uptime
+        let generation = world.turn.world.generation
         let twin = Task { await ExtraWebhooks.send(paired.twin.asCopy, through: world) }
-        let first = await world.send(paired, sinkResponse: sinkResponse), second = await twin.value
+        let first = await world.send(paired, sinkResponse: sinkResponse)
+        let second = await withTaskCancellationHandler {
+            await twin.value
+        } onCancel: {
+            twin.cancel()
+        }
         let (own, copy) = first.outcome.succeeded ? (first, second) : (second, first)
-        world.report(delivery.asCopy, copy, since: start)
+        if !world.turn.hasDropped(delivery, since: generation) { world.report(delivery.asCopy, copy, since: start) }
         return own
     }
 
-    private func sendCopy(of delivery: Delivery, through world: isolated WorldActor) async -> DeliveryOutcome {
-        let start = clock.uptime
-        let delivered = await ExtraWebhooks.send(delivery.asCopy, through: world)
-        world.report(delivery.asCopy, delivered, since: start)
-        return delivered.outcome
+    private func sendCopy(of delivery: Delivery, through world: isolated WorldActor) async -> Delivered {
+        let copy = delivery.asCopy, start = clock.uptime, generation = world.turn.world.generation
+        let delivered = await ExtraWebhooks.send(copy, through: world)
+        if !world.turn.hasDropped(delivery, since: generation) { world.report(copy, delivered, since: start) }
+        return delivered
     }
 
     private static func send(_ delivery: Delivery, through world: isolated WorldActor) async -> Delivered {
         await world.send(delivery, sinkResponse: world.turn.world.handToSink(delivery, wall: world.turn.wall))
+    }
+}
+
+extension WorldTurn {
+    /// Whether a reset or a restore has ended this delivery. Its copies are then neither sent nor logged.
+    fileprivate func hasDropped(_ delivery: Delivery, since generation: Int) -> Bool {
+        world.generation != generation && !world.awaits(delivery.id)
     }
 }
 
