@@ -4,13 +4,18 @@ import UserInput
 /// Masks the parts of one request and its response. A secret that any part names is hidden in all of them, because a
 /// server may quote the key that it refuses.
 package struct ExchangeMask {
+    /// The mock's default secret is in the manual, and a hint about a wrong key has to name it.
+    private static let publishedSecret = "api-secret"
+
     private let known: KnownSecrets
     private let walk: SecretWalk
 
     package init(url: String, headers: [(name: String, value: String)], bodies: [[UInt8]]) {
         var known = KnownSecrets()
         for text in [Array(url.utf8)] + bodies { known.collect(in: text) }
-        for (name, value) in headers { known.collect(in: Array(value.utf8), as: SecretName(name.utf8)) }
+        for (name, value) in headers where value != Self.publishedSecret {
+            known.collect(in: Array(value.utf8), as: SecretName(name.utf8))
+        }
         (self.known, walk) = (known, known.masker)
     }
 
