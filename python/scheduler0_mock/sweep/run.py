@@ -1,7 +1,5 @@
 """One run of a test under a variant: what its worlds saw, and why it failed."""
 
-import signal
-import threading
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from typing import Any, Optional
@@ -11,8 +9,9 @@ import pytest
 from ..errors import MockError
 from ..world import World
 from .facts import FactReporter
-from .failures import VariantTimeout, describe_failure, describe_text
+from .failures import describe_failure, describe_text
 from .steps import Steps
+from .time_limit import time_limit
 
 
 class VariantRun:
@@ -100,7 +99,7 @@ class VariantRun:
     def phase(self) -> Iterator[None]:
         """Around the setup, the call and the teardown of the test."""
         with ExitStack() as stack:
-            stack.enter_context(self._time_limit())
+            stack.enter_context(time_limit(self.seconds, lambda: self.is_in_phase))
             if self._steps and not self._is_finished:
                 stack.enter_context(self._steps.watching())
             self.is_in_phase = True
@@ -108,23 +107,3 @@ class VariantRun:
                 yield
             finally:
                 self.is_in_phase = False
-
-    @contextmanager
-    def _time_limit(self) -> Iterator[None]:
-        """Interrupts a phase that takes too long. The timer of pytest-timeout is paused meanwhile."""
-        if threading.current_thread() is not threading.main_thread():
-            yield
-            return
-
-        def interrupt(*_: object) -> None:
-            if self.is_in_phase:
-                raise VariantTimeout("the test did not finish in time (see --scheduler0-mock-sweep-timeout)")
-
-        handler = signal.signal(signal.SIGALRM, interrupt)
-        # Repeated every second, in case the application catches it.
-        timer = signal.setitimer(signal.ITIMER_REAL, self.seconds, 1)
-        try:
-            yield
-        finally:
-            signal.setitimer(signal.ITIMER_REAL, *timer)
-            signal.signal(signal.SIGALRM, handler or signal.SIG_DFL)
