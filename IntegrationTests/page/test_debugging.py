@@ -89,13 +89,7 @@ class DebuggingTests(InBrowser):
 
     def test_undo_asks_about_a_change_during_the_advance(self):
         resume, page = self.paused_handler(), self.live()
-        changes = [
-            ("POST", "jobs", {"spec": "@yearly"}),
-            ("PUT", "faults/slow", {"delay": "1ms"}),
-            ("PUT", "faults/slow", {"delay": "2ms"}),
-            ("PUT", "jobs/1", {"status": "inactive"}),
-        ]
-        for change in changes:
+        for change in [("POST", "jobs", {"spec": "@yearly"}), ("PUT", "jobs/1", {"status": "inactive"})]:
             resume.clear()
             page.click("[data-move=P1D]")
             expect(page.locator("#pending")).to_be_visible()
@@ -104,6 +98,15 @@ class DebuggingTests(InBrowser):
             page.get_by_role("button", name="Undo", exact=True).click()
             page.get_by_role("button", name="Cancel").click()
             expect(page.locator("#pending")).to_be_hidden()
+
+    def test_undo_asks_about_a_changed_parameter_of_a_fault(self):
+        self.world.call("PUT", "faults/slow", {"delay": "1ms"})
+        page = self.live()
+        page.click("[data-move=P1D]")
+        expect(page.locator("#say")).to_contain_text("Ran 1 run")
+        self.world.call("PUT", "faults/slow", {"delay": "2ms"})
+        page.get_by_role("button", name="Undo", exact=True).click()
+        expect(page.get_by_role("button", name="Undo everything")).to_be_visible()
 
     def test_undo_does_not_ask_about_what_the_time_has_changed(self):
         jobs = [{"startDate": "+1h", "executorId": 456}, {"spec": "@hourly", "endDate": "+3h"}]
