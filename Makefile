@@ -35,8 +35,8 @@ PROMPT_TESTS  := ^ScheduleLanguageTests\.(PromptFixture|Fuzz|IntentFuzz)Tests
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 # The longest first, so that the cores finish together.
 SUITES        := test-python $(E2E_SUITES) test-prompts test-sdk test-unit $(SOCKET_SUITES)
-EXTRA_SUITES  := test-page test-python-oldest test-e2e-extra test-gateways test-schemathesis test-flask test-disk \
-	test-differences test-sweep test-receivers test-cron test-json-schema test-document
+EXTRA_SUITES  := test-sweep test-python-oldest test-e2e-extra test-page test-gateways test-schemathesis test-flask \
+	test-disk test-differences test-receivers test-cron test-json-schema test-document
 # One suite per core, because more would make tests with time limits fail. A suite's output is printed when it ends.
 JOBS          := $(if $(filter output-sync,$(.FEATURES)),$(shell nproc 2>/dev/null || sysctl -n hw.ncpu),1)
 RUN_SUITES     = --no-print-directory --keep-going --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
