@@ -57,8 +57,15 @@ extension Trial {
         }
     }
 
+    /// A test that passes again on a later date does not name its dates. It may only need a working day.
     private func isKnownToFail(on start: Instant) -> Bool {
-        earlier.compactMap(\.failsFrom).contains { $0 <= start.milliseconds }
+        let passes = earlier.filter { $0.outcome == .passed }.compactMap { result -> Int64? in
+            guard case .start(_, let date)? = try? Variant(id: result.variant, catalogue) else { return nil }
+            return date.milliseconds
+        }
+        return earlier.compactMap(\.failsFrom).contains { failsFrom in
+            failsFrom <= start.milliseconds && passes.allSatisfy { $0 < failsFrom }
+        }
     }
 
     private var began: Instant { Instant(milliseconds: passing.start) }
