@@ -31,9 +31,11 @@ MOST_MISSED_TURNS = 6
 #: The server sends up to ten pairs.
 MOST_COPIES = 20
 ACCEPT_SECONDS = 0.1
+#: Workers count as finished when none has paused for this long.
+QUIET_SECONDS = 0.05
 #: For each call of the control API, and for the whole run.
 MOST_PAUSES = (200, 600)
-#: How long a thread waits for another's transaction.
+#: How long a thread waits for another's transaction, and a test for workers.
 WAIT_SECONDS = 1
 #: Where a thread that is older than the run takes up new work. Only that thread can set its profile function.
 HAND_OVERS = [(queue.Queue, "_get"), (thread._WorkItem, "run"), (asyncio.Handle, "_run")]
@@ -63,6 +65,7 @@ class Turns:
         #: The thread that paused last, and whether it has already waited in vain.
         self._last = (0, False)
         self._missed_turns = 0
+        self._paused_threads = 0
         self._started_coroutines = 0
         self._accepts = 0
         self._uses: dict[int, _Use] = {}
@@ -85,7 +88,9 @@ class Turns:
             with self._lock:
                 self._calls, self._pauses[0] = self._calls + 1, 0
             try:
-                return original(world, method, *more, **named)
+                result = original(world, method, *more, **named)
+                self._await_workers()
+                return result
             finally:
                 with self._lock:
                     self._calls -= 1
@@ -128,8 +133,11 @@ class Turns:
         if event.startswith("c_"):
             owner = getattr(value, "__self__", None)
             if issubclass(type(owner), (sqlite3.Connection, sqlite3.Cursor)):
-                with suppress(sqlite3.Error):  # It is closed.
-                    self._use(getattr(owner, "connection", owner), is_beginning=event == "c_call")
+                connection = getattr(owner, "connection", owner)
+                try:
+                    self._use(connection, is_beginning=event == "c_call")
+                except sqlite3.Error:  # It is closed, and a new connection may get its ID.
+                    self._uses.pop(id(connection), None)
         elif event == "call" and frame.f_code.co_name == "_accept_connection" and self._accepts < MOST_COPIES:
             # An asyncio server of the test's own handles the copies in step only if it accepts them together.
             self._accepts += 1
@@ -158,9 +166,20 @@ class Turns:
             is_alone = self._last == (me, True) or self._missed_turns >= MOST_MISSED_TURNS
             self._last = (me, is_alone)
             self._turn.notify_all()
+            self._paused_threads += 1
             if not self._turn.wait(PAUSE_SECONDS if is_alone else TURN_SECONDS) and self._last == (me, False):
                 self._last = (me, True)
                 self._missed_turns += 1
+            self._paused_threads -= 1
+
+    def _await_workers(self) -> None:
+        """Threads that go on after the handler's response take turns too, and the test must not overtake them."""
+        seen = 0
+        for _ in range(int(WAIT_SECONDS / QUIET_SECONDS)):
+            if seen == self._pauses[0] and not self._paused_threads:
+                return
+            seen = self._pauses[0]
+            self._never.wait(QUIET_SECONDS)
 
     def _use(self, connection: Any, is_beginning: bool) -> None:
         me = threading.get_ident()
