@@ -15,17 +15,17 @@ class Dependency(NamedTuple):
 
     @property
     def name(self) -> str:
-        """The same in each run, such as `Mailer.send`."""
+        """A name such as `Mailer.send`, which is the same in every run."""
         named = self.owner if inspect.ismodule(self.owner) or inspect.isclass(self.owner) else self.owner.__class__
         return f"{named.__name__}.{self.attribute}"
 
 
-#: By the URL of their world.
+#: The sweep's callbacks for declared dependencies, keyed by the world's URL.
 WATCHERS: dict[str, Callable[[Dependency], None]] = {}
 
 
 def declare(url: str, owner: Any, attribute: Any, error: Any) -> None:
-    """A mistake in the arguments shows in a plain run too."""
+    """Passes a dependency to the sweep. The arguments are validated even if no sweep is running."""
     if isinstance(owner, str) or not isinstance(attribute, str):
         raise TypeError('must_succeed() takes an object, a class or a module and a name, as in (mailer, "send")')
     if hasattr(type(owner), "_get_current_object"):  # It is a proxy of Werkzeug or Celery.
@@ -42,7 +42,7 @@ def declare(url: str, owner: Any, attribute: Any, error: Any) -> None:
 
 
 def _is_read_only(owner: Any, attribute: str) -> bool:
-    """A property, a field of a named tuple, or a method of a built-in type."""
+    """Whether the attribute is a property, a field of a named tuple, or a method of a built-in type."""
     found = inspect.getattr_static(owner, attribute, None)
     if type(found) is MethodDescriptorType:
         return inspect.isclass(owner) or not hasattr(owner, "__dict__")

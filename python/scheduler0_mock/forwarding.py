@@ -12,7 +12,7 @@ if TYPE_CHECKING:
 
 __tracebackhide__ = True
 
-#: By the URL of their world, which several `World` objects may stand for.
+#: The open receivers. The key is the world's URL, because several `World` objects may refer to one world.
 RECEIVERS: "dict[str, Receiver]" = {}
 
 
@@ -57,7 +57,10 @@ def forward(world: _World, target: Any, path: Optional[str], secret: Optional[st
 
 
 def _has_forwarded_executor(world: _World, body: dict[str, Any]) -> bool:
-    """A function has no routes, so it gets the webhooks of executor 456 too, if the seed has that one."""
+    """Tries to turn on forwarding that includes the sample executor, 456, and returns whether the server accepted it.
+
+    A function has no routes, so any path will do. The server rejects the path if the seed has no executor 456.
+    """
     try:
         world.call("PUT", "forwarding", {**body, "path": "/"})
     except Refused:

@@ -1,4 +1,4 @@
-"""Notices when `deliver_to` was given no path, so that executor 456's webhooks went past its target to a sink."""
+"""Detects that executor 456's webhooks went to a sink because `deliver_to` was called without a path."""
 
 from collections.abc import Callable
 from contextlib import suppress
@@ -30,7 +30,7 @@ class _Watch:
         return any(url and _SINK not in url for url in urls)
 
 
-#: By the URL of their world.
+#: The key is the world's URL.
 _WATCHES: dict[str, _Watch] = {}
 
 
@@ -39,13 +39,13 @@ def watch(url: str, call: Callable[[str, str], Any], about_target: str = "") -> 
 
 
 def note_call(url: str, path: str) -> None:
-    """A test that reads or scripts a sink knows where its webhooks go."""
+    """Stops watching when a test reads or configures a sink, because that test knows where its webhooks go."""
     if path.startswith("sinks/"):
         _WATCHES.pop(url, None)
 
 
 def advice(url: str) -> list[str]:
-    """For the report of a failed test."""
+    """Returns the lines to add to a failed test's report."""
     with suppress(MockError):
         if url in _WATCHES and (text := _WATCHES[url].advice()):
             return [text]
@@ -53,7 +53,10 @@ def advice(url: str) -> list[str]:
 
 
 def end(url: str) -> None:
-    """An application with an executor of its own needs no path, so that gets no warning."""
+    """Stops watching, and warns if webhooks went to the sink.
+
+    An application with an executor of its own needs no path, so it gets no warning.
+    """
     with suppress(MockError):
         if (ended := _WATCHES.pop(url, None)) and (text := ended.advice()) and not ended.can_reach_target():
             warn(text, stacklevel=1)

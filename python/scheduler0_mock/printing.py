@@ -1,9 +1,9 @@
-"""Text for a terminal or a CI log. It may quote a job's data or a response, which must not act as a command there."""
+"""Escapes text, such as a job's data or a response, so that it cannot act as a command in a terminal or CI log."""
 
 import re
 import warnings
 
-#: Control characters but line feed and tab, and the marks that turn the direction of text or hide in it.
+#: Matches control characters other than line feed and tab, bidirectional marks and invisible characters.
 _UNPRINTABLE = re.compile(
     "[\x00-\x08\x0b-\x1f\x7f-\x9f\u200b-\u200f\u2028-\u202e\u2060-\u2069\ufeff\ufff9-\ufffb\ud800-\udfff]"
 )
@@ -12,7 +12,7 @@ _LOG_COMMAND = re.compile(r"^([^\S\n]*)(:)(?=:)|()(#)(?=#(?:vso|teamcity)?\[)", 
 
 
 def printable(text: str) -> str:
-    """Keeps lines and tabs. Text that is printable already stays as it is."""
+    """Escapes unprintable characters and CI log commands. Newlines, tabs and already escaped text are kept."""
     text = _UNPRINTABLE.sub(lambda found: _escape(found[0]), text.replace("\r\n", "\n"))
     return _LOG_COMMAND.sub(lambda found: (found[1] or "") + _escape(found[2] or found[4]), text)
 
@@ -22,7 +22,7 @@ def _escape(character: str) -> str:
 
 
 def warn(text: str, stacklevel: int) -> None:
-    """A warning that `-W error` does not raise: the call has worked in an earlier release."""
+    """Emits a warning that `-W error` does not turn into an exception, because an earlier release allowed the call."""
     with warnings.catch_warnings():
         warnings.simplefilter("always")
         warnings.warn(printable(f"scheduler0-mock: {text}"), stacklevel=stacklevel + 1)

@@ -1,4 +1,4 @@
-"""What pytest loads in every run, whatever its version."""
+"""The plugin's entry point. Every pytest run loads it, so it must work with any version of pytest."""
 
 import pytest
 

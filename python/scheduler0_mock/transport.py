@@ -15,14 +15,15 @@ from http.client import HTTPResponse
 from typing import Any, Callable, List, Mapping, Set, Tuple
 from urllib.parse import SplitResult, quote
 
-#: The connections of the last calls, with their process ID and address. A caller takes one out, so none is shared.
+#: The pool of idle connections, each with its process ID and address. A caller removes the connection that it uses, so
+#: none is shared.
 _idle: List[Tuple[Tuple[int, str, str], Any]] = []
 _MOST_IDLE = 2
 _STATUS = re.compile(rb"HTTP/1\.1 ([2-5]\d\d) ")
 
 
 class _Reader(io.RawIOBase):
-    """What `HTTPResponse` needs of a socket whose first bytes have been read."""
+    """Adapts a socket whose first bytes have already been read, so that `HTTPResponse` can parse the response."""
 
     def __init__(self, connection: Any, first: bytes) -> None:
         self._connection = connection

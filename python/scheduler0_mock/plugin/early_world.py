@@ -1,7 +1,8 @@
-"""Sets a test's world up for the fixtures that come before `scheduler0_mock`.
+"""Sets up a test's world early, for the fixtures that run before `scheduler0_mock`.
 
-With `sync_time` they read its time, and with `scheduler0_mock_environment` they reach it through the application.
-They keep their place in the order: a marker that they apply counts, and a clock that they set gives way.
+With `sync_time` those fixtures read the world's time, and with `scheduler0_mock_environment` they reach the world
+through the application. They still run before `scheduler0_mock`, so a marker that they apply takes effect, and the
+world's clock overrides a clock that they set.
 """
 
 from collections.abc import Iterator
@@ -31,7 +32,8 @@ class _EarlyWorld:
     @pytest.hookimpl(hookwrapper=True)
     def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
         item = request.node
-        # The world may need this fixture, to write its seed for example. If not, the error recurs in its turn.
+        # The world's set-up may fail because it needs this fixture, for example to write its seed. Any other error is
+        # raised again at a later attempt.
         with suppress(*_SET_UP_ERRORS):
             self._follow_markers(item)
         if _FIRST_FIXTURE in fixturedef.argnames and self._is_early(item):
@@ -42,7 +44,7 @@ class _EarlyWorld:
         if self._has_environment and not outcome.excinfo:
             try:
                 self._follow_markers(item)
-            except _SET_UP_ERRORS as error:  # Without a world, the next fixture would write to that of the run.
+            except _SET_UP_ERRORS as error:  # Otherwise the next fixture would write to the run's shared world.
                 raise_from_wrapper(outcome, error)
 
     def _is_early(self, item: pytest.Item) -> bool:
@@ -67,7 +69,8 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     early = [item for item in with_world if has_environment or sync_time.is_wanted(item)]
     for item in early:
         definitions = fixture_definitions(item)
-        # The user's own version may call `deliver_to`, which has to come before the application is used.
+        # A user's override of the fixture stays first, because it may call `deliver_to`, which has to happen before the
+        # application is used.
         if has_environment and len(definitions.get(_FIXTURE, ())) == 1:
             _move_to_requested_place(item)
         _fixture_names(item).sort(key=lambda name: 1 if name == _FIRST_FIXTURE else _rank(definitions.get(name)))
@@ -76,7 +79,10 @@ def pytest_collection_finish(session: pytest.Session) -> None:
 
 
 def _move_to_requested_place(item: pytest.Item) -> None:
-    """The environment option adds the fixture through `usefixtures`, which puts it first."""
+    """Moves `scheduler0_mock` to the position at which the test requests it, or after the requested fixtures.
+
+    The environment option adds it through `usefixtures`, which would put it first.
+    """
     names, requested = _fixture_names(item), [*_own_requests(item), _FIXTURE]
     earlier = requested[: requested.index(_FIXTURE)]
     names.remove(_FIXTURE)
@@ -84,7 +90,7 @@ def _move_to_requested_place(item: pytest.Item) -> None:
 
 
 def _own_requests(item: pytest.Item) -> list[str]:
-    """Without the request that the environment option has added."""
+    """Returns the fixtures that the test requests, without the request that the environment option has added."""
     names = requested_fixtures(item)
     names.remove(_FIXTURE)
     return names

@@ -1,6 +1,7 @@
-"""The ini option `scheduler0_mock_environment`: variables that lead to the running test's world.
+"""The ini option `scheduler0_mock_environment`, which sets variables that point to the running test's world.
 
-They name one world for the whole run. While a test runs, the server treats that name as an alias of the test's world.
+The variables name one world for the whole run. While a test runs, the server treats that name as an alias of the test's
+world.
 """
 
 import os
@@ -24,7 +25,7 @@ from .set_up import settings_of_run
 
 
 class Environment:
-    """A plugin. Creating it starts the run's server and sets the variables."""
+    """A pytest plugin that starts the run's server and sets the variables as soon as it is created."""
 
     def __init__(self, config: pytest.Config, lines: list[str]) -> None:
         self._name = f"pytest-{os.urandom(6).hex()}"
@@ -32,7 +33,7 @@ class Environment:
         try:
             self._server = servers_of(config).start_own()
             config.add_cleanup(self._stop)
-            # A test may restart it.
+            # The port is pinned so that the variables stay valid if a test restarts the server.
             self._server._options["port"] = urlsplit(self._server.url).port
             self._world = self._server.world(self._name)
             if not config.stash[EXEC].get("clock"):
@@ -70,7 +71,10 @@ class Environment:
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
-        """What a wider fixture creates inside a test cannot be copied: its IDs depend on what that test has created."""
+        """Warns if a fixture with a wider scope first runs inside a test and writes to the mock.
+
+        Its resources cannot be copied to later tests, because their IDs depend on what this test has created.
+        """
         if not self._run_world.is_aliased or isinstance(request.node, pytest.Item):
             yield
             return
@@ -87,7 +91,7 @@ class Environment:
                 )
 
     def pytest_scheduler0_mock_configure(self, options: dict[str, Any]) -> None:
-        """What the application has created outside tests, such as its executor, is in each test's world."""
+        """Seeds the test's world with what the application has created outside tests, such as its executor."""
         if (state := self._run_world.state()) and "seed" not in options:
             options["seed"] = CopiedState(state)
 
@@ -111,7 +115,10 @@ class Environment:
 
 
 def _additions_of_exec(host: str) -> dict[str, str]:
-    """What `exec` adds to the user's own values: an actor for the official command, and an exemption from proxies."""
+    """Returns the variables that `scheduler0-mock exec` also merges with the user's own values.
+
+    They name an actor for the official Scheduler0 CLI, and exempt the mock's host from HTTP proxies.
+    """
     variables = {"SCHEDULER0_ACTOR": os.environ.get("SCHEDULER0_ACTOR") or "scheduler0-mock"}
     for name in ("no_proxy", "NO_PROXY"):
         hosts = os.environ.get(name) or os.environ.get(name.swapcase()) or host

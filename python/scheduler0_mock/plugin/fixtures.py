@@ -74,7 +74,7 @@ def scheduler0_mock_server(request: pytest.FixtureRequest) -> "Iterator[Server]"
     except MockError as error:
         fail(error)
     yield server
-    if not environment_lines(request.config):  # Then it serves until pytest exits.
+    if not environment_lines(request.config):  # With that option, the server runs until pytest exits.
         server.stop()
 
 
@@ -88,7 +88,7 @@ def scheduler0_mock(scheduler0_mock_worlds: "Callable[[str], World]") -> "World"
 def scheduler0_mock_worlds(
     request: pytest.FixtureRequest, scheduler0_mock_server: "Server"
 ) -> "Callable[[str], World]":
-    """For a test that needs more worlds than one: `scheduler0_mock_worlds("a")` is as new as `scheduler0_mock`."""
+    """Returns a function that gives the test more worlds by name, as in `scheduler0_mock_worlds("a")`."""
     from .lifecycle import WorldsOfTest
 
     _register_runtest_hooks(request.config)

@@ -27,7 +27,10 @@ class _Fixture:
 
 
 class JobScopes:
-    """A plugin. With the option off, it only tells a failed test about the jobs that it has inherited."""
+    """A pytest plugin that tracks which fixture created each job.
+
+    With the option off it removes no jobs, and only mentions the inherited jobs in a failed test's report.
+    """
 
     def __init__(self, run_world: RunWorld, is_on: bool) -> None:
         self._run_world = run_world
@@ -36,7 +39,7 @@ class JobScopes:
         #: The fixtures whose code is running, innermost last.
         self._running: list[_Fixture] = []
         self._imports = 0
-        #: By the ID of each job; None if it lasts for the whole run.
+        #: Maps each job's ID to the fixture that created it, or to None if the job lasts for the whole run.
         self._owners: dict[int, Optional[_Fixture]] = {}
 
     @pytest.hookimpl(hookwrapper=True)
@@ -100,7 +103,10 @@ class JobScopes:
 
     @contextmanager
     def _watching_imports(self) -> Iterator[None]:
-        """Python has no hook for the end of an import, but every first import of a module calls this function."""
+        """Keeps jobs that are created during an import from being attributed to the running fixture.
+
+        Python has no hook for the end of an import, but every first import of a module calls `_find_and_load`.
+        """
         machinery: Any = sys.modules["importlib._bootstrap"]
         original = machinery._find_and_load
 

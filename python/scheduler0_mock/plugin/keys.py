@@ -7,7 +7,7 @@ import pytest
 if TYPE_CHECKING:
     from .lifecycle import WorldsOfTest  # noqa: F401
 
-#: Of a report's section, before the world's URL.
+#: The title of a failure report's section is this prefix followed by the world's URL.
 TITLE = "scheduler0-mock: "
 
 #: The worlds of the test that is running.

@@ -44,23 +44,24 @@ class WorldsOfTest:
         self._options: Dict[str, Dict[str, Any]] = {}
         #: The marker's keywords when the newest world was set up.
         self._markers: Dict[str, Any] = {}
-        #: What fixtures had created in the first world when a marker replaced it.
+        #: The state that fixtures had created in the main world (named "") when a new marker forced its replacement.
         self._carried: Optional[CopiedState] = None
-        #: Follows the first world, if fixtures can reach that through the application.
+        #: Tracks writes to the main world, if fixtures can reach it through the application.
         self._writes: Optional[Writes] = None
-        #: Whether a seed or a hook has filled that world, and would do so again in its replacement.
+        #: Whether a seed or a hook has filled the main world, and would fill its replacement again.
         self._is_prefilled = False
         #: The worlds in which findings fail the test.
         self._strict: Set[str] = set()
-        #: What the verdicts on those worlds have forbidden.
+        #: The findings in the strict worlds that, according to the server, fail the test.
         self._forbidden: List[Any] = []
-        #: The reports of worlds whose server the test has ended.
+        #: The reports that were saved before the test stopped the server, keyed by the world's name.
         self._saved: Dict[str, Any] = {}
         #: The findings that have already failed the test.
         self._reported: Set[str] = set()
         self._servers = servers_of(item.config)
         self._servers.before_end = self._save_reports
-        # The run's own server keeps one report over all its worlds. On any other, each test's world has a report.
+        # A server that the plugin started keeps one report for all its worlds. On any other server, the plugin collects
+        # a report from each test's world.
         is_audited = server is self._servers.own and server._is_ours
         self._overlap = self._servers.overlap if is_audited and self._servers.overlap.is_usable else None
         self._last_set_up: Optional[Dict[str, Any]] = None
@@ -98,7 +99,10 @@ class WorldsOfTest:
         return self.worlds[name]
 
     def discard_if_outdated(self) -> None:
-        """Discards the first world if a fixture has applied a marker, but not what the application has created."""
+        """Discards the main world if a fixture has applied a marker since its set-up.
+
+        Resources that the application has created are carried over to the replacement.
+        """
         world, markers = self.worlds.get(""), marked(self._item)
         if not world or markers == self._markers:
             return
@@ -115,7 +119,7 @@ class WorldsOfTest:
         given = {name for marker in self._item.iter_markers("scheduler0_mock") for name in marker.kwargs}
         with suppress(pytest.fail.Exception):  # A misspelt keyword has had no effect either.
             given = {name for name, value in marked(self._item).items() if value != self._markers.get(name)}
-        if late := sorted(given - {"accept"}):  # The sweep reads that one after the test.
+        if late := sorted(given - {"accept"}):  # The sweep reads `accept` after the test.
             warn(
                 f"the marker's {', '.join(late)} came too late for this test's world; "
                 "apply the marker before any fixture uses that world",
@@ -132,7 +136,10 @@ class WorldsOfTest:
         self._strict.discard(name)
 
     def _unused_name(self, item: pytest.Item, suffix: str) -> str:
-        """Readable in a URL, and never used twice. It seeds the world's IDs, so it is random only where it must be."""
+        """Returns a world name that is readable in a URL and has not been used in this run.
+
+        The name seeds the world's IDs, so it has a random part only on a server that other runs may share.
+        """
         used = item.config.stash.setdefault(_USED_NAMES, {"default"})
         base = re.sub(r"[^\w.]+", "-", item.name, flags=re.ASCII)[:45].strip(".-") or "test"
         suffix = f"-{suffix}" if suffix else ""
@@ -187,12 +194,12 @@ class WorldsOfTest:
     def _save_reports(self, server: Server) -> None:
         for name, world in self.worlds.items() if server is self._server else ():
             if self._has_report(name) and name not in self._saved:
-                with suppress(MockError):  # Noted when the test ends.
+                with suppress(MockError):  # The lost report is noted when the test ends.
                     self._judge(name)
                     self._saved[name] = world.call("GET", "test")
 
     def check(self) -> None:
-        """Fails the test if it has met something that its options forbid."""
+        """Fails the test if its worlds have a finding that its options forbid."""
         self.has_passed = True
         try:
             for name in self.worlds:
@@ -230,7 +237,10 @@ class WorldsOfTest:
         self._fail_on_new_findings()
 
     def _prepare_next(self) -> None:
-        """Only a frozen clock does not show that a world was set up early."""
+        """Starts to set up the next test's world, if that test is likely to ask for the same set-up.
+
+        The clock must be frozen, because a running clock would reveal that the world was set up early.
+        """
         following, set_up = self.next_item, self._last_set_up
         if (
             self._overlap and following and set_up and set_up["options"].get("clock", "frozen") == "frozen"

@@ -17,10 +17,13 @@ def keep_running() -> None:
         return
 
     def implementation(builtin: object) -> ctypes.c_void_p:
-        """`m_ml->ml_meth`, which time-machine replaces. A patch of the module would miss `from time import …`."""
+        """Returns the built-in's C function pointer, `m_ml->ml_meth`, which time-machine replaces.
+
+        Patching the module instead would miss code that uses `from time import …`.
+        """
         definition = ctypes.c_size_t.from_address(id(builtin) + object.__basicsize__).value
         return ctypes.c_void_p.from_address(definition + ctypes.sizeof(ctypes.c_void_p))
 
     for stopped, running in ((time.monotonic, time.perf_counter), (time.monotonic_ns, time.perf_counter_ns)):
-        if isbuiltin(stopped) and isbuiltin(running):  # Not if a test has replaced one.
+        if isbuiltin(stopped) and isbuiltin(running):  # A test may have replaced either function.
             implementation(stopped).value = implementation(running).value

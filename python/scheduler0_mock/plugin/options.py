@@ -45,13 +45,14 @@ _KINDS: Dict[str, Dict[str, Any]] = {
 }
 
 _PREFIX = "SCHEDULER0_MOCK_"
-#: The server would warn of these, since no other test package reads them.
+#: These variables are not sent to the server. Only this plugin reads them, so the server would warn about them.
 _OWN_VARIABLES = [_PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "SOURCE"]]
 
 ENVIRONMENT = "scheduler0_mock_environment"
 SCOPED_JOBS = "scheduler0_mock_scoped_jobs"
 
-#: What `scheduler0-mock exec` says of its server: `url`, `command`, its `settings`, and whether it set the `clock`.
+#: The description of the server that `scheduler0-mock exec` has started: its `url`, `command` and `settings`, and
+#: whether `exec` set the `clock`.
 EXEC = pytest.StashKey[Dict[str, Any]]()
 #: The `environment`, `commandLine` and `profileFile` from which the server works out the settings of all worlds.
 RUN_SETTINGS = pytest.StashKey[Dict[str, Any]]()
@@ -99,7 +100,10 @@ def read_run_settings(config: pytest.Config) -> None:
 
 
 def run_variables(config: pytest.Config, names: List[str]) -> Dict[str, Dict[str, str]]:
-    """These options under the names of their variables. For the server, the ini file is part of the environment."""
+    """Returns the named options, grouped by source and keyed by the names of their environment variables.
+
+    Values from the ini file are sent to the server as part of the environment.
+    """
     fields: Dict[str, Dict[str, str]] = {"environment": {}, "commandLine": {}}
     for name in names:
         source = "commandLine" if command_line(config, f"scheduler0_mock_{name}") else "environment"
@@ -109,7 +113,7 @@ def run_variables(config: pytest.Config, names: List[str]) -> Dict[str, Dict[str
 
 
 def was_read_by_exec(config: pytest.Config, name: str) -> bool:
-    """Whether `exec` has already obeyed the variable of this option."""
+    """Whether `scheduler0-mock exec` has already applied this option's environment variable."""
     variable = _PREFIX + name.upper()
     return bool(config.stash.get(EXEC, {}).get("variables", {}).get(variable) == os.environ.get(variable))
 
@@ -136,30 +140,30 @@ def _read_profile_file(path: str) -> bytes:
 
 
 def option(config: pytest.Config, name: str) -> Optional[str]:
-    """From the command line, else the ini file, else the environment."""
+    """Returns an option from the command line, the ini file or the environment, in that order of precedence."""
     key = f"scheduler0_mock_{name}"
     return command_line(config, key) or ini_text(config, key) or os.environ.get(key.upper()) or None
 
 
 def command_line(config: pytest.Config, key: str) -> Any:
-    """Also before conftest.py is imported, when pytest has read the command line only provisionally."""
+    """Returns a command-line option, even before conftest.py is imported, when parsing is still provisional."""
     return getattr(config.option, key, None) or getattr(getattr(config, "known_args_namespace", None), key, None)
 
 
 def as_list(value: Any) -> List[str]:
-    """A repeated option, a marker's list, or names separated by commas or lines."""
+    """Returns the names in a repeated option, a marker's list, or a string separated by commas or newlines."""
     values = value if isinstance(value, (list, tuple, set)) else [value or ""]
     return [name.strip() for each in values for name in re.split("[,\n]", str(each)) if name.strip()]
 
 
 def accepted_differences(config: pytest.Config) -> List[str]:
-    """Those of `exec` and of the run, for the run's summary."""
+    """Returns the differences accepted by `scheduler0-mock exec` or by this run's options, for the summary."""
     sources = [config.stash[EXEC].get("acceptDifferences"), option(config, "accept_difference")]
     return sorted({name for each in sources for name in as_list(each)})
 
 
 def environment_lines(config: pytest.Config) -> List[str]:
-    """Empty if the option is off."""
+    """Returns the lines of the ini option `scheduler0_mock_environment`, or an empty list if it is off."""
     lines = [line.strip() for line in ini_text(config, ENVIRONMENT).splitlines() if line.strip()]
     return [line for line in lines if line.lower() not in _OFF]
 
@@ -178,7 +182,7 @@ def _is_misspelt(switch: object) -> bool:
 
 
 def check_switches(config: pytest.Config) -> None:
-    """A misspelt value must not turn a check off."""
+    """Validates the boolean options, so that a misspelt value does not turn a check off."""
     values = {name: option(config, name) for name in ["strict", "fail_on_ignored", "sync_time"]}
     for name, value in {**values, "scoped_jobs": ini_text(config, SCOPED_JOBS)}.items():
         if _is_misspelt(value):
@@ -196,7 +200,7 @@ def is_strict(item: pytest.Item) -> bool:
 
 
 def is_switched_on(name: str, options: Dict[str, Any], config: pytest.Config) -> bool:
-    """The options of a test decide, else those of the run."""
+    """Whether a boolean option is on. The test's value overrides the run's."""
     value = options[name] if name in options else option(config, name)
     if _is_misspelt(value):
         fail(f"{name}={value!r}: expected True or False")
@@ -204,7 +208,7 @@ def is_switched_on(name: str, options: Dict[str, Any], config: pytest.Config) ->
 
 
 def marked(item: pytest.Item) -> Dict[str, Any]:
-    """What the markers of a test say; the nearest wins, and accepted differences add up."""
+    """Merges the keywords of a test's markers. The closest marker wins, but accepted differences add up."""
     values: Dict[str, Any] = {}
     for marker in item.iter_markers("scheduler0_mock"):
         if marker.args:
@@ -219,12 +223,12 @@ def marked(item: pytest.Item) -> Dict[str, Any]:
 
 
 def choose(word: str, known: List[str], wrong: str) -> None:
-    """Fails unless the word is known; says which one was meant."""
+    """Fails the test if `word` is not in `known`, and suggests the closest match."""
     if word not in known:
         near = get_close_matches(str(word), known, 1, 0.5)
         fail(f"{wrong}: " + (f"did you mean {near[0]}?" if near else f"expected one of {', '.join(known)}"))
 
 
 def fail(words: object) -> NoReturn:
-    """One clear sentence: where in this package it was noticed helps nobody."""
+    """Fails the test without a traceback, because this package's frames would not help the user."""
     raise pytest.fail.Exception(printable(f"scheduler0-mock: {words}"), pytrace=False) from None

@@ -31,7 +31,7 @@ class Overlap:
             self._prepared = (world, set_up, _start(world, "PUT", set_up))
 
     def take(self, world: World, set_up: dict[str, Any]) -> Any:
-        """The response to this set-up, or None if it has not been prepared."""
+        """Returns the server's response if exactly this set-up was prepared, and otherwise None."""
         if self._prepared and (self._prepared[0].url, self._prepared[1]) == (world.url, set_up):
             response, self._prepared = self._prepared[2], None
             with suppress(MockError):

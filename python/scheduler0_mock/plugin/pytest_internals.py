@@ -10,7 +10,10 @@ from _pytest.skipping import evaluate_xfail_marks
 
 
 def ini_text(config: pytest.Config, key: str) -> str:
-    """A list gives a line for each element. In `[tool.pytest]`, pytest 9 would reject a list or `true` for a string."""
+    """Returns an ini option as a string, with one line for each element of a list.
+
+    In `[tool.pytest]`, pytest 9 rejects a list or `true` for a string option, so the raw value is the fallback.
+    """
     try:
         value = config.getini(key)
     except (TypeError, pytest.UsageError):
@@ -24,7 +27,10 @@ def fixture_definitions(item: pytest.Item) -> dict[str, list[Any]]:
 
 
 def requested_fixtures(item: Any) -> list[str]:
-    """In pytest's order, with repeats: those of the ini file, autouse ones, those of `usefixtures`, and arguments."""
+    """Returns the names of the fixtures that a test requests, including duplicates.
+
+    The order is pytest's: the ini file, autouse fixtures, `usefixtures`, and then the test's arguments.
+    """
     autouse = item.session._fixturemanager._getautousenames
     names = list(autouse(item.nodeid if "nodeid" in autouse.__code__.co_varnames[:2] else item))  # An ID in pytest 7.
     names += [name for marker in item.iter_markers("usefixtures") for name in marker.args]
@@ -32,18 +38,18 @@ def requested_fixtures(item: Any) -> list[str]:
 
 
 def add_last_finalizer(item: pytest.Item, finalizer: Callable[[], None]) -> None:
-    """Runs it after the teardown of all the test's function-scoped fixtures, also of those that are set up already."""
+    """Runs `finalizer` after all the test's function-scoped fixtures are torn down, even those already set up."""
     item.session._setupstate.stack[item][0].insert(0, finalizer)
 
 
 def tear_down_until(session: pytest.Session, node: Any) -> None:
-    """Tears down the fixtures that `node` and its parents do not own; with None, all."""
+    """Tears down the fixtures that `node` and its parents do not own, or all fixtures if `node` is None."""
     session._setupstate.teardown_exact(node)
 
 
 @contextmanager
 def keeping_session_fixtures(session: pytest.Session) -> Iterator[None]:
-    """The last test of the run leaves them set up."""
+    """Keeps pytest from tearing down session-scoped fixtures after the last test."""
     tear_down: Any = session._setupstate.teardown_exact
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(session._setupstate, "teardown_exact", lambda following: tear_down(following or session))
@@ -53,13 +59,16 @@ def keeping_session_fixtures(session: pytest.Session) -> Iterator[None]:
 def prepare_rerun(item: pytest.Item) -> None:
     """Forgets the instance of the test's class and the captured output, which pytest keeps with the item."""
     if getattr(item, "cls", None):
-        vars(item).pop("_instance", None)  # Since pytest 8.2. Before, only the bound method holds it.
+        vars(item).pop("_instance", None)  # Before pytest 8.2, only the bound method holds the instance.
         vars(item)["_obj"] = None
     item._report_sections.clear()
 
 
 def failure_of(item: pytest.Item, call: "pytest.CallInfo[None]") -> "Optional[pytest.ExceptionInfo[BaseException]]":
-    """For `pytest_runtest_makereport`: unittest keeps its failures aside until pytest's own implementation runs."""
+    """Returns the test's exception, for use in `pytest_runtest_makereport`.
+
+    A unittest failure is stored on the item until pytest's own implementation of that hook runs.
+    """
     return call.excinfo or next(iter(getattr(item, "_excinfo", None) or []), None)
 
 
@@ -92,7 +101,7 @@ def filter_hooks(manager: Any, takes_part: Callable[[str, Any], bool], patch: py
 
 
 def add_failed_case(config: pytest.Config, nodeid: str, title: str, details: str) -> None:
-    """Adds a case to `--junitxml`, and to the terminal's short summary. Other plugins do not hear of it."""
+    """Adds a failed case to `--junitxml` and to the terminal's short summary. Other plugins are not notified."""
     path, _, name = nodeid.partition("::")
     text: Any = _FailureText(title, details)
     call, end = (
@@ -108,13 +117,19 @@ def add_failed_case(config: pytest.Config, nodeid: str, title: str, details: str
 
 
 def count_added_cases(terminal: Any) -> None:
-    """For `pytest_terminal_summary`, which runs after the section FAILURES and before the short summary."""
+    """Adds the cases of `add_failed_case` to the terminal's count of failures.
+
+    Call this from `pytest_terminal_summary`, which runs after the FAILURES section and before the short summary.
+    """
     if cases := terminal.config.stash.get(_ADDED_CASES, None):
         terminal._add_stats("failed", cases)
 
 
 class _FailureText:
-    """pytest takes a failure's summary from `reprcrash`. On CI it would print a plain string there in full."""
+    """A failure's text with a `reprcrash`, from which pytest takes the one-line summary.
+
+    On CI, pytest would print a plain string in full in the short summary.
+    """
 
     def __init__(self, title: str, details: str) -> None:
         self.reprcrash = SimpleNamespace(message=title.partition("\n")[0])

@@ -38,7 +38,7 @@ def pytest_configure(config: pytest.Config) -> None:
 class _Saver:
     def __init__(self) -> None:
         self._worlds: dict[str, Any] = {}
-        #: Taken after the fixtures' teardown, in case that fails.
+        #: The recordings fetched just before the worlds are deleted, in case a fixture's teardown has failed.
         self._last: dict[str, Any] = {}
 
     def pytest_scheduler0_mock_world_ready(self, item: pytest.Item, name: str, world: Any) -> None:
@@ -75,7 +75,10 @@ def folder(config: pytest.Config) -> Optional[Path]:
 
 
 def save(item: pytest.Item, labels: list[str], recording: Any) -> str:
-    """Returns the path of the file. Its digest keeps tests with similar names apart, also across xdist workers."""
+    """Writes a recording and returns its path.
+
+    The digest in the file name keeps tests with similar names apart, even across xdist workers.
+    """
     directory = folder(item.config)
     assert directory
     name = re.sub(r"\W+", "-", " ".join([item.name, *labels]), flags=re.ASCII)[:120].strip("-")

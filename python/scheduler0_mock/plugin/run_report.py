@@ -1,7 +1,7 @@
 """The summary and reports of a whole pytest run.
 
-Servers audit the requests. This module only collects their partial reports, from every xdist worker, and hands them to
-`scheduler0-mock report`, which merges and renders them and decides the exit code.
+The servers check the requests. This module only collects their partial reports, from every xdist worker, and hands them
+to `scheduler0-mock report`, which merges and renders them and decides the exit code.
 """
 
 import json
@@ -20,7 +20,7 @@ _SUMMARY = pytest.StashKey[str]()
 #: The tests in which the execution quota has stopped jobs.
 _STOPPED = pytest.StashKey[List[str]]()
 _STOPPED_KEY = "scheduler0_mock_stopped"
-#: What the server has said of options and variables without effect.
+#: The server's warnings about options and variables that have no effect.
 _WARNINGS = pytest.StashKey[set[str]]()
 _WARNINGS_KEY = "scheduler0_mock_warnings"
 _WORKER_KEY = "scheduler0_mock_reports"
@@ -59,13 +59,16 @@ def add_finding(
 
 
 def add_failure(config: pytest.Config, subject: str, reason: str) -> None:
-    """Names in the reports a reason why the run fails that is no finding."""
+    """Adds a failed check to the reports, for a run that fails for a reason other than a finding."""
     check = {"story": subject, "name": reason, "outcome": "failed"}
     add_part(config, {"kind": "tests", "findings": [], "checks": [check]})
 
 
 def is_wanted(config: pytest.Config) -> bool:
-    """`scheduler0-mock exec` prints the summary itself."""
+    """Whether the plugin collects reports.
+
+    Under `scheduler0-mock exec`, which prints its own summary, it does so only if an option asks for it.
+    """
     return not config.stash[EXEC] or is_requested(config)
 
 
@@ -132,7 +135,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 
 class _Interrupts:
-    """A plugin of its own, because pytest does not pass this hook the configuration."""
+    """Records Ctrl-C. This is a separate plugin object because pytest does not pass `config` to the hook."""
 
     def __init__(self, config: pytest.Config) -> None:
         self._config = config

@@ -28,7 +28,7 @@ _HANDOVER_SECONDS = 10
 
 @dataclass
 class _Watch:
-    """`names` is None where all worlds of the server belong to this process's run."""
+    """The worlds to collect findings from. `names` is None if all the server's worlds belong to this process."""
 
     names: Optional[set[str]] = None
     #: Whether the server keeps one report over all its worlds, those of tests included.
@@ -43,7 +43,7 @@ def servers_of(config: pytest.Config) -> "RunServers":
 
 
 class RunServers:
-    """The observer of `Server` objects, and a plugin."""
+    """A pytest plugin that `Server` objects notify when they start, hand out a world or stop."""
 
     def __init__(self, config: pytest.Config) -> None:
         #: The server that the plugin has started or was given, as opposed to one of the user's.
@@ -56,13 +56,13 @@ class RunServers:
         self._watches: dict[Server, _Watch] = {}
         #: Forbidden findings that have failed no test yet.
         self._unchecked: list[Any] = []
-        #: The running test's options of strict mode; None if no finding can fail it.
+        #: The running test's strict-mode options, or None if no finding can fail the test.
         self._gate: Optional[dict[str, Any]] = None
         self._is_rerun = False
         self._expects_failure = False
 
     def start_own(self) -> Server:
-        """That of `scheduler0-mock exec`, the one given by URL, or a new one."""
+        """Connects to the server of `scheduler0-mock exec` or to the configured URL, or else starts a server."""
         given = self._config.stash[EXEC]
         url, token, binary = (option(self._config, name) for name in ("url", "token", "binary"))
         more = {"api_level": given["apiLevel"]} if given.get("apiLevel") else {}
@@ -77,12 +77,12 @@ class RunServers:
             raise
 
     def observe_all(self) -> None:
-        """Also the servers that fixtures and tests create themselves."""
+        """Observes every `Server`, including those that fixtures and tests create themselves."""
         patch = pytest.MonkeyPatch()
         patch.setattr(Server, "_observer", self)
         self._config.add_cleanup(patch.undo)
 
-    # What a server tells
+    # Notifications from `Server`
 
     def started(self, server: Server) -> None:
         if server in self._watches or self._process != os.getpid() or server._options.get("no_admin"):
@@ -104,7 +104,7 @@ class RunServers:
             self._take(server, _Watch({world}))
 
     def ending(self, server: Server) -> None:
-        """In a thread, because a test may end a server that it has suspended."""
+        """Collects the last findings, on a thread with a timeout because the test may have suspended the server."""
         watch = self._watches.pop(server, None)
         if watch and self._process == os.getpid():
             thread = threading.Thread(target=self._hand_over, args=[server, watch], daemon=True)
@@ -118,11 +118,11 @@ class RunServers:
         self._take(server, watch)
         if watch.has_report:
             self.overlap.finish()
-            with suppress(MockError):  # Then `_take` has failed too.
+            with suppress(MockError):  # On an error, `_take` has already noted the loss.
                 run_report.add_part(self._config, server._control("GET", "report"))
 
     def _take(self, server: Server, watch: _Watch) -> None:
-        """The findings since the last call. The first call for a world starts to collect them."""
+        """Fetches the findings since the last call. The first call for a world makes the server collect them."""
         if watch.names == set():
             return
         body = {**options_of_run(self._config), "options": self._gate, "expectsFailure": self._expects_failure}
@@ -139,7 +139,7 @@ class RunServers:
         for report in taken["reports"] if not watch.has_report and run_report.is_wanted(self._config) else ():
             run_report.add_part(self._config, report)
 
-    # Each test answers for what happens in those worlds while it and its fixtures run.
+    # Findings in the watched worlds count against the test that is running, or whose fixtures are running.
 
     def _take_all(self) -> list[Any]:
         for server, watch in list(self._watches.items()):
@@ -165,7 +165,7 @@ class RunServers:
             if has_gate(self._config):
                 self._gate = gate
             elif gate.get("strict"):
-                self._take_all()  # Of earlier tests, which were not strict.
+                self._take_all()  # Findings of earlier, non-strict tests must not fail this one.
                 self._gate = gate
 
     @pytest.hookimpl(trylast=True)
@@ -177,7 +177,7 @@ class RunServers:
         self._check()
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        """What a test has met on its way to failing is not held against it, or the next one."""
+        """Keeps the findings of a test that did not pass from failing its teardown or the next test."""
         if self._gate and not report.passed:
             self._take_all()
 

@@ -7,21 +7,21 @@ from .. import control
 from ..errors import MockError
 from ..world import World
 
-#: The lists of a state that belong to jobs, each with the field that holds the job's ID.
+#: The lists in an exported state whose rows belong to a job, each with the field that holds the job's ID.
 _OF_JOBS = {"jobs": "id", "schedules": "jobId", "executions": "jobId", "quotaStops": "jobId"}
 
 
 class CopiedState(dict[str, Any]):
-    """A seed that the test has not asked for. Its jobs are muted during the test's set-up."""
+    """A seed that the plugin has copied from another world. Its jobs send no webhooks during the test's set-up."""
 
 
 def copy_of(world: World) -> CopiedState:
-    """Without the clock and the settings."""
+    """Returns the world's state without its clock and settings."""
     return CopiedState({key: value for key, value in world.state().items() if key not in ("clock", "settings")})
 
 
 class Writes:
-    """Follows a world's request log."""
+    """Detects writes to a world by reading its request log."""
 
     def __init__(self, world: World) -> None:
         self._world = world
@@ -43,14 +43,14 @@ class Writes:
 class RunWorld:
     def __init__(self, world: World) -> None:
         self.world = world
-        #: While a test runs, this world's URL leads to the test's.
+        #: Whether this world's URL is an alias of a test's world, as it is while a test runs.
         self.is_aliased = False
         self._writes = Writes(world)
         self._state: Optional[dict[str, Any]] = None
         self._seeded_jobs = _job_ids(world.state())
 
     def state(self) -> Optional[dict[str, Any]]:
-        """Without the clock and the settings. None if the application has changed nothing."""
+        """Returns the state without its clock and settings, or None if the application has changed nothing."""
         if not self.is_aliased:
             with suppress(MockError):
                 if self._writes.take():
@@ -61,7 +61,7 @@ class RunWorld:
         return _job_ids(self.state() or {}) - self._seeded_jobs
 
     def remove_jobs(self, ids: set[int]) -> None:
-        """Leaves no trace, so that later jobs get the IDs that they would have had without these."""
+        """Removes jobs without a trace, so that later jobs get the same IDs as if these had never existed."""
         state = self._state = dict(self.state() or {})
         for name, field in _OF_JOBS.items():
             # A schedule with a source is that of a Flask-APScheduler job.
@@ -76,6 +76,9 @@ def _job_ids(state: dict[str, Any]) -> set[int]:
 
 
 def unmute(world: World) -> None:
-    """Not through `World.call`, which would run the handlers of `deliver_to` before the test asks for that."""
+    """Lets muted jobs send webhooks again.
+
+    This bypasses `World.call`, which would run the handlers of `deliver_to` before the test asks for that.
+    """
     with suppress(MockError):
         control.call(f"{world.url}/__admin/mute", "DELETE", token=world._token)

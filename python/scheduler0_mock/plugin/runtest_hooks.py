@@ -1,4 +1,4 @@
-"""The hooks around a test that has worlds. They are registered with the first world, so other runs do not pay."""
+"""The hooks around a test that has worlds. They are registered on first use, so other runs are not slowed."""
 
 import sys
 import time
@@ -53,7 +53,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     if report.failed and IS_RERUN not in item.stash:
         texts = {world.url: _describe(world) for world in (own.worlds.values() if own else ())}
         for url in [url for url, receiver in RECEIVERS.items() if receiver.errors and url not in texts]:
-            texts[url] = "\n".join(_handler_errors(url))  # Of a world that outlives the test.
+            texts[url] = "\n".join(_handler_errors(url))  # This world outlives the test.
         _add_sections(item, report, texts)
     if call.when == "teardown":
         for receiver in RECEIVERS.values():
@@ -61,7 +61,10 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
 
 
 def _after_set_up(item: pytest.Item, action: Callable[[], None]) -> None:
-    """pytest runs unittest's `setUp` as a part of the test's call. That matters only to copied jobs."""
+    """Runs `action` once the test is set up.
+
+    pytest runs unittest's `setUp` in the call phase. If jobs may have been copied, `action` waits for `setUp` too.
+    """
     case: Any = getattr(item, "instance", None)
     unittest = sys.modules.get("unittest")
     if not (unittest and isinstance(case, unittest.TestCase) and environment_lines(item.config)):
@@ -116,7 +119,7 @@ def _handler_errors(url: str) -> list[str]:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_exception_interact(node: Any, report: Any) -> None:
-    """The debugger asks before anything is reported: says now what happened."""
+    """Prints what happened in the test's worlds now, because `--pdb` opens its prompt before the final report."""
     terminal = node.config.pluginmanager.get_plugin("terminalreporter")
     if terminal and node.config.getoption("usepdb", False):
         for title, words in report.sections:

@@ -1,4 +1,4 @@
-"""The options of the run and of a test, in the form in which the server takes them. It decides what they mean."""
+"""Converts the options of the run and of a test into request bodies. The server interprets them."""
 
 import sys
 from typing import Any
@@ -11,7 +11,10 @@ from .options import RUN_SETTINGS, SETTINGS, as_list, is_switched_on, run_variab
 
 
 def options_of_run(config: pytest.Config) -> dict[str, Any]:
-    """The settings were read when pytest started. A fixture may still set the variables of strict mode."""
+    """Returns the settings that were read when pytest started, with the current strict-mode options.
+
+    Those are read again because a fixture may have set their environment variables.
+    """
     fields = config.stash.get(RUN_SETTINGS, {})  # A server can start before pytest is configured.
     current = run_variables(config, ["strict", "fail_on_ignored", "accept_difference"])
     return {source: {**fields.get(source, {}), **variables} for source, variables in current.items()}
@@ -53,7 +56,7 @@ def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str,
 
 
 def _is_debugging(config: pytest.Config) -> bool:
-    """A trace function alone proves nothing, because coverage installs one too."""
+    """Whether a debugger is in use. A trace function alone does not prove it, because coverage installs one too."""
     if config.getoption("usepdb", False) or config.getoption("trace", False):
         return True
     bdb, pydevd = sys.modules.get("bdb"), sys.modules.get("pydevd")  # PyCharm and VS Code use pydevd.

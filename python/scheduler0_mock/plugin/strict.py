@@ -1,4 +1,4 @@
-"""What a test is told when the server's verdict fails it."""
+"""The failure message of a test that passed its assertions but has findings that its options forbid."""
 
 from typing import Any
 
@@ -8,7 +8,10 @@ from ..printing import printable
 
 
 def fail_on(findings: list[Any], explains: bool = False) -> None:
-    """With `explains` it also says what the failure report would, for a world that has none."""
+    """Fails the test if there are any findings.
+
+    `explains` adds each finding's details, for worlds that have no section in the test's failure report.
+    """
     if not findings:
         return
     lines = []

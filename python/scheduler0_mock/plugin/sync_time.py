@@ -70,9 +70,10 @@ _TIME = pytest.StashKey[WorldTime]()
 
 
 def _travel(item: pytest.Item) -> Callable[[], None]:
-    """Makes time-machine return the time of the test's world, or the real time while the test has none.
+    """Makes time-machine return the time of the test's world, or the real time while the test has no world.
 
-    The returned function ends that. time-machine always ends its newest travel, so this one cannot end early.
+    The returned function undoes this. time-machine always stops its newest `travel`, so this one cannot be stopped
+    before those that started later.
     """
     import time_machine
 
@@ -87,13 +88,13 @@ def _travel(item: pytest.Item) -> Callable[[], None]:
 
 
 def take_over(request: pytest.FixtureRequest) -> None:
-    """Puts the world's time above a travel that an earlier fixture has started, until this fixture ends."""
+    """Makes the world's time override an earlier fixture's `time_machine.travel`, until this fixture ends."""
     if _TIME in request.node.stash:
         request.addfinalizer(_travel(request.node))
 
 
 def is_wanted(item: pytest.Item) -> bool:
-    """A wrong marker is reported when its test is set up, not during collection."""
+    """Whether `sync_time` is on. An invalid marker is reported when its test is set up, not during collection."""
     try:
         return is_switched_on("sync_time", marked(item), item.config)
     except pytest.fail.Exception:

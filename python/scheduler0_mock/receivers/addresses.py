@@ -1,4 +1,4 @@
-"""The URL under which a handler believes it is called, although every webhook comes over plain HTTP on loopback."""
+"""The request URL that a handler sees. In reality every webhook arrives over plain HTTP on loopback."""
 
 import re
 from contextlib import suppress
@@ -9,7 +9,7 @@ from .handling import Response, Webhook
 
 _HOST = re.compile(r"(?:(https?)://)?((?:[\w.-]+|\[[0-9a-fA-F:]+\])(?::\d{1,5})?)/?", re.ASCII)
 _LOOPBACK = re.compile(r"localhost|127(\.\d+){3}|::1")
-#: The path of a redirect that the server follows back to the receiver: the scheme, the host and the path proper.
+#: Matches a path written by `keep_redirect`. The groups are the redirect's original scheme, host and path.
 _REDIRECTED = re.compile(r"/__redirected/(https?)/([^/]+)(/.*)")
 
 
@@ -25,7 +25,7 @@ def split_host(host: str) -> tuple[Optional[str], str]:
 
 
 def checked_root(root_path: str) -> str:
-    """As it stands in a URL, without a slash at its end."""
+    """Validates `root_path` and returns it percent-encoded, without a trailing slash."""
     if not isinstance(root_path, str) or not root_path.startswith("/"):
         raise ValueError(f"deliver_to(): root_path={root_path!r} must start with a slash, as in /shop")
     return quote(root_path.rstrip("/"), safe="/%:@,;=+")
@@ -42,13 +42,13 @@ def restore_redirected(webhook: Webhook) -> None:
 
 
 def keep_redirect(response: Response, webhook: Webhook, executor_host: str, receiver_url: str) -> Response:
-    """Leads a redirect back to the receiver, since the server would follow it with the webhook's secret.
+    """Rewrites a redirect to point to the receiver, so that the server does not send the webhook's secret elsewhere.
 
     Only a redirect to another server on this machine, such as a sink, is left as it is.
     """
 
     def kept(location: str) -> str:
-        with suppress(ValueError):  # The server reports a location that is no URL.
+        with suppress(ValueError):  # The server reports an invalid URL itself.
             url = urlsplit(urljoin(f"{webhook.scheme}://{webhook.host}{webhook.path}", location))
             host = url.netloc.rpartition("@")[2]
             is_own = host in (webhook.host, executor_host) or not _LOOPBACK.fullmatch(url.hostname or "")

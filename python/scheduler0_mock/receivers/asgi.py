@@ -11,7 +11,7 @@ from .handling import Handling, Response, Webhook
 
 
 async def call(application: Any, handling: Handling, root_path: str, state: Mapping[str, Any]) -> None:
-    """`state` is that of the application's lifespan."""
+    """Calls the application with one webhook. `state` is the application's lifespan state."""
     unread = [{"type": "http.request", "body": handling.webhook.body, "more_body": False}]
     response, is_complete = Response(0), asyncio.Event()
     error_of_test = sys.exc_info()[1]

@@ -1,6 +1,7 @@
 """Runs a handler where the framework's test client would: on the test's thread or event loop.
 
-A webhook that cannot wait for the test to lend those is handled on a thread or loop of our own.
+Those are available only while the test waits for the server. A webhook that cannot wait until then is handled on a
+background thread or loop.
 """
 
 import asyncio
@@ -20,12 +21,12 @@ from .waiters import WaitEnded, Waiter, settle
 
 __tracebackhide__ = True
 
-#: How long a webhook waits for the test's thread or loop, or for its copy.
+#: How long a webhook waits for the test's thread or loop, or for a duplicate that must run at the same time.
 WAIT_SECONDS = 2
 
 
 class Dispatcher:
-    """Created on the test's thread."""
+    """Chooses the thread and event loop for each call of the handler. Create it on the test's thread."""
 
     def __init__(self, target: Target) -> None:
         #: Whether a coroutine had to run on another loop, because a synchronous call blocked the test's.
@@ -37,7 +38,7 @@ class Dispatcher:
         self._changed = threading.Condition()
         self._waiters: list[Waiter] = []
         self._is_closed = False
-        #: The loop that a synchronous test runs while it waits: ours, or that of a lifespan that nobody else runs.
+        #: The loop that a synchronous test runs while it waits. It is a lifespan's idle loop, or one created here.
         self._foreground: Optional[Loop] = None
         self._background: Optional[BackgroundLoop] = None
 
@@ -69,7 +70,7 @@ class Dispatcher:
                 waiter.end()
 
     def run(self, handling: Handling) -> None:
-        """Returns when the handler has, and raises what it raises."""
+        """Runs the handler, waits for it to finish, and propagates its exception."""
         while True:
             with self._changed:
                 if not (handling.is_urgent or self._waiters or self._is_closed):
@@ -113,7 +114,7 @@ class Dispatcher:
         return waiter.thread == self._thread and not waiter.loop
 
     def _loop_for(self, handling: Handling, of_lifespan: Optional[Loop], waiter: Optional[Waiter]) -> Loop:
-        """The loop of the application's lifespan, else the test's, else one of our own."""
+        """Chooses a coroutine's loop. It prefers the lifespan's loop, then the test's, and then one created here."""
         loop = of_lifespan or (waiter and waiter.loop) or running_loops().get(self._thread)
         if loop and waiter and loop is waiter.loop:
             self.met_blocked_loop |= waiter.is_blocking

@@ -13,7 +13,7 @@ from .handling import HANDLING, Handling
 
 
 class DjangoConnections:
-    """Created by the test. It does nothing if Django is not in use."""
+    """The test's database connections. Create it on the test's thread. It does nothing if Django is not in use."""
 
     def __init__(self) -> None:
         is_used = "django.db" in sys.modules and sys.modules["django.conf"].settings.configured
@@ -30,7 +30,10 @@ class DjangoConnections:
 
     @cached_property
     def _connections(self) -> list[Any]:
-        """Django gives asynchronous code connections of its own, but a test's transaction is on the main thread's."""
+        """The connections to share with handlers.
+
+        Django gives asynchronous code separate connections, but a test's transaction is on those of the main thread.
+        """
         if not (self and self._is_caller_async):
             return self._of_caller
         # Django has no list of all connections.
@@ -41,7 +44,7 @@ class DjangoConnections:
 
     @contextmanager
     def shared_with(self, handling: Handling) -> Iterator[None]:
-        """Keeps the request from closing them, as Django's test client does."""
+        """Shares the connections with a handler. Like Django's test client, it keeps the request from closing them."""
         with ExitStack() as stack:
             if self:
                 self._begin(handling)
@@ -50,12 +53,12 @@ class DjangoConnections:
                 connection.inc_thread_sharing()
                 stack.callback(connection.dec_thread_sharing)
             if self._is_caller_async:
-                self.lend_to_asgiref()  # The test's own queries are to see what the handler writes.
+                self.lend_to_asgiref()  # The test's own queries must see what the handler writes.
             yield
 
     @contextmanager
     def lent(self) -> Iterator[None]:
-        """Makes them the current thread's, as `LiveServerTestCase` does."""
+        """Makes the current thread use the test's connections, as `LiveServerTestCase` does."""
         with ExitStack() as stack:
             for connection in self._connections:
                 own = self._db.connections[connection.alias]
@@ -66,7 +69,7 @@ class DjangoConnections:
             yield
 
     def lend_to_asgiref(self) -> None:
-        """Until `close`, for the one thread on which `sync_to_async` runs the queries of coroutines."""
+        """Shares the connections, until `close`, with the thread on which `sync_to_async` runs coroutines' queries."""
         with self._lock:
             if not self._loan_to_asgiref and any(each.in_atomic_block for each in self._connections):
                 self._loan_to_asgiref = ExitStack()
@@ -77,7 +80,7 @@ class DjangoConnections:
             _asgiref_thread().submit(self._loan_to_asgiref.close)
 
     def _lend_to_request(self, scope: object = None, **_: Any) -> None:
-        """Django's ASGI handler sends this signal on the thread that it has started for one request."""
+        """Handles `request_started`, which Django's ASGI handler sends on the thread it has started for a request."""
         if scope and HANDLING.get(None) in self._handlings:
             for connection in self._connections:
                 self._db.connections[connection.alias] = connection

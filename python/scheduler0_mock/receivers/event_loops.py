@@ -24,12 +24,15 @@ def current_loop() -> Optional[Loop]:
 
 
 def running_loops() -> dict[int, Loop]:
-    """By the ID of their thread. asyncio keeps no such list, so this reads the threads' stacks."""
+    """Returns the running event loops by thread ID. asyncio keeps no such list, so this reads the threads' stacks."""
     return {thread: loop for thread, frame in _innermost_frames().items() if (loop := _loop_run_by(frame))}
 
 
 def _innermost_frames() -> dict[int, FrameType]:
-    """Python 3.11 can deadlock if it collects a `threading.local` during this call, so the collector pauses."""
+    """Returns each thread's current frame.
+
+    Garbage collection is paused, because Python 3.11 can deadlock if it collects a `threading.local` during this call.
+    """
     with _COLLECTOR_LOCK:
         was_enabled = gc.isenabled()
         gc.disable()
@@ -61,7 +64,10 @@ def has_green_threads() -> bool:
 
 
 def new_loop() -> Loop:
-    """A loop wakes itself through a pair of sockets, which must be real while a test stubs or forbids sockets."""
+    """Creates an event loop.
+
+    A loop wakes itself through a socket pair, which must be real even if the test stubs or forbids sockets.
+    """
     replaced = socket.socket
     if replaced is _REAL_SOCKET or has_green_threads():
         return asyncio.new_event_loop()

@@ -1,4 +1,4 @@
-"""What the receivers know of Django, Flask, Litestar and Quart. No framework is imported unless it is in use."""
+"""Special cases for Django, Flask, Litestar and Quart. No framework is imported unless it is in use."""
 
 import asyncio
 import sys
@@ -19,7 +19,7 @@ def _instances(layers: list[Any], module: str, name: str) -> list[Any]:
 
 
 def as_test_client_calls(application: Any) -> Any:
-    """Django's ASGI handler would run each view on a new thread instead of the test's."""
+    """Replaces Django's ASGI handler with its WSGI handler, so that views run on the test's thread, not a new one."""
     if _instances([application], "django.core.handlers.asgi", "ASGIHandler"):
         return __import__("django.core.handlers.wsgi", fromlist=["WSGIHandler"]).WSGIHandler()
     return application
@@ -35,11 +35,11 @@ def host_of(layers: list[Any]) -> str:
 
 @asynccontextmanager
 async def finishing_background_tasks(layers: list[Any]) -> AsyncIterator[None]:
-    """Quart's outlive the call of the application, whereas other frameworks run theirs inside it."""
+    """Waits for Quart's background tasks. Other frameworks finish theirs before the ASGI call returns."""
     earlier = {each: set(each.background_tasks) for each in _instances(layers, "quart", "Quart")}
     _EARLIER_TASKS.set(earlier)
     if signals := sys.modules.get("quart.signals"):
-        signals.request_started.connect(_note_quart)  # A mounted application is none of the layers.
+        signals.request_started.connect(_note_quart)  # A mounted application is not in `layers`.
     yield
     while added := [task for each in earlier for task in set(each.background_tasks) - earlier[each] if not task.done()]:
         await asyncio.wait(added)
@@ -50,7 +50,7 @@ async def _note_quart(application: Any, **details: Any) -> None:
 
 
 def watch_exceptions(layers: list[Any]) -> None:
-    """These frameworks turn an exception into a response, but announce it first. Connecting twice does no harm."""
+    """Subscribes to the exceptions that frameworks turn into responses. Calling this twice does no harm."""
     for application in _instances(layers, "litestar", "Litestar"):
         if _note_server_error not in application.after_exception:
             application.after_exception.append(_note_server_error)
@@ -76,6 +76,6 @@ async def _note_exception_async(sender: object = None, **details: Any) -> None:
 
 
 async def _note_server_error(error: Exception, scope: object) -> None:
-    """Litestar also raises in order to respond with a status such as 404."""
+    """Records an exception, unless Litestar raised it only to respond with a status below 500, such as 404."""
     if getattr(error, "status_code", None) not in range(500):
         _note_exception(exception=error)

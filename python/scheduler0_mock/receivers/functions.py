@@ -13,7 +13,7 @@ _STREAMS = ("body_iterator", "iterator", "streaming_content")
 
 
 def call(function: Any, handling: Handling, headers: Optional[dict[str, str]]) -> Optional[Awaitable[None]]:
-    """Returns what is left to do if the function is asynchronous."""
+    """Calls the function. If asynchronous work remains, the caller must await the returned value."""
     result = function(json.loads(handling.webhook.body), **({} if headers is None else {"headers": headers}))
 
     async def finish() -> None:
@@ -24,7 +24,10 @@ def call(function: Any, handling: Handling, headers: Optional[dict[str, str]]) -
 
 
 def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
-    """Runs the code that a result still holds: a streamed body before the response, and background work after it."""
+    """Turns a function's result into a response.
+
+    A streamed body is consumed before the response is recorded, and background tasks run after it.
+    """
     body, status = _split(result)
     if _is_a(body, "werkzeug", "HTTPException"):
         body = body.get_response()
@@ -48,7 +51,7 @@ def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
             await background()
 
     for _ in stream if isinstance(stream, Iterator) else ():
-        if handling.released.done():  # It may have no end.
+        if handling.released.done():  # The stream may be endless.
             break
     if isinstance(stream, AsyncIterator) or background is not None:
         return finish()
@@ -57,7 +60,7 @@ def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
 
 
 def _split(result: Any) -> tuple[Any, Optional[int]]:
-    """The body or the response, and the status if the result names one itself."""
+    """Splits a function's result into its body or response object and its explicit status, if it has one."""
     if type(result) is not tuple or len(result) not in (2, 3):
         return result, _valid(result)
     body, status = result[:2]
@@ -78,7 +81,7 @@ def _is_a(value: object, package: str, name: str) -> bool:
 
 
 def _is_response(value: object) -> bool:
-    """The class decides, because a database row may well have a `status` too."""
+    """Recognises a response by its class, because a database row may have a `status` attribute too."""
     return any("Response" in each.__name__ for each in type(value).__mro__) or _is_a(value, "werkzeug", "HTTPException")
 
 

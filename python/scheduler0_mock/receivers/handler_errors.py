@@ -12,7 +12,7 @@ _LIBRARIES = (os.path.dirname(__file__) + os.sep, sysconfig.get_path("stdlib") +
 
 
 def describe(receiver: Receiver) -> list[str]:
-    """Exceptions from the same place are shown once."""
+    """Returns the report's lines. Exceptions of the same type from the same line are shown once."""
     places = [(type(each), *map(tuple, traceback.extract_tb(each.__traceback__)[-1:])) for each in receiver.errors]
     counts, newest = Counter(places), dict(zip(places, receiver.errors))
     lines = []
@@ -32,7 +32,7 @@ def describe(receiver: Receiver) -> list[str]:
 
 
 def _traceback(error: BaseException) -> str:
-    """From the application's first line on, without the framework's frames before it."""
+    """Formats a traceback from the application's first frame, leaving out the framework's frames before it."""
     first = error.__traceback__
     while first and _is_library(first.tb_frame.f_code.co_filename):
         first = first.tb_next

@@ -18,7 +18,7 @@ class Webhook:
     method: str
     path: str
     query: str
-    #: Without `Host`.
+    #: All headers except `Host`.
     headers: Headers
     body: bytes
     scheme: str = "http"
@@ -50,17 +50,17 @@ class Handling:
 
     def __init__(self, webhook: Webhook, is_urgent: bool) -> None:
         self.webhook = webhook
-        #: Whether it cannot wait for the test to call `advance`.
+        #: Whether the webhook must be handled at once, without waiting for the test to call `advance`.
         self.is_urgent = is_urgent
-        #: None until the handler has completed it.
+        #: This is None until the handler has sent a complete response.
         self.response: Optional[Response] = None
-        #: What the handler or its background work has raised, also if the framework made a response of it.
+        #: The exceptions of the handler and its background work, even those the framework turned into a response.
         self.errors: list[BaseException] = []
         #: Whether a synchronous handler was called on a thread that has a running event loop.
         self.is_inside_loop = False
         #: Whether an ASGI application was called without the state of a lifespan.
         self.lacks_lifespan = False
-        #: Done when nobody waits for the handler any more, because it has finished or its time is over.
+        #: This future completes when the handler has finished or timed out, so that nothing need wait for it.
         self.released: Future[None] = Future()
         self._responded = threading.Event()
 
@@ -89,5 +89,5 @@ class Handling:
             HANDLING.reset(token)
 
 
-#: Set for the handler, and for the tasks and threads that inherit its context.
+#: The current call of the handler. Tasks and threads that inherit the handler's context see it too.
 HANDLING: ContextVar[Handling] = ContextVar("scheduler0_mock_handling")

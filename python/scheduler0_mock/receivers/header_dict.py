@@ -1,10 +1,10 @@
-"""The `headers` of a function."""
+"""The type of the `headers` argument that a handler function receives."""
 
 from typing import Any
 
 
 class HeaderDict(dict[str, str]):
-    """Its keys are spelt as they were sent, and are looked up in any case."""
+    """A dictionary with case-insensitive lookup, whose keys keep the spelling in which they were sent."""
 
     def _key(self, name: Any) -> Any:
         return next((key for key in self if key.lower() == str(name).lower()), name)

@@ -9,10 +9,11 @@ INTERFACES = {"function": "a function", "wsgi": "a WSGI application", "asgi": "a
 
 
 class Parameters(NamedTuple):
-    """The counts are of positional parameters other than `headers`."""
+    """A summary of a signature. `required` counts the required positional parameters other than `headers`."""
 
     required: int = 1
-    #: Whether it takes enough optional ones to have another interface, or their names are not an application's.
+    #: Whether the signature may belong to another interface, because it has enough optional parameters for that, or
+    #: because its first parameter has an unusual name for WSGI or ASGI.
     is_ambiguous: bool = False
     has_headers: bool = False
 
@@ -22,7 +23,10 @@ class Parameters(NamedTuple):
 
 
 def parameters_of(target: Any) -> Parameters:
-    """Those of the first signature that says something. Some built-in functions have none."""
+    """Reads the target's first signature that has a required parameter or `headers`.
+
+    Some built-in functions have no signature, and get the defaults.
+    """
     found = []
     for each in _callables(target):
         with suppress(ValueError, TypeError):

@@ -29,7 +29,10 @@ def given_lifespan(given: Any) -> Lifespan:
 
 
 def running_lifespan(layers: list[Any], loops: Iterable[Loop]) -> Optional[Lifespan]:
-    """That of the outermost layer that a task has called with a lifespan scope. ASGI keeps no record of this."""
+    """Finds the running lifespan of the outermost layer that has one.
+
+    ASGI keeps no record of lifespans, so this searches the tasks' stacks for a call with a lifespan scope.
+    """
     calls = [
         (frame, Lifespan(scope.get("state", {}), loop))
         for loop in loops
@@ -55,5 +58,5 @@ def _is_call_of(layer: Any, frame: FrameType) -> bool:
         return True
     if type(layer) is not FunctionType or frame.f_code is not layer.__code__:
         return False
-    # The functions from one factory have the same code.
+    # Functions from one factory share a code object, so only their closures tell them apart.
     return all(variables.get(name) is value for name, value in closure_of(layer).items())

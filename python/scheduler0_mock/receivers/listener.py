@@ -12,7 +12,7 @@ from typing import Any
 from .event_loops import has_green_threads
 from .handling import Response, Webhook
 
-#: Describe the connection to the server, not the message.
+#: These headers describe the connection to the server, so they are not copied from the handler's response.
 _OWN_HEADERS = ("connection", "content-length", "transfer-encoding")
 
 

@@ -22,14 +22,15 @@ from .waiters import Waiter, ends_the_test, on_new_thread
 __tracebackhide__ = True
 Result = TypeVar("Result")
 
-#: Set by the server where no `advance` will come: `true`, or `pair` on two copies that are to overlap.
+#: The server sets this header on a webhook that must not wait for `advance`. Its value is `true`, or `pair` on two
+#: duplicates that must be handled at the same time.
 _URGENT = "x-mock-urgent"
-#: The scheme and host of the executor's own URL.
+#: This header holds the scheme and host of the executor's own URL.
 _ORIGIN = "x-mock-origin"
-#: The milliseconds that the server waits for a response, or `none`, if the world has such a setting.
+#: If the world sets a webhook timeout, this header holds it in milliseconds, or `none`.
 _TIMEOUT = "x-mock-timeout"
 _USUAL_TIMEOUT = 30_000
-#: The newest exceptions are kept.
+#: A receiver keeps this many exceptions, and drops the oldest.
 MOST_ERRORS = 100
 
 
@@ -38,7 +39,7 @@ class Receiver:
         self.target = target
         self.sees_headers = target.sees_headers
         self.errors: list[BaseException] = []
-        #: What may help with the webhooks that have failed.
+        #: Hints about the failed webhooks, for the failure report.
         self.advice: set[str] = set()
         self._dispatcher = Dispatcher(target)
         self._lock = threading.Lock()
@@ -58,7 +59,7 @@ class Receiver:
         self._dispatcher.close()
         self._listener.close()
 
-    # The test's side
+    # Methods that the test calls
 
     def wait(self, call: Callable[[], Result]) -> Result:
         """Makes a call of the control API, and handles the webhooks that arrive before its response."""
@@ -89,7 +90,7 @@ class Receiver:
             if ends_the_test(error) and error not in earlier:
                 raise error
 
-    # The webhook's side
+    # Methods that run on a webhook's thread
 
     def _respond(self, webhook: Webhook) -> Response:
         urgency, origin, timeout = map(webhook.take_header, (_URGENT, _ORIGIN, _TIMEOUT))
@@ -109,7 +110,7 @@ class Receiver:
         return keep_redirect(response, webhook, executor_host, self.url)
 
     def handle(self, handling: Handling) -> None:
-        """Every call of the handler passes here. It returns after the background work, and leaves a response."""
+        """Runs the handler and its background work, and always sets a response. Every webhook passes through here."""
         try:
             frameworks.watch_exceptions(self.target.layers)
             self._dispatcher.run(handling)
@@ -124,9 +125,9 @@ class Receiver:
 
 
 def _held_back(handling: Handling, finished: "Future[None]", timeout: Optional[float]) -> Response:
-    """The server moves the clock once it has the response, so that waits for the background work.
+    """Delays the response until background work is done, because the server moves the clock once it has a response.
 
-    A complete response leaves shortly before the server's timeout, whatever is still running.
+    A complete response is sent shortly before the server's timeout, even if work is still running.
     """
     margin = min(1.0, timeout / 4) if timeout else 0
     wait([finished], timeout - margin if timeout else None)

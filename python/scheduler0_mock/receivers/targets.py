@@ -42,22 +42,23 @@ class Target:
             raise TypeError("deliver_to(): lifespan= does not apply to a WSGI application")
         if root_path is not None and self.is_function:
             raise TypeError("deliver_to(): root_path= does not apply to a function; for an application pass interface=")
-        #: Whether the interface was inferred from a signature that allows another. A decorator may hide its own.
+        #: Whether the interface was inferred from a signature that also fits another. A decorator's wrapper may report
+        #: the wrapped function's signature instead of its own.
         self.is_ambiguous = not interface and (
             parameters.is_ambiguous or (not self.is_function and hasattr(target, "__wrapped__"))
         )
-        #: False also for a function that turns out to return a coroutine.
+        #: This is False for a plain function even if it returns a coroutine.
         self.is_async = self.interface == "asgi" or inspect.iscoroutinefunction(target)
         self.sees_headers = not self.is_function or parameters.has_headers
         self.layers = [] if self.is_function else layers_of(self.application)
         self.lifespan = None if lifespan is None else given_lifespan(lifespan)
-        #: Without a scheme, the executor's applies.
+        #: If `scheme` is None, the scheme of the executor's URL is used.
         self.scheme, self.host = (None, frameworks.host_of(self.layers)) if host is None else split_host(host)
         self._host_header = {} if host is None else {"Host": self.host}
         self._root_path = "" if root_path is None else checked_root(root_path)
 
     def call(self, handling: Handling, state: Mapping[str, Any]) -> Optional[Awaitable[None]]:
-        """Returns what is left to do on an event loop. `state` is that of an ASGI application's lifespan."""
+        """Calls the target and returns an awaitable if asynchronous work remains. `state` is the lifespan state."""
         if self.interface == "asgi":
             return self._call_asgi(handling, state)
         if self.interface == "wsgi":

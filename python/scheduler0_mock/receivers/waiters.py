@@ -15,7 +15,7 @@ Result = TypeVar("Result")
 
 
 def settle(future: "Future[Result]", work: Callable[[], Result]) -> None:
-    """Does nothing if the future has been cancelled."""
+    """Runs `work` and stores its result or exception in the future, unless the future has been cancelled."""
     if future.set_running_or_notify_cancel():
         try:
             future.set_result(work())
@@ -30,23 +30,26 @@ def on_new_thread(work: Callable[[], Result]) -> "Future[Result]":
 
 
 def ends_the_test(error: BaseException) -> bool:
-    """Ctrl-C, a time limit or `pytest.fail` in a handler is not the application's failure."""
+    """Whether a handler's exception is meant for the test, as with Ctrl-C, a test timeout or `pytest.fail`."""
     return not isinstance(error, (Exception, asyncio.CancelledError))
 
 
 class WaitEnded(Exception):
-    """The test stopped waiting before it came to a handler, which has therefore not run."""
+    """The test stopped waiting before it could run a handler, so the handler has not run."""
 
 
 class Waiter:
-    """Created by the code that waits. `is_blocking` says whether that keeps its event loop, if any, from running."""
+    """One wait for the server.
+
+    The waiting code creates it. `is_blocking` says whether the wait blocks that code's event loop, if it has one.
+    """
 
     def __init__(self, is_blocking: bool) -> None:
         self.is_blocking = is_blocking
         self.thread = threading.get_ident()
         self.loop: Optional[Loop] = current_loop()
         self.context = copy_context()
-        #: The loop that its thread runs while it has no handler to call.
+        #: The loop that the waiting thread runs while it has no handler to call.
         self.hosted_loop: Optional[Loop] = None
         self._lock = threading.RLock()
         self._is_over = False
@@ -56,10 +59,10 @@ class Waiter:
         self._awaited: list[Future[Any]] = []
         self._woken: Future[None] = Future()
 
-    # The webhook's side
+    # Methods that run on a webhook's thread
 
     def reserve(self) -> bool:
-        """False if another handler is using its thread. Otherwise `call` must follow."""
+        """Reserves the waiting thread, or returns False if another handler has it. After True, `call` must follow."""
         return self._reserved.acquire(blocking=False)
 
     def call(self, work: Callable[[], Result]) -> Result:
@@ -82,7 +85,10 @@ class Waiter:
             self._reserved.release()
 
     def run_loop(self, loop: Loop, until: "Future[Any]") -> bool:
-        """Prolongs the wait, since a handler on that loop would be left suspended. False if the wait is over."""
+        """Makes the waiting thread run `loop`, or returns False if the wait is already over.
+
+        The wait is extended until `until` is done, because a handler on that loop would otherwise be left suspended.
+        """
         with self._lock:
             if not self._is_over:
                 self.hosted_loop = loop
@@ -90,7 +96,7 @@ class Waiter:
                 self._wake()
             return not self._is_over
 
-    # The test's side
+    # Methods that run on the test's thread
 
     def work_until(self, done: "Future[Any]") -> None:
         self._also_wait_for(done)

@@ -26,7 +26,7 @@ def layers_of(application: Any) -> list[Any]:
 def closure_of(function: FunctionType) -> dict[str, Any]:
     variables = {}
     for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
-        with suppress(ValueError):  # It has no value yet.
+        with suppress(ValueError):  # The cell may still be empty.
             variables[name] = cell.cell_contents
     return variables
 
