@@ -1,21 +1,21 @@
 package import UserInput
 import WireJSON
 
-/// Contract violations that are known and accepted, by their causes: only what is new makes a report red.
+/// The contract violations that a user has accepted, identified by cause, so that only new ones fail a run.
 ///
-/// A file of JSON that people may edit: `{"accepted": [{"what": …, "cause": …, "where": […]}]}`.
+/// It is stored as a JSON file that people may edit: `{"accepted": [{"what": …, "cause": …, "where": […]}]}`.
 public struct Baseline: Sendable, Hashable {
-    /// Why a file is no baseline, with its place in it.
+    /// An error in a baseline file. The description includes its position.
     public struct Fault: Error, Hashable, CustomStringConvertible {
         public let description: String
     }
 
-    /// The places at which a cause is accepted; empty for anywhere.
+    /// Maps each cause's ID to the operations or checks in which it is accepted. An empty set accepts it everywhere.
     private var places: [String: Set<String>] = [:]
-    /// What a cause looks like, for whoever reads the file.
+    /// Maps each cause's ID to a description for people who read the file.
     private var words: [String: String] = [:]
 
-    /// All contract violations of a report, those included that were accepted before.
+    /// Accepts all the contract violations in a report, including those that an earlier baseline accepted.
     public init(of report: Report) {
         for finding in report.findings where finding.severity == .violation || finding.severity == .accepted {
             let sentence = FindingText(finding, in: report.coverage).sentence
@@ -66,7 +66,7 @@ public struct Baseline: Sendable, Hashable {
             || ["x-", "_", "$"].contains { key.hasPrefix($0) }
     }
 
-    /// The file's text: the same for the same contract violations, one place a line, so that a change is easy to review.
+    /// The file's contents. They are sorted, with one operation or check per line, so that a diff is easy to review.
     public var text: String {
         let entries = places.sorted { $0.key < $1.key }.map { id, places -> JSON in
             [
@@ -79,7 +79,7 @@ public struct Baseline: Sendable, Hashable {
 
     public var count: Int { places.count }
 
-    /// Whether all of a finding is known.
+    /// Whether every cause of the finding is accepted at the place where it occurred.
     func accepts(_ finding: Finding) -> Bool {
         finding.causes.allSatisfy { cause in
             guard let places = places[cause.id] else { return false }
@@ -87,7 +87,7 @@ public struct Baseline: Sendable, Hashable {
         }
     }
 
-    /// What was accepted and is no longer there, one line each. Only a whole run can tell.
+    /// Describes the accepted violations that the report no longer has. The report must be of a complete run.
     func gone(from report: Report) -> [String] {
         let met = Set(report.findings.flatMap(\.causes).map(\.id))
         return places.keys.filter { !met.contains($0) }.sorted().map { words[$0] ?? $0 }

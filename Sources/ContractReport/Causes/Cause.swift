@@ -1,18 +1,19 @@
 import OpenAPIContract
 
-/// Why something is not as it must be: what makes many findings one.
+/// The underlying problem of a finding. A report groups findings that have the same cause.
 ///
-/// It says the same of the same fault in every run, whatever ids, dates and bodies are in it.
+/// A problem has the same cause in every run, whatever IDs, dates and bodies the exchanges contain.
 public struct Cause: Sendable, Hashable {
-    /// In words that stay: `gateway page 403`, `Project/required a member "accountId"`, `bodies: status 422, not 400`.
+    /// A stable description, such as `gateway page 403`, `Project/required a member "accountId"` or
+    /// `bodies: status 422, not 400`.
     public let id: String
-    /// The operation or the check it was met at; nil for what may hit any request by chance. A known cause that reaches
-    /// further than before is news.
+    /// The operation or check in which the problem occurred, or nil if it can affect any request at random. A baseline
+    /// treats a known cause at a new place as a new violation.
     public let place: String?
 }
 
 extension Finding {
-    /// The cause of one finding, as it was met.
+    /// The cause of this finding alone, without those of the findings that are grouped with it.
     var cause: Cause {
         if let summary { return Cause(id: summary.cause, place: operationID) }
         if let fault { return Cause(id: fault.id, place: fault.isEverywhere ? nil : operationID) }
@@ -40,7 +41,7 @@ extension Finding {
 
     static func cause(_ expectation: Expectation, _ checkName: String?) -> Cause {
         let scenario = checkName.map { String($0.prefix { $0 != ":" }) + ": " } ?? ""
-        // Statuses keep their numbers; all other numbers change from run to run.
+        // Status codes stay in the ID. Other numbers are removed, because they change from run to run.
         guard expectation.isAboutStatus else {
             let found = checkName == nil ? ", not \(Cause.lasting(expectation.found))" : ""
             return Cause(id: Cause.masked(scenario + Cause.lasting(expectation.expected) + found), place: checkName)
@@ -61,7 +62,7 @@ extension Cause {
         id.hasPrefix("a path of the document") ? SecretMask.shown(text: id) : id
     }
 
-    /// `text` without what changes: each word with a digit in it becomes `#`.
+    /// Makes `text` stable across runs by replacing each word that contains a digit with `#`.
     static func lasting(_ text: String) -> String {
         var result = ""
         var word = ""
@@ -97,7 +98,7 @@ extension GatewayFault {
         }
     }
 
-    /// Whether it hits requests by chance, not by what they ask.
+    /// Whether the fault affects requests at random, regardless of their operation.
     fileprivate var isEverywhere: Bool {
         switch self {
         case .rateLimit, .lostServer, .cached, .noAnswer: true
@@ -107,7 +108,7 @@ extension GatewayFault {
 }
 
 extension Violation {
-    /// The same for every operation that shares the schema, and for every row of a list.
+    /// An ID that is the same for every operation that shares the schema, and for every element of a list.
     var causeID: String {
         switch keyword {
         case "responses": return "status \(found) is not documented"
@@ -118,7 +119,7 @@ extension Violation {
         }
     }
 
-    /// `Project/` for what stands in a schema that has a name; empty for others.
+    /// A prefix such as `Project/` if the violated schema is a named component, and otherwise an empty string.
     private var schemaName: String {
         let parts = schemaPointer.split(separator: "/")
         guard parts.count > 3, parts[1] == "components", parts[2] == "schemas" else { return "" }

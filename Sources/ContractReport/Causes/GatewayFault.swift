@@ -1,29 +1,29 @@
 import HTTPSyntax
 import WireJSON
 
-/// What something between client and server did to an exchange, as it looks from outside.
+/// A failure caused by something between the client and the server, inferred from the exchange.
 ///
-/// A gateway, a cache or a load balancer answers in the server's place now and then. Such a response says nothing about
-/// the server, and one wrong setting affects thousands of exchanges.
+/// A gateway, cache or load balancer sometimes responds in place of the server. Such a response says nothing about the
+/// server, and one wrong setting can affect thousands of exchanges.
 public enum GatewayFault: Sendable, Hashable {
-    /// It answers with a page of its own.
+    /// The gateway responded with a page of its own.
     case ownPage(status: Int)
-    /// It holds back what comes too fast.
+    /// The gateway rate-limited the request.
     case rateLimit(status: Int)
-    /// It does not reach the server.
+    /// The gateway could not reach the server.
     case lostServer(status: Int)
-    /// It finds the request too large.
+    /// The gateway rejected the request as too large.
     case sizeLimit(status: Int)
-    /// It sends clients elsewhere: the place it names.
+    /// The gateway redirected the request to this location.
     case redirect(to: String)
-    /// It answers from its memory: the header that says so.
+    /// A cache served the response. `sign` is the header that shows this.
     case cached(sign: String)
-    /// The connection ended without a response, or in the middle of one: why, in a few words.
+    /// The connection ended before or during the response.
     case noAnswer(reason: String)
 }
 
 extension GatewayFault {
-    /// Nil when the response is the server's own, good or bad.
+    /// Returns nil if there is no response, or if the response came from the server itself, even if it is an error.
     public init?(_ exchange: RecordedExchange) {
         guard let status = exchange.status else { return nil }
         if exchange.method == "GET", status < 300, let sign = Self.cacheSign(exchange) {
@@ -34,7 +34,7 @@ extension GatewayFault {
         switch status {
         case 300..<400: self = .redirect(to: exchange.responseHeaders["Location"] ?? "nowhere")
         case 413, 414, 431: self = .sizeLimit(status: status)
-        // What nginx and HAProxy answer to a long head.
+        // nginx and HAProxy respond with 400 when the request line and headers are too long.
         case 400 where exchange.requestHeadBytes > 8_000: self = .sizeLimit(status: status)
         case 429: self = .rateLimit(status: status)
         case 502, 503, 504: self = .lostServer(status: status)
@@ -42,16 +42,16 @@ extension GatewayFault {
         }
     }
 
-    // MARK: - Who answered
+    // MARK: - Origin of a response
 
-    /// Whether the response has nothing of a Scheduler0 server's. Read in source: server-behaviour 0.1 (the envelope), 2.8 (the
-    /// router's own answers).
+    /// Whether the response has a form that a Scheduler0 server never sends. Read in source: server-behaviour 0.1 (the
+    /// envelope), 2.8 (the router's own responses).
     private static func isForeign(_ exchange: RecordedExchange, _ status: Int) -> Bool {
         let type = exchange.responseHeaders["Content-Type"]?.lowercased() ?? ""
         if type.contains("html") { return true }
         let body = exchange.responseBody.bytes
         guard exchange.method != "HEAD", let first = body.first(where: { $0 > 0x20 }) else {
-            // A wrong method is refused without a body; every other refusal has one.
+            // The server's 405 has no body, but all its other error responses have one.
             let isBare = exchange.method != "HEAD" && exchange.responseBody == .none
             return isBare && status >= 300 && status != 304 && status != 405
         }
@@ -70,7 +70,7 @@ extension GatewayFault {
 
     // MARK: - Caches
 
-    /// The header by which a cache says that it asked nobody, as `Age: 12`.
+    /// Returns the header that indicates a cache hit, such as `Age: 12`.
     private static func cacheSign(_ exchange: RecordedExchange) -> String? {
         exchange.responseHeaders.first { field in
             let value = field.value.lowercased()
@@ -78,7 +78,7 @@ extension GatewayFault {
             case "age": return (Int(value) ?? 0) > 0
             case "x-cache", "x-cache-status", "x-proxy-cache", "cf-cache-status", "cache-status":
                 return value.contains("hit") || value.contains("stale")
-            // Its own number, and that of the request which filled the cache.
+            // On a hit, Varnish sends two IDs: this request's, and that of the request that filled the cache.
             case "x-varnish": return value.split(separator: " ").count == 2
             default: return false
             }

@@ -1,17 +1,17 @@
-/// A way in which the real server departs from its documentation: listed as such, and no contract violation.
+/// A known way in which the real server departs from its documentation. Reports list it, but it does not fail a run.
 public struct KnownDeviation: Sendable, Hashable {
     /// The row of server-behaviour 13.2.
     public let row: Int
     /// What the server does, in one sentence.
     public let sentence: String
-    /// By what checks see it; kept narrow, so that nothing else passes for a known deviation.
+    /// The check failures that this deviation explains. Keep them specific, so that they do not hide other failures.
     public let signs: [Sign]
 
     public struct Sign: Sendable, Hashable {
-        /// The check's full name; `*` stands for anything.
+        /// A pattern for the check's full name, in which `*` matches any text.
         public let check: String
         let symptom: Symptom
-        /// A part of the server's response body.
+        /// A substring that the response body must contain. An empty string matches any body.
         let body: String
 
         package init(_ check: String, _ symptom: Symptom, body: String = "") {

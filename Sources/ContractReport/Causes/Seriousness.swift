@@ -8,7 +8,7 @@ enum Seriousness: Comparable {
     /// An invalid request is rejected, but with another status or body.
     case errorDetail
 
-    /// - Parameter expectations: All that the exchange failed to meet.
+    /// - Parameter expectations: Every expectation that the exchange failed.
     init(of finding: Finding, _ expectations: [Finding.Expectation]) {
         guard finding.kind == .response, finding.fault == nil, let exchange = finding.exchange else {
             self = finding.fault == nil ? .behaviour : .outage
@@ -35,7 +35,7 @@ enum Seriousness: Comparable {
 }
 
 extension Report {
-    /// Violations, then warnings, then what is accepted or known; within each, the most serious first.
+    /// The findings sorted by severity, violations first, and within each severity by seriousness.
     var rankedFindings: [Finding] {
         Finding.Severity.allCases.flatMap { severity in
             findings.filter { $0.severity == severity }.sorted { $0.seriousness < $1.seriousness }

@@ -2,7 +2,7 @@ import OpenAPIContract
 
 /// How a check fails because of a known deviation.
 package enum Symptom: Sendable, Hashable {
-    /// One status was expected and another came; nil is any other.
+    /// The check expected the first status and got `found`. Nil matches any status.
     case status(Int, found: Int?)
     /// The request succeeded instead of getting this status.
     case accepted(insteadOf: Int)
@@ -12,7 +12,7 @@ package enum Symptom: Sendable, Hashable {
     case message
     /// The response has this row instead of the requested one.
     case row(Int64)
-    /// The named value is wrong; nil is any wrong value.
+    /// The named value is wrong and equals `found`. Nil matches any wrong value.
     case value(String, found: String? = nil)
     /// The response body is not JSON.
     case malformedBody

@@ -1,9 +1,9 @@
 import OpenAPIContract
 
-/// The part of a path that the document speaks of: servers put the API under a path of their own, and the mock gives
-/// each world one (`/worlds/a/api/v1/jobs`).
+/// The part of a request's path that the OpenAPI document describes. A deployment may put the API under a base path, as
+/// the mock does for each world (`/worlds/a/api/v1/jobs`).
 struct APIPath {
-    /// From the server prefix on: `/api/v1/jobs`; nil when the path is not the API's.
+    /// The path from the document's server prefix on, such as `/api/v1/jobs`, or nil if it is outside the API.
     let text: String?
 
     init(of path: String, in document: OpenAPIDocument) {
@@ -15,19 +15,20 @@ struct APIPath {
         if case .unknownPath = document.match(method: "GET", path: path) { false } else { true }
     }
 
-    /// The ends of `path`, the longest first, that begin with the whole segments of `prefix`.
+    /// Returns the suffixes of `path` that begin with the whole segments of `prefix`, longest first.
     private static func suffixes(of path: String, beginningWith prefix: String) -> [String] {
         var result: [String] = []
         for index in path.indices where path[index] == "/" {
             let rest = path[index...]
             if rest == prefix || rest.hasPrefix(prefix + "/") { result.append(String(rest)) }
-            // A path longer than this has no base path of a server in front of the API.
+            // No real base path is long enough to give more candidates than this.
             if result.count == 8 { break }
         }
         return result
     }
 
-    /// What the mock serves beside the API: `/__admin/…`, `/__sink/…`, `/scheduler/…`, `/openapi.json`, in any world.
+    /// Whether the path is one that the mock serves outside the Scheduler0 API, in any world: `/__admin/…`,
+    /// `/__sink/…`, `/scheduler/…` or `/openapi.json`.
     static func isControl(_ path: String) -> Bool {
         var segments = path.split(separator: "/")[...]
         if segments.first == "worlds", segments.count > 2 { segments = segments.dropFirst(2) }

@@ -1,28 +1,26 @@
 public import OpenAPIContract
 public import WireJSON
 
-/// What the document says about an exchange.
+/// The result of validating an exchange against the OpenAPI document.
 public struct CheckedExchange: Sendable {
-    /// Nil when the document has none for this method and path.
+    /// This is nil if the document has no operation for the request's method and path.
     public var operation: Operation?
-    /// How the request breaks the document.
     public var request: [Violation] = []
-    /// How the response breaks the document.
     public var response: [Violation] = []
     /// A method or path that is not documented.
     public var undocumented: Finding.Expectation?
     /// What could not be checked, and why.
     public var unchecked: [String] = []
-    /// How many of those are about a body.
+    /// The number of entries in `unchecked` that are about a body.
     private(set) var uncheckedBodyCount = 0
     /// The response's body, when it is JSON.
     public var responseJSON: JSON?
-    /// What the request sent, and what of it is ignored.
+    /// The parameters and fields that the request sent, including those that the server ignores.
     package var input = RequestInput()
 
     public init(operation: Operation?) { self.operation = operation }
 
-    /// Its raw value starts the reason in a report.
+    /// The raw value is the prefix of an entry in `unchecked`.
     package enum Body: String {
         case request = "request body"
         case response = "response body"
@@ -34,11 +32,11 @@ public struct CheckedExchange: Sendable {
         uncheckedBodyCount += 1
     }
 
-    /// The number of faults, those of the request included.
+    /// The number of violations in the request and the response. An undocumented route counts as one.
     public var faultCount: Int { request.count + response.count + (undocumented == nil ? 0 : 1) }
 
-    /// The findings, one for each cause: contract violations of the server, and what is wrong with the request, which is a contract violation
-    /// only if asked for.
+    /// Returns one finding for each cause. An invalid response fails the run, but an invalid request is only a warning
+    /// unless `strictRequests` is set.
     public func findings(
         _ exchange: RecordedExchange, strictRequests: Bool = false, source: String? = nil
     ) -> [Finding] {
@@ -57,7 +55,7 @@ public struct CheckedExchange: Sendable {
         return findings
     }
 
-    /// What is wrong with the response.
+    /// Returns the findings about the response, or about an undocumented route.
     public func responseFindings(_ exchange: RecordedExchange, _ source: String? = nil) -> [Finding] {
         guard !response.isEmpty || undocumented != nil else { return [] }
         if operation != nil, let fault = GatewayFault(exchange) {
@@ -72,7 +70,7 @@ public struct CheckedExchange: Sendable {
         return findings
     }
 
-    /// The violations of each cause, in the order met: a list with a thousand wrong rows is wrong once.
+    /// Groups violations by cause, in order of appearance, so that a list of a thousand wrong rows gives one finding.
     private static func byCause(_ violations: [Violation]) -> [[Violation]] {
         var groups: [[Violation]] = []
         var places: [String: Int] = [:]
@@ -89,7 +87,7 @@ public struct CheckedExchange: Sendable {
 }
 
 extension Report {
-    /// Counts an exchange that was checked, and keeps what was found, with bodies of at most `bodyLimitBytes`.
+    /// Counts a checked exchange and adds its findings. Their bodies are truncated to `bodyLimitBytes`.
     public mutating func add(
         _ checked: CheckedExchange, of exchange: RecordedExchange, strictRequests: Bool = false,
         source: String? = nil, bodyLimitBytes: Int = 64 << 10

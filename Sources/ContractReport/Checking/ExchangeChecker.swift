@@ -3,16 +3,16 @@ public import OpenAPIContract
 import Synchronization
 public import WireJSON
 
-/// Checks exchanges against a document, wherever they were seen.
+/// Validates exchanges from any source against an OpenAPI document.
 public struct ExchangeChecker: Sendable {
     public let document: OpenAPIDocument
     private let inputs = ExpectedInputs()
 
     public init(document: OpenAPIDocument) { self.document = document }
 
-    /// What the document says about one exchange.
+    /// Validates the request and the response.
     ///
-    /// - Parameter responseJSON: The response's body when it was parsed already.
+    /// - Parameter responseJSON: The response's body, if the caller has already parsed it.
     public func check(_ exchange: RecordedExchange, responseJSON: JSON? = nil) -> CheckedExchange {
         var checked = checkRequest(exchange)
         if let operation = checked.operation { checkResponse(exchange, operation, responseJSON, into: &checked) }
@@ -100,7 +100,7 @@ public struct ExchangeChecker: Sendable {
     private static func body(_ body: RecordedBody, _ json: JSON?) -> Exchange.Body {
         switch body {
         case .whole(let bytes): json.map { .json($0) } ?? .bytes(bytes)
-        // Something that is there and not JSON: its type and its status are checked, what is said of it is dropped.
+        // A placeholder lets the status and content type be checked. Callers drop the violations about its contents.
         case .beginning, .unread: .bytes([UInt8(ascii: " ")])
         }
     }
@@ -110,12 +110,12 @@ public struct ExchangeChecker: Sendable {
             let type = headers.values(of: "Content-Type").last,
             MediaTypeName(type).isJSON
         else { return nil }
-        // Invalid JSON is reported by the check of the bytes, with the place of the fault.
+        // Invalid JSON is reported later, with the error's position, when the body is validated as bytes.
         return try? JSON.parse(bytes)
     }
 }
 
-/// What each operation reads, worked out at its first request.
+/// A cache of each operation's expected input, which is computed at the operation's first request.
 private final class ExpectedInputs: Sendable {
     private let byID = Mutex<[String: ExpectedInput]>([:])
 

@@ -15,7 +15,7 @@ package struct IgnoredInput: Sendable, Hashable {
         suggestion = Self.nearest(to: name, among: known)
     }
 
-    /// Into the body, with `*` for any element; empty for a query parameter.
+    /// The field's JSON pointer, with `*` for any array element. It is empty for a query parameter.
     package var pointer: String { parent.map { "\($0)/\(name)" } ?? "" }
 
     package var message: String {

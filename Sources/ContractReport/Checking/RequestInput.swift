@@ -12,7 +12,7 @@ package struct RequestInput: Sendable {
 
 /// The query parameters and body fields that one operation reads.
 struct ExpectedInput: Sendable {
-    /// Bounds the work for one request.
+    /// At most this many ignored names are recorded, to bound the work for one request.
     private static let ignoredLimit = 100
 
     private let parameters: [String]
@@ -22,7 +22,8 @@ struct ExpectedInput: Sendable {
     private let takesBody: Bool
     /// Fields that the schema accepts and that have no effect (`x-ignored-fields`).
     private let ineffective: [String]
-    /// The lowercased fields of the row that an object stands for, by its pointer. Clients may send those back.
+    /// Maps an object's pointer to the lower-case field names of the resource that it represents. Clients may send back
+    /// a resource that they have read, so these fields are not reported as ignored.
     private var rowFields: [String: Set<String>] = [:]
 
     init(_ operation: Operation, in document: OpenAPIDocument) {
@@ -35,7 +36,7 @@ struct ExpectedInput: Sendable {
         ineffective = operation.extensions["x-ignored-fields"]?.arrayValue?.compactMap(\.stringValue) ?? []
         guard let top = body?.element ?? body else { return }
         rowFields[top.pointer] = Self.fieldsOfRow(at: operation.pathTemplate, document)
-        // A nested object named after a schema is such a row too: `job` is a Job.
+        // A nested object that is named after a schema is a resource too. For example, `job` is a Job.
         for (name, outline) in top.fields where outline.isComplete {
             guard let schema = document.schemas[name.prefix(1).uppercased() + name.dropFirst()] else { continue }
             rowFields[outline.pointer] = Set(SchemaOutline(schema, depth: 1).fields.keys.map { $0.lowercased() })

@@ -1,8 +1,8 @@
 import HTTPSyntax
 import OpenAPIContract
 
-/// Headers of a response that must come once: a browser that finds two of the first keeps the response from the page, and a
-/// gateway that adds what the server sends already doubles them.
+/// Checks the response headers that must not be repeated. A gateway repeats one if it adds what the server already
+/// sends, and a browser blocks a response that has two `Access-Control-Allow-Origin` headers.
 ///
 /// Documented: Fetch standard, CORS check; RFC 9110, 5.3.
 enum SingleHeaders {
@@ -13,7 +13,7 @@ enum SingleHeaders {
     static func violations(_ exchange: RecordedExchange) -> [Violation] {
         names.compactMap { name in
             let values = exchange.responseHeaders.values(of: name)
-            // Some gateways join the two: `*, *`.
+            // Some gateways join the repeated values in one header, as in `*, *`.
             let isJoined = name.hasPrefix("Access") && values.contains { $0.contains(",") }
             guard values.count > 1 || isJoined else { return nil }
             return Violation(

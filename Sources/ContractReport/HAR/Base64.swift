@@ -1,4 +1,4 @@
-/// RFC 4648, 4; line breaks are skipped, padding may be missing.
+/// A Base64 decoder (RFC 4648, 4) that skips line breaks and does not require padding.
 enum Base64 {
     static func decoded(_ text: String) -> [UInt8]? {
         var bytes: [UInt8] = []

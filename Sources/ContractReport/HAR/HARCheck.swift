@@ -8,7 +8,7 @@ public struct HARCheck: Sendable {
     public struct Options: Sendable {
         /// Only entries for these hosts are checked, each as `host` or `host:port`; empty for all.
         public var hosts: [String] = []
-        /// Whether a request that breaks the document is a contract violation.
+        /// Whether a request that violates the OpenAPI document fails the run.
         public var strictRequests = false
         /// Whether input that the server ignores is a contract violation.
         package var failsOnIgnored = false
@@ -40,7 +40,7 @@ public struct HARCheck: Sendable {
 
     /// Checks every entry.
     ///
-    /// - Throws: When the bytes are no HAR, or hold nothing to check: a report about nothing must not be green.
+    /// - Throws: If the bytes are not a HAR file or have no entry to check, because an empty check must not pass.
     public func report(of bytes: [UInt8], fileName: String) throws(HARError) -> Report {
         try report(of: InputFile(bytes: bytes, name: fileName, kind: .har), addingTo: nil)
     }
@@ -88,7 +88,7 @@ public struct HARCheck: Sendable {
         if entry.isFromMock {
             checked.request.removeAll(where: Self.isCausedByMask)
             checked.response.removeAll(where: Self.isCausedByMask)
-            // Served, but not by this API: Flask-APScheduler under another prefix.
+            // The mock served this request from another API, such as Flask-APScheduler's under a custom prefix.
             if entry.exchange.status != 404, APIPath(of: entry.exchange.path, in: checker.document).text == nil {
                 return report.addUnchecked("outside the API")
             }

@@ -1,11 +1,11 @@
 /// One entry of recorded traffic.
 struct HAREntry {
-    /// `/log/entries/3`
+    /// The entry's JSON pointer, such as `/log/entries/3`.
     var pointer: String
     var exchange: RecordedExchange
-    /// Why it is no call of the API that could be checked.
+    /// The reason why the entry cannot be checked, or nil if it can.
     var skipReason: String?
-    /// The recorder's words for a transfer that did not finish: `net::ERR_ABORTED`.
+    /// The recording tool's error for a transfer that did not finish, such as `net::ERR_ABORTED`.
     var failure: String?
     /// The mock wrote the file, so its secrets are masked.
     var isFromMock = false

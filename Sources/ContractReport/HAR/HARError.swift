@@ -1,7 +1,8 @@
 /// Why a file cannot be checked as recorded traffic.
 public struct HARError: Error, Sendable, Hashable, CustomStringConvertible {
     public let fileName: String
-    /// JSON pointer, or `line 3, column 7` for what is no JSON; empty for the file as a whole.
+    /// A JSON pointer, or a position such as `line 3, column 7` if the JSON is invalid. It is empty if the error
+    /// concerns the whole file.
     public let place: String
     /// What is wrong and what would be right.
     public let message: String

@@ -5,8 +5,8 @@ import WireJSON
 
 /// Reads the entries of a HAR file.
 ///
-/// What makes an entry readable must be there and of its type; everything else may be missing, since no two tools
-/// write the same.
+/// An entry must have a method, a URL and a status of the right types. Everything else is optional, because tools
+/// differ in what they write.
 struct HARReader {
     let fileName: String
     /// Entries whose URL is not chosen are left unread.
@@ -88,15 +88,15 @@ struct HARReader {
             skipReason: isHeadLost ? "the transfer did not finish" : Self.skipReason(exchange), failure: failure)
     }
 
-    /// Playwright's and Chrome's marks for a transfer that did not finish.
+    /// Returns the error that Playwright or Chrome records for a transfer that did not finish.
     private static func failure(of response: HARValue) -> String? {
         ["_failureText", "_error"].compactMap { response.json?[$0]?.stringValue }.first { !$0.isEmpty }
     }
 
-    /// What browsers record beside HTTP.
+    /// Returns the URL's scheme if it is not HTTP or HTTPS. Browsers also record URLs such as `data:` and `ws:`.
     private static func schemeBesideHTTP(_ url: URLParts) -> String? {
         guard let scheme = url.scheme?.lowercased(), !scheme.isEmpty, !url.isHTTP else { return nil }
-        // In localhost:7070/jobs the scheme is missing.
+        // `localhost:7070/jobs` has no scheme, although `localhost` is parsed as one.
         let isHost = url.path.first?.isNumber == true
         return !isHost && scheme.allSatisfy { $0.isLetter || $0 == "-" || $0 == "+" } ? scheme : nil
     }
@@ -105,7 +105,7 @@ struct HARReader {
         guard exchange.status != nil else { return "no response was recorded" }
         // The API has no conditional requests, and a browser records the body that it had stored.
         if exchange.status == 304 { return "a cache confirmed its copy (304)" }
-        // scheduler0-mock marks what a test has broken on purpose.
+        // The mock sets this header on a response that an injected fault has changed.
         if exchange.responseHeaders["X-Mock-Fault"] != nil {
             return "the response was changed by an injected fault"
         }
@@ -128,7 +128,7 @@ struct HARReader {
         for (index, json) in try headers.array().enumerated() {
             let header = HARValue(json, "\(headers.pointer)/\(index)", fileName)
             let name = try header.member("name").string()
-            // HTTP/2 writes the request line as headers of this form.
+            // HTTP/2 pseudo-headers, such as `:method`, replace the request line and are not real headers.
             if !name.hasPrefix(":") { fields.append(.init(name, try header.member("value").string())) }
         }
         return fields

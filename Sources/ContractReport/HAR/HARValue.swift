@@ -1,8 +1,8 @@
 import WireJSON
 
-/// A value of a HAR file that knows its place, so that what is wrong with it can be said.
+/// A value in a HAR file, with its location for error messages.
 struct HARValue {
-    /// Nil when it is not there.
+    /// This is nil if the value is missing.
     let json: JSON?
     let pointer: String
     let fileName: String

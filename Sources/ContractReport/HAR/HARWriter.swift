@@ -2,7 +2,7 @@ import CivilTime
 import HTTPSyntax
 public import WireJSON
 
-/// Writes exchanges as a HAR 1.2, as browsers and ``HARCheck`` read it; secrets are masked.
+/// Writes exchanges in HAR 1.2 format, which browsers and ``HARCheck`` can read. Secrets are masked.
 public struct HARWriter: Sendable {
     private let creator: JSON
 

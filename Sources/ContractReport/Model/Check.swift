@@ -1,15 +1,15 @@
-/// One thing that was tried, and whether it held.
+/// One test case and its outcome.
 public struct Check: Sendable, Hashable {
     public enum Outcome: Sendable, Hashable {
         case passed
-        /// The findings of the same report that name this check say why.
+        /// The report's findings that name this check give the reasons.
         case failed
         case skipped(reason: String)
     }
 
-    /// Unique within its scenario: `a job without project is refused`.
+    /// A name that is unique within the scenario, such as `a job without project is refused`.
     public var name: String
-    /// Checks that belong together and run in order: `jobs`, `credentials`.
+    /// The name of the group of checks that run in order with this one, such as `jobs` or `credentials`.
     public var scenario: String
     /// The operation the check is about, when it is about one.
     public var operationID: String?

@@ -4,7 +4,7 @@ extension Coverage {
     /// Statuses that do not depend on the operation. Each counts once, and is covered when any operation returned it.
     static let commonStatuses: Set<StatusRange> = [.exact(301), .exact(413), .exact(431)]
 
-    /// The responses that count. A common status is listed under the first operation that documents it.
+    /// The responses that count towards coverage. A common status is listed under the first operation that has it.
     private var units: [(pair: Pair, isSeen: Bool)] {
         var units: [(pair: Pair, isSeen: Bool)] = []
         var common: [StatusRange: Int] = [:]
@@ -22,7 +22,7 @@ extension Coverage {
         return units
     }
 
-    /// Documented answers that did not occur, in the order of the document.
+    /// The documented responses that did not occur, in the order of the OpenAPI document.
     public var unseenPairs: [Pair] { units.filter { !$0.isSeen }.map(\.pair) }
 
     /// How many parameters or request fields were sent, over all operations.
@@ -41,12 +41,12 @@ extension Coverage {
         provocablePairCount - unseenPairs.count { provocable?.contains($0) ?? true }
     }
 
-    /// Answers seen, of a hundred that a request can provoke; 0 when there are none.
+    /// The percentage of ``provocable`` responses that were seen, or 0 if there are none.
     public var provocablePercentage: Double {
         provocablePairCount == 0 ? 0 : Double(seenProvocablePairCount) * 100 / Double(provocablePairCount)
     }
 
-    /// Documented answers seen, of a hundred; 0 when there are none to see.
+    /// The percentage of documented responses that were seen, or 0 if there are none.
     public var percentage: Double {
         let all = documentedPairCount
         return all == 0 ? 0 : Double(seenPairCount) * 100 / Double(all)

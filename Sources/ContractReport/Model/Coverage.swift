@@ -31,13 +31,13 @@ public struct Coverage: Sendable, Hashable {
     public struct Row: Sendable, Hashable {
         public let operationID: String
         public let method: String
-        /// With the server's prefix: `/api/v1/jobs/{id}`.
+        /// The path template with the server's prefix, such as `/api/v1/jobs/{id}`.
         public let path: String
-        /// In ascending order.
+        /// The documented statuses, in ascending order.
         public let documented: [StatusRange]
         /// How often each status was seen, those that are not documented included.
         public internal(set) var seen: [Int: Int] = [:]
-        /// The members a documented response may have, as pointers with `*` for any element: `/data/jobs/*/id`.
+        /// The fields of each documented response, as JSON pointers with `*` for any element: `/data/jobs/*/id`.
         public internal(set) var fields: [StatusRange: Set<String>] = [:]
         public internal(set) var seenFields: [StatusRange: Set<String>] = [:]
         /// Query parameters.
@@ -55,9 +55,10 @@ public struct Coverage: Sendable, Hashable {
         }
     }
 
-    /// In the order of the document.
+    /// The operations, in the order of the OpenAPI document.
     public internal(set) var rows: [Row]
-    /// The responses that a request by itself can provoke; nil for all. Others depend on what no client can bring about.
+    /// The responses that a client can trigger with requests alone. Nil means all of them. The others depend on
+    /// conditions that a client cannot create.
     public var provocable: Set<Pair>?
     /// Why a pair was not seen, as far as the checks can tell.
     public var reasons: [Pair: String] = [:]
@@ -100,7 +101,7 @@ public struct Coverage: Sendable, Hashable {
         rows[place].requestFields.record(input.fields)
     }
 
-    /// Takes in what another run has seen of the same document.
+    /// Adds the coverage of another run against the same OpenAPI document.
     public mutating func merge(_ other: Coverage) {
         for row in other.rows {
             guard let place = placeByID[row.operationID] else { continue }

@@ -1,10 +1,10 @@
-/// What a header of a request carried, so that a `curl` line can ask for the same kind of credential.
+/// The kind of credential in a request header, so that a report's `curl` command can ask for the same kind.
 package enum CredentialKind: Sendable, Hashable {
     /// The key, secret or login that the user gave.
     case given
-    /// One that is wrong on purpose.
+    /// A credential that is deliberately wrong.
     case invalid
-    /// Of a credential that the suite created and has deleted since.
+    /// A credential that the suite created and has since deleted.
     ///
     /// - Parameter state: `active`, `archived` or `deleted`, at the time of the request.
     case temporary(scopes: [String], account: Int64, state: String)

@@ -24,7 +24,7 @@ extension Finding {
         var advice: String?
     }
 
-    /// One place where a finding's cause was met. Secrets are already masked.
+    /// One occurrence of a finding's cause. Secrets are already masked.
     struct Occurrence: Sendable, Hashable {
         var operationID: String?
         var checkName: String?

@@ -1,25 +1,25 @@
 public import OpenAPIContract
 
-/// Something that was not as it should be, with its evidence.
+/// A contract violation or a warning, with its evidence.
 ///
-/// In a report all findings of one cause are one: the first is the example, the others are counted.
+/// A report merges findings that have the same cause. It keeps the first as the example and counts the others.
 public struct Finding: Sendable, Hashable {
     public enum Severity: String, Sendable, Hashable, CaseIterable {
-        /// The server, or what stands before it, broke the contract: the report is red.
+        /// The server or a gateway in front of it violated the contract. This fails the run.
         case violation = "breach"
-        /// Worth a look; the report stays as it is. A request that breaks the document, for one.
+        /// A problem that does not fail the run, such as a request that violates the OpenAPI document.
         case warning
-        /// A contract violation that the baseline knows.
+        /// A finding that the user has accepted, for example in a baseline.
         case accepted
-        /// A contract violation that the real server is known for.
+        /// A contract violation that is a known deviation of the real server.
         case deviation = "habit"
     }
 
-    /// What was expected beyond the document, in words.
+    /// A failed expectation that does not come from a schema, described for people.
     public struct Expectation: Sendable, Hashable {
-        /// `status 404`
+        /// For example, `status 404`.
         public var expected: String
-        /// `status 200`
+        /// For example, `status 200`.
         public var found: String
         package var subject = Subject.other
 
@@ -35,31 +35,31 @@ public struct Finding: Sendable, Hashable {
     /// ``Check/fullName`` of the check it belongs to.
     public var checkName: String?
     public var operationID: String?
-    /// Where the exchange is from, when that is not this run: `entry 3 of traffic.har`.
+    /// Where the exchange came from, such as a user's test or an entry of a HAR file.
     public var source: String?
-    /// Nil when the finding is about no single exchange.
+    /// This is nil if the finding is not about a single exchange.
     public var exchange: RecordedExchange?
-    /// What something between client and server did; nothing else counts then.
+    /// A gateway's fault. If it is set, it takes precedence over `violations` and `expectation`.
     public var fault: GatewayFault?
-    /// How the exchange breaks the document: faults of one cause.
+    /// The exchange's violations of the OpenAPI document, all with the same cause.
     public var violations: [Violation]
     public var expectation: Expectation?
     /// The known deviation that explains it.
     public internal(set) var deviation: KnownDeviation?
 
-    /// How often it was met.
+    /// The number of times that the cause occurred.
     public internal(set) var count = 1
-    /// Each place it was met, in order.
+    /// The occurrences in order. There may be fewer than `count`, because a report can limit them.
     var occurrences: [Occurrence] = []
-    /// The operations it was met at, in the order met.
+    /// The operations in which the cause occurred, in order of first occurrence.
     public private(set) var operationIDs: [String] = []
-    /// The checks it was met in, in the order met.
+    /// The checks in which the cause occurred, in order of first occurrence.
     public private(set) var checkNames: [String] = []
-    /// Its cause at every place it was met, and what followed from it there.
+    /// The causes of all occurrences and of their `consequences`. A baseline must accept all of them.
     private(set) var causes: Set<Cause> = []
-    /// Of its most serious occurrence.
+    /// The seriousness of the worst occurrence.
     private(set) var seriousness = Seriousness.behaviour
-    /// What the check expected besides, of an exchange that breaks the document anyway.
+    /// The check's other failed expectations about the same exchange.
     private var consequences: [Expectation] = []
 
     public init(
@@ -77,13 +77,13 @@ public struct Finding: Sendable, Hashable {
         self.expectation = expectation
     }
 
-    /// The number of faults it tells of.
+    /// The number of individual violations and failed expectations in this finding.
     public var faultCount: Int { fault == nil && summary == nil ? violations.count + (expectation == nil ? 0 : 1) : 1 }
 
-    /// Takes in what a check found wrong with the same exchange: one exchange counts once.
+    /// Adds another failed expectation about the same exchange, so that the exchange is reported only once.
     public mutating func absorb(_ consequence: Expectation) { consequences.append(consequence) }
 
-    /// Ready to be compared and counted: with its causes and places.
+    /// A copy with its causes, seriousness, operations and checks filled in, ready to be grouped with others.
     var settled: Finding {
         var finding = self
         finding.causes = [cause]
@@ -96,7 +96,8 @@ public struct Finding: Sendable, Hashable {
         return finding
     }
 
-    /// With its own occurrence, and fit to be shown. This reads the bodies, so it is only for what a report keeps.
+    /// Returns a copy that lists its own occurrence and has repeated secrets masked. This scans the bodies, so call it
+    /// only for findings that a report keeps.
     func kept(asExample isExample: Bool = false) -> Finding {
         var finding = withoutRepeatedSecrets(isExample: isExample)
         if occurrences.isEmpty { finding.occurrences = [finding.occurrence] }

@@ -1,10 +1,10 @@
-/// A body as far as it is known.
+/// As much of a request or response body as was recorded.
 public enum RecordedBody: Sendable, Hashable {
-    /// All of it; no bytes are no body.
+    /// The complete body. An empty array means that there was none.
     case whole([UInt8])
-    /// Its beginning. It cannot be checked.
+    /// The start of a truncated body, with its full length. It cannot be validated.
     case beginning([UInt8], length: Int)
-    /// Not read, and why: `gzip`, `an event stream`, `longer than 8388608 bytes`.
+    /// A body that was not read, with a reason such as `gzip`, `an event stream` or `longer than 8388608 bytes`.
     case unread(reason: String)
 
     public static let none = RecordedBody.whole([])

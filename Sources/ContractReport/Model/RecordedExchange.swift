@@ -1,8 +1,8 @@
 public import CivilTime
 import HTTPSyntax
 
-/// A request and what came of it, as evidence in a report. Bodies may be shortened; secrets are masked when it is
-/// rendered, not here.
+/// A request and its response, as evidence in a report. Bodies may be truncated. Secrets are masked when the exchange
+/// is rendered, not here.
 public struct RecordedExchange: Sendable, Hashable {
     /// A header or a query parameter. A repeated name is a repeated field.
     public struct Field: Sendable, Hashable {
@@ -15,9 +15,9 @@ public struct RecordedExchange: Sendable, Hashable {
         }
     }
 
-    /// In capitals.
+    /// The method in upper case.
     public var method: String
-    /// As sent, percent-encoded, with scheme and host: `http://127.0.0.1:7070/worlds/a/api/v1/jobs?limit=1`.
+    /// The absolute, percent-encoded URL as it was sent, such as `http://127.0.0.1:7070/worlds/a/api/v1/jobs?limit=1`.
     public var url: String
     public var requestHeaders: [Field]
     public var requestBody: RecordedBody
@@ -25,10 +25,10 @@ public struct RecordedExchange: Sendable, Hashable {
     public var status: Int?
     public var responseHeaders: [Field]
     public var responseBody: RecordedBody
-    /// From the request's first byte to the response's last one.
+    /// The time from the request's first byte to the response's last byte.
     public var durationMilliseconds: Double
     public var startedAt: Instant?
-    /// By the lower-case name of their header. Known only for requests of the suite.
+    /// The kind of credential in each header, keyed by its lower-case name. Only the contract suite fills this in.
     package var credentials: [String: CredentialKind] = [:]
 
     public init(
@@ -47,10 +47,10 @@ public struct RecordedExchange: Sendable, Hashable {
         self.startedAt = startedAt
     }
 
-    /// Percent-encoded, without query.
+    /// The percent-encoded path, without the query.
     public var path: String { URLParts(requestTarget: url).path }
 
-    /// Percent-decoded, in order.
+    /// The percent-decoded query parameters, in order.
     public var query: [Field] { URLParts(requestTarget: url).queryItems.map { Field($0.name, $0.value) } }
 
     /// Whether it is a browser's CORS preflight.

@@ -4,14 +4,14 @@ extension Report {
         public var failed = 0
         public var skipped = 0
         public var exchanges = 0
-        /// Contract violations by their causes, the omitted ones included.
+        /// The number of contract violations, one for each cause, plus those omitted from the report.
         public var contractViolations = 0
         public var warnings = 0
-        /// Contract violations that the baseline knows.
+        /// The number of findings that the user has accepted.
         public var accepted = 0
-        /// Contract violations that the real server is known for.
+        /// The number of findings that a known deviation of the real server explains.
         public var knownDeviations = 0
-        /// Single faults of all findings.
+        /// The sum of ``Finding/faultCount`` over all findings, before they are grouped.
         public var faults = 0
     }
 
@@ -33,7 +33,7 @@ extension Report {
         return counts
     }
 
-    /// How often findings of these kinds were met.
+    /// Returns the number of occurrences of findings of these kinds, including omitted ones.
     func total(of kinds: [Finding.Kind]) -> Int {
         findings.reduce(0) { $0 + (kinds.contains($1.kind) ? $1.count : 0) }
             + kinds.compactMap { omittedByKind[$0] }.flatMap(\.values).reduce(0, +)

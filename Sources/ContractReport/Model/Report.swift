@@ -17,13 +17,13 @@ public struct Report: Sendable {
     public var startedAt: Instant?
     public var durationMilliseconds: Double
     public var checks: [Check]
-    /// One for each cause, in the order met.
+    /// One finding for each cause, in order of first occurrence.
     public private(set) var findings: [Finding]
     private var placeByCause: [FindingKey: Int] = [:]
     private var keptByKind: [Finding.Kind: Int] = [:]
     /// Contract violations that are accepted.
     public var baseline: Baseline?
-    /// What the server checked is known for.
+    /// The deviations that the server under test is known to have. They do not fail the run.
     public var knownDeviations: [KnownDeviation] = []
     /// Findings that were counted but not kept, see ``findingLimit``.
     public var omitted: [Finding.Severity: Int] {
@@ -37,27 +37,28 @@ public struct Report: Sendable {
     /// The names of differences from the real server that do not fail the run.
     package var acceptedDifferences: Set<String> = []
     public private(set) var faultCounts: [Finding.Severity: Int] = [:]
-    /// The most findings kept. A test run keeps so many of each kind, so that none hides the kind that fails a test.
+    /// The maximum number of findings that are kept. In a test run the limit applies to each kind separately, so that
+    /// one kind cannot crowd out the kind that fails a test.
     public let findingLimit: Int
     public var coverage: Coverage
-    /// Requests that were answered or should have been.
+    /// The number of requests, including those that got no response.
     public var exchangeCount: Int
-    /// Why exchanges, or parts of them, were not checked, with their number: `gzip body: 3`.
+    /// Counts the exchanges, or parts of them, that were not checked, by reason.
     public private(set) var unchecked: [String: Int] = [:]
-    /// How many of those are request or response bodies.
+    /// The number of request and response bodies counted in `unchecked`.
     private(set) var uncheckedBodyCount = 0
-    /// What the OpenAPI document demands and the validator does not apply, each with its place.
+    /// The constraints in the OpenAPI document that the validator does not enforce, each with its location.
     package let uncheckedParts: [String]
-    /// One for each cause. See ``countStrictFailures()``.
+    /// The findings that failed a test in strict mode, one for each cause. See ``countStrictFailures()``.
     private(set) var strictFailures: [StrictFailure] = []
     /// What a sweep has tried.
     package var sweepRows: [SweepRow] = []
     /// What else the reader should know, one line each.
     public var notes: [String] = []
-    /// Whether the run was broken off, so that nothing found is not all is well.
+    /// Whether the run was interrupted, in which case a lack of findings does not mean that it passed.
     public var isInterrupted = false
     private var couldNotRun = false
-    /// The least ``Coverage/provocablePercentage`` that is enough.
+    /// The run fails if ``Coverage/provocablePercentage`` is below this.
     public var minimumCoverage: Double?
 
     public init(
@@ -78,13 +79,13 @@ public struct Report: Sendable {
         exchangeCount = 0
     }
 
-    /// Adds a finding, or counts it when its cause was met before or enough are kept.
+    /// Adds a finding. It is only counted if its cause has occurred before or ``findingLimit`` is reached.
     public mutating func add(_ finding: Finding) { _ = isNews(judged(finding)) }
 
-    /// Adds a check with what it found.
+    /// Adds a check and its findings.
     ///
-    /// It has failed when it is the first to meet a contract violation. One that meets what is known already is left out: the same
-    /// fault again tells nothing of what the check is about.
+    /// The check fails if it is the first to find a contract violation. If its violations are all accepted, known or
+    /// already reported, it is marked as skipped, because they say nothing about the behaviour that it tests.
     ///
     /// - Returns: The check with its outcome.
     public mutating func add(_ check: Check, _ findings: [Finding]) -> Check {
@@ -105,14 +106,14 @@ public struct Report: Sendable {
         return check
     }
 
-    /// Keeps or counts a finding; true for the first of its cause.
+    /// Keeps or counts a finding, and returns true if no kept finding had the same cause.
     private mutating func isNews(_ finding: Finding) -> Bool {
         faultCounts[finding.severity, default: 0] += finding.faultCount
         let keys = finding.groupNames.map { FindingKey(cause: $0, kind: finding.kind, severity: finding.severity) }
         if finding.severity == .violation { failedOperations.formUnion(finding.operationIDs) }
         if let place = keys.compactMap({ placeByCause[$0] }).first {
             for key in keys where placeByCause[key] == nil { placeByCause[key] = place }
-            // A report with a limit belongs to a process that may run for days.
+            // A report with a limit belongs to a process that may run for days, so occurrences are limited too.
             findings[place].add(finding, occurrenceLimit: findingLimit == .max ? .max : 1_000)
             return false
         }
@@ -144,7 +145,7 @@ public struct Report: Sendable {
         omittedByKind[kind, default: [:]][severity, default: 0] += count
     }
 
-    /// With the severity that it has here.
+    /// Returns the finding with the severity that this report's options, known deviations and baseline give it.
     private func judged(_ finding: Finding) -> Finding {
         var finding = finding.settled
         let isAccepted = finding.severity == .accepted || acceptedDifferences.contains(finding.summary?.cause ?? "")
@@ -167,8 +168,8 @@ public struct Report: Sendable {
         }
     }
 
-    /// Ends a test run: if the test runner has failed, what failed its tests in strict mode becomes a breach. A runner
-    /// that passes has expected or retried those failures, and the report must not contradict it.
+    /// Call this at the end of a test run. If the test runner failed, the findings that failed tests in strict mode
+    /// become violations. A runner that passed has expected or retried those failures, and the report must agree.
     package mutating func countStrictFailures() {
         guard counts.failed > 0 else { return }
         for (index, finding) in findings.enumerated() where finding.severity == .warning {
@@ -179,7 +180,7 @@ public struct Report: Sendable {
         }
     }
 
-    /// Makes this the report of a run whose breaches have become the baseline. Such a run passes.
+    /// Marks all violations as accepted, after they have been written to a new baseline. Such a run passes.
     package mutating func acceptBreaches() {
         for index in findings.indices where findings[index].severity == .violation {
             findings[index].severity = .accepted
@@ -191,7 +192,7 @@ public struct Report: Sendable {
         minimumCoverage = nil
     }
 
-    /// What the baseline has accepted and a whole run did not meet.
+    /// Adds a note for each baseline entry that did not occur. Call this only after a complete run.
     public mutating func noteWhatIsGone() {
         for words in baseline?.gone(from: self) ?? [] {
             notes.append("no longer occurs; remove it from the baseline: \(words)")
@@ -208,12 +209,12 @@ public struct Report: Sendable {
 
     mutating func addUnchecked(_ reason: String, count: Int, isBody: Bool = false) {
         if isBody { uncheckedBodyCount += count }
-        // Reasons are few words of ours; a bound all the same, since some name what a server sent.
+        // The number of distinct reasons is limited, because some of them quote what a server sent.
         let key = unchecked[reason] != nil || unchecked.count < 100 ? reason : "other reasons"
         unchecked[key, default: 0] += count
     }
 
-    /// Whether the checks only name why the run has failed: its command failed, or it could not begin.
+    /// Whether `checks` holds reasons for the run's failure, such as a failed command, instead of test cases.
     var checksAreReasons: Bool { kind == .tests || couldNotRun }
 
     /// Makes this the report of a run that has ended before it had a result.
@@ -222,7 +223,7 @@ public struct Report: Sendable {
         couldNotRun = true
     }
 
-    /// Whether the contract is broken: exit code 1.
+    /// Whether the run has failed, which gives exit code 1.
     public var hasFailed: Bool {
         counts.failed > 0 || counts.contractViolations > 0 || !isCoveredEnough
     }
@@ -230,7 +231,7 @@ public struct Report: Sendable {
     public var isCoveredEnough: Bool { minimumCoverage.map { coverage.provocablePercentage >= $0 } ?? true }
 }
 
-/// What findings that are counted as one have in common.
+/// Findings that share a key are grouped.
 private struct FindingKey: Hashable {
     let cause: String
     let kind: Finding.Kind
@@ -238,7 +239,7 @@ private struct FindingKey: Hashable {
 }
 
 extension Finding.Severity {
-    /// Why a check that meets it tells nothing.
+    /// The reason for skipping a check whose finding has this severity and is not a new violation.
     fileprivate var again: String {
         switch self {
         case .violation, .warning: "already reported"

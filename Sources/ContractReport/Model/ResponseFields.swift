@@ -1,11 +1,11 @@
 import UserInput
 import WireJSON
 
-/// The members that the schemas of a document give to its responses.
+/// Lists the response fields that an OpenAPI document's schemas declare.
 ///
-/// The compiled schemas answer whether a value fits, not what could be in one, so this reads the document's JSON.
+/// A compiled schema tells whether a value is valid, not which fields it may have, so this reads the document's JSON.
 final class ResponseFields {
-    /// Members deeper than this are not counted; a schema that contains itself would have no end of them.
+    /// Fields deeper than this are not counted, because a recursive schema has infinitely many.
     private static let maximumDepth = 12
     /// References are followed until a response has this many subschemas. The number of paths through schemas that
     /// refer to each other grows exponentially.
@@ -17,7 +17,7 @@ final class ResponseFields {
 
     init(source: JSON) { self.source = source }
 
-    /// Pointers into the body of the response that stands at `pointer` (`#/paths/~1jobs/get/responses/200`).
+    /// Returns the fields, as JSON pointers, of the response at `pointer`, such as `#/paths/~1jobs/get/responses/200`.
     func fields(ofResponseAt pointer: String) -> Set<String> {
         guard let content = resolved(value(at: pointer))?["content"]?.objectValue,
             let schema = content.first(where: { $0.key.contains("json") })?.value["schema"]
@@ -27,7 +27,7 @@ final class ResponseFields {
         return found
     }
 
-    /// Breadth first, so that the limit omits only the deepest fields.
+    /// Walks the schema breadth first, so that the limit omits only the deepest fields.
     private func fields(of root: JSON) -> Set<String> {
         var found: Set<String> = []
         var queue = [(schema: root, place: "", depth: 0, followed: [String]())]
@@ -37,7 +37,7 @@ final class ResponseFields {
             next += 1
             guard depth < Self.maximumDepth else { continue }
             if let reference = schema["$ref"]?.stringValue {
-                // A schema inside itself has no members that were not met on the way.
+                // A recursive reference is not followed, because its fields have already been listed.
                 guard queue.count < Self.maximumSubschemas, !followed.contains(reference),
                     let target = targets[reference] ?? value(at: reference)
                 else { continue }
@@ -59,7 +59,7 @@ final class ResponseFields {
         return found
     }
 
-    /// Those of `fields` that `body` has.
+    /// Returns the pointers in `fields` that are present in `body`.
     static func members(of body: JSON, among fields: Set<String>) -> Set<String> {
         var found: Set<String> = []
         collect(body, at: "", among: fields, depth: 0, into: &found)
@@ -79,7 +79,7 @@ final class ResponseFields {
                 collect(member.value, at: isField ? named : place + "/*", among: fields, depth: depth + 1, into: &found)
             }
         case .array(let elements):
-            // One element tells as much as a thousand like it; the first few cover lists of unlike ones.
+            // Elements are usually alike, so a sample is enough. A few are read in case they differ.
             for element in elements.prefix(8) {
                 collect(element, at: place + "/*", among: fields, depth: depth + 1, into: &found)
             }

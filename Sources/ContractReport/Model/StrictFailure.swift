@@ -4,7 +4,7 @@ package import WireJSON
 package struct StrictFailure: Sendable {
     let kind: String
     let cause: String
-    /// The test.
+    /// The name of the test that failed.
     let source: String?
 
     /// - Parameter json: The finding as a JSON report has it.

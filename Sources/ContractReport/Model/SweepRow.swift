@@ -8,7 +8,7 @@ package struct SweepRow: Sendable, Hashable {
     /// `finding`, `risk`, `accepted`, `passed`, `reported`, `skipped` or `not swept`.
     let outcome: String
     let text: String
-    /// Runs the test under the variant.
+    /// The shell command that runs the test under the variant.
     let command: String?
     /// The name of the rule that gave the outcome.
     let rule: String?

@@ -1,15 +1,16 @@
 import HTTPSyntax
 
-/// A request as a command that, pasted into a shell, is answered in the same way.
+/// A `curl` command that reproduces a request when it is pasted into a shell.
 ///
-/// Credentials are taken from the variables that `exec` sets and `contract` reads, or the shell asks for them. What is
-/// long is broken at `\`, and filler is made on the spot.
+/// Credentials come from the environment variables that `exec` sets and `contract` reads, or from variables that the
+/// shell asks the user to set. Long lines are continued with `\`, and a subcommand generates long runs of one
+/// character.
 public struct CurlLine: Sendable {
-    /// A body that is longer in the shell's words is named by a file: nobody pastes it.
+    /// A body whose quoted form is longer than this is too long to paste, so the command refers to a file instead.
     private static let bodyLimitBytes = 8_000
     /// A single argument may have 128 KiB on Linux.
     private static let argumentLimitBytes = 120_000
-    /// What curl writes itself.
+    /// The headers that curl manages itself.
     private static let ownHeaders: Set<String> = [
         "host", "content-length", "connection", "transfer-encoding", "accept-encoding", "user-agent", "expect",
     ]
@@ -56,7 +57,8 @@ public struct CurlLine: Sendable {
         return words
     }
 
-    /// Takes a valid credential from a variable. An invalid one is as wrong when it is masked.
+    /// Returns an option that reads a valid credential from an environment variable. An invalid credential needs none,
+    /// because its masked value is just as invalid.
     private static func credentialOption(_ header: RecordedExchange.Field, _ exchange: RecordedExchange) -> String? {
         let name = header.name.lowercased(), part = name == "x-secret-key" ? "SECRET" : "KEY"
         switch exchange.credentials[name] ?? (exchange.status == 401 ? .invalid : .given) {
@@ -74,7 +76,7 @@ public struct CurlLine: Sendable {
         }
     }
 
-    /// The argument for the body, and what is written before the command to make it.
+    /// Returns curl's argument for the body and, if it is read from standard input, the command that pipes it in.
     private static func body(_ body: RecordedBody) -> (source: String, argument: String?) {
         switch body {
         case .whole([]): return ("", nil)
@@ -95,7 +97,7 @@ public struct CurlLine: Sendable {
         switch body {
         case .whole(let bytes): "\(bytes.count) bytes"
         case .beginning(_, let length): "\(length) bytes"
-        // An interactive zsh has no comments.
+        // The reason is quoted, because an interactive zsh does not treat `#` as the start of a comment.
         case .unread(let reason): "not kept: " + ShellWord(reason).text
         }
     }

@@ -1,14 +1,15 @@
 import OpenAPIContract
 
-/// The parts of a finding as text for people: secrets masked, control characters escaped, nothing else.
+/// Formats the parts of a finding as plain text, with secrets masked and control characters escaped. Renderers must add
+/// any escaping that their own format needs.
 struct FindingText {
-    /// More of a body is of no use to a reader.
+    /// Bodies are truncated to this length, because more would not help a reader.
     static let excerptLimitBytes = 2_000
-    /// No line is longer: terminals, log viewers and annotations cut or fold what is.
+    /// The maximum length of a line. Terminals, log viewers and CI annotations truncate or wrap longer ones.
     static let lineLimit = 300
 
     let finding: Finding
-    /// What else was answered, by which a gateway's rule is known; nil where that does not matter.
+    /// The run's other responses, from which a gateway's blocking rule is inferred. With nil, none is inferred.
     let coverage: Coverage?
 
     init(_ finding: Finding, in coverage: Coverage? = nil) {
@@ -16,7 +17,7 @@ struct FindingText {
         self.coverage = coverage
     }
 
-    /// The cause in one line, as one example shows it.
+    /// A one-line description of the cause, based on the example exchange alone.
     var label: String { finding.deviation?.sentence ?? observation }
 
     /// What was seen in this example, even if a known deviation explains it.
@@ -28,7 +29,7 @@ struct FindingText {
         return faults.first ?? title
     }
 
-    /// The cause in one sentence, as all findings of it show it.
+    /// A one-sentence description of the cause, based on all its occurrences.
     var sentence: String {
         guard let fault = finding.fault, finding.deviation == nil else { return label }
         return PlainText.short(GatewayText(fault, finding, coverage).sentence, Self.lineLimit)
@@ -42,7 +43,8 @@ struct FindingText {
         return "send it from either the server or the gateway, not both"
     }
 
-    /// How often, and where: `39 times: deleteProject, deleteJob and 6 more; first in "projects: deleted, it is gone"`.
+    /// Says how often and where the cause occurred, as in
+    /// `39 times; deleteProject, deleteJob; first in "projects: deleted, it is gone"`.
     var extent: String? {
         var parts: [String] = []
         if finding.count > 1 { parts.append("\(finding.count) times") }
@@ -66,7 +68,7 @@ struct FindingText {
         return PlainText.short(finding.operationID.map { "\($0): \(call)" } ?? call, Self.lineLimit)
     }
 
-    /// Each fault in one line: where, what was expected, what was found.
+    /// One line for each violation or failed expectation, with its location and the expected and actual values.
     var faults: [String] {
         let more = finding.violations.count - 5
         return finding.violations.prefix(5).map(Self.line) + (more > 0 ? ["and \(more) more of the same"] : [])
@@ -82,7 +84,8 @@ struct FindingText {
         PlainText.oneLine(SecretMask.shown(found: violation.found, at: secretPointer(violation)))
     }
 
-    /// Headers and parameters are named by their place instead of a pointer.
+    /// Returns the pointer that decides whether the value is masked. For a header or parameter it is built from the
+    /// name, which is in the violation's location.
     private static func secretPointer(_ violation: Violation) -> String {
         switch violation.location {
         case .requestHeader(let name), .responseHeader(let name), .queryParameter(let name), .cookie(let name),
@@ -116,7 +119,7 @@ struct FindingText {
         return (["HTTP \(status)"] + headers + (body.isEmpty ? [] : ["", body])).joined(separator: "\n")
     }
 
-    /// The beginning of a body, fit to be shown.
+    /// Returns the start of a body, masked, escaped and wrapped.
     static func excerpt(_ body: RecordedBody) -> String {
         if case .unread(let reason) = body { return "(not read: \(PlainText.oneLine(reason)))" }
         let bytes = body.bytes

@@ -1,4 +1,4 @@
-/// What a gateway does, in words for the person who can change it.
+/// Describes a gateway's fault, with advice for the person who configures the gateway.
 struct GatewayText {
     let fault: GatewayFault
     let finding: Finding
@@ -60,7 +60,7 @@ struct GatewayText {
         case unknown
     }
 
-    /// Recognised by what it refuses and what it lets through.
+    /// The gateway's rule, inferred from which operations were rejected and which succeeded.
     private var rule: Rule {
         guard let rows = coverage?.rows else { return .unknown }
         let refused = rows.filter { finding.operationIDs.contains($0.operationID) }
@@ -79,13 +79,13 @@ struct GatewayText {
         return .paths("/\(folder)")
     }
 
-    /// The words on its page: ` ("403 Forbidden nginx/1.22.1")`.
+    /// The text of the gateway's error page without its tags, such as ` ("403 Forbidden nginx/1.22.1")`.
     private var page: String {
         guard let exchange = finding.exchange else { return "" }
         var text = ""
         var isTag = false
         let body = String(decoding: exchange.responseBody.bytes.prefix(2_000), as: UTF8.self)
-        // The title says what the heading says.
+        // The title is skipped, because the heading repeats it.
         for character in body.firstRange(of: "</title>").map({ body[$0.upperBound...] }) ?? body[...] {
             switch character {
             case "<": isTag = true
@@ -102,7 +102,7 @@ struct GatewayText {
 }
 
 extension GatewayFault {
-    /// What it did to one exchange, and what to do about it, in one line.
+    /// Returns one line that says what the gateway did to the exchange and how to fix it.
     public func words(for exchange: RecordedExchange) -> String {
         let text = GatewayText(self, Finding(exchange: exchange, fault: self), nil)
         return "\(text.label); \(text.advice)"

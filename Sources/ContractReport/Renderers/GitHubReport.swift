@@ -2,11 +2,11 @@ import UserInput
 
 /// The report for GitHub Actions: annotations for standard output, and Markdown for the step's summary.
 public struct GitHubReport: Sendable {
-    /// GitHub shows ten annotations of a kind for a step; what is beyond is in the summary.
+    /// GitHub shows ten annotations of each level per step. Further findings appear only in the summary.
     static let annotationLimit = 10
     /// Findings shown in full in the summary, which may hold 1 MiB.
     static let findingLimit = 50
-    /// In bytes; what is longer is cut, since GitHub refuses a summary that is too long as a whole.
+    /// A longer summary is truncated, because GitHub would reject it entirely.
     static let summaryLimitBytes = 1_000_000
 
     private let report: Report
@@ -104,7 +104,7 @@ public struct GitHubReport: Sendable {
             + rows + ["", "</details>"]
     }
 
-    /// Text that Markdown takes for nothing but text, in a table too.
+    /// Escapes text so that Markdown shows it literally, even in a table cell.
     static func inline(_ text: String) -> String {
         text.unicodeScalars.map { scalar in
             switch scalar {

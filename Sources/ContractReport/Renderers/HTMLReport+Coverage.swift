@@ -1,7 +1,7 @@
 import OpenAPIContract
 
 extension HTMLReport {
-    /// A line for each operation, a column for each status.
+    /// A table with a row for each operation and a column for each status.
     var coverage: String {
         let coverage = report.coverage
         let documented = Set(coverage.rows.flatMap(\.documented))

@@ -1,7 +1,7 @@
 import OpenAPIContract
 
 extension HTMLReport {
-    /// What was found, the evidence folded but for the first.
+    /// The section of findings. All but the first are collapsed.
     var findings: String {
         guard !report.findings.isEmpty else { return "" }
         let items = report.rankedFindings.enumerated().map { item($1, number: $0 + 1) }
@@ -28,7 +28,7 @@ extension HTMLReport {
         return html + "</details>"
     }
 
-    /// Everything it was met at, folded where it is more than one.
+    /// Returns a collapsed list of the places where a finding occurred, or nothing if there is only one.
     private static func places(_ title: String, _ names: [String]) -> String {
         guard names.count > 1 else { return "" }
         let items = names.map { "<li>\(text($0))</li>" }.joined()
@@ -55,7 +55,7 @@ extension HTMLReport {
         "<pre class=\"\(kind)\"><code>\(MarkupText.escaped(text))</code></pre>"
     }
 
-    /// A long text below its first line.
+    /// Returns a code block. A long one is collapsed under its first line.
     private static func folded(_ text: String) -> String {
         guard text.utf8.count > 800, let line = text.split(separator: "\n").first else { return block(text, "answer") }
         return "<details><summary>\(MarkupText.escaped(String(line))) … (\(text.utf8.count) bytes shown)</summary>\n"

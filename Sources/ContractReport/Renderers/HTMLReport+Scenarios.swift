@@ -1,5 +1,5 @@
 extension HTMLReport {
-    /// The checks, folded by scenario; those with a failure are open.
+    /// The section of checks, grouped by scenario. Only scenarios with a failure are expanded.
     var scenarios: String {
         guard !report.checks.isEmpty, !report.checksAreReasons else { return "" }
         var order: [String] = []

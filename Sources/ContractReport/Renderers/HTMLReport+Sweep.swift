@@ -21,7 +21,7 @@ extension HTMLReport {
         ]
     }
 
-    /// The variants, folded by test. Tests with a finding come first and are open.
+    /// The section of sweep variants, grouped by test. Tests with a finding come first and are expanded.
     var sweep: String {
         guard !report.sweepRows.isEmpty else { return "" }
         let tests = Dictionary(grouping: report.sweepRows, by: \.test).map { name, rows in

@@ -1,9 +1,9 @@
 import CivilTime
 
-/// The report as one HTML file that needs nothing else: no network, no other files.
+/// The report as one self-contained HTML file.
 ///
-/// All text from outside stands in the markup, escaped. Without its script the page shows everything; the script filters
-/// rows and unfolds what is printed.
+/// All external text is escaped and written into the markup, so the page is complete without JavaScript. The script
+/// only filters rows and expands the findings for printing.
 public struct HTMLReport: Sendable {
     let report: Report
     let words: ReportWords
@@ -45,7 +45,7 @@ public struct HTMLReport: Sendable {
         """
     }
 
-    // MARK: - What is seen at a glance
+    // MARK: - Header
 
     private var verdict: (word: Substring, reason: Substring, kind: String) {
         let parts = words.verdict.split(separator: ": ", maxSplits: 1)

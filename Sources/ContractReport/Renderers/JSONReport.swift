@@ -2,7 +2,7 @@ import CivilTime
 import OpenAPIContract
 public import WireJSON
 
-/// The report for programs.
+/// The report as JSON.
 public struct JSONReport: Sendable {
     private let report: Report
 
@@ -41,7 +41,7 @@ public struct JSONReport: Sendable {
         ]
     }
 
-    /// Only what merging needs: small enough to fetch after every test.
+    /// A report with only the fields that merging needs, which is small enough to fetch after every test.
     package var partial: JSON {
         let rows = report.coverage.rows.filter { !$0.seen.isEmpty }.map { row -> JSON in
             [
@@ -152,7 +152,7 @@ public struct JSONReport: Sendable {
         ]
     }
 
-    /// As pairs: a repeated header is a repeated pair.
+    /// Returns a list of name and value pairs, so that a repeated header is kept.
     private static func headers(_ headers: [RecordedExchange.Field]) -> JSON {
         .array(headers.map { ["name": .string($0.name), "value": .string(SecretMask.shown($0.value, of: $0.name))] })
     }
@@ -212,6 +212,6 @@ public struct JSONReport: Sendable {
 
     private static func optional(_ text: String?) -> JSON { text.map { .string($0) } ?? .null }
 
-    /// To a thousandth.
+    /// Rounds to three decimal places.
     private static func rounded(_ number: Double) -> Double { (number * 1_000).rounded() / 1_000 }
 }

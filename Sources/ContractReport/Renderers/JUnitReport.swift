@@ -1,8 +1,9 @@
-/// The report as JUnit XML, in the form that CI servers read: by the schema that Jenkins validates such files against
-/// (junit-10.xsd), and with times that others read as well.
+/// The report as JUnit XML. It follows the schema that Jenkins validates against (junit-10.xsd), and writes times in a
+/// format that other CI servers also read.
 ///
-/// Each scenario is a suite, each check a case. Findings without a check are cases of their own in the suite `contract`,
-/// and an operation that was seen without fault is a case that passed, so that traffic gives a readable list too.
+/// Each scenario is a test suite, and each check is a test case. Findings without a check become cases in the suite
+/// `contract`. An operation without violations becomes a passing case, so that recorded traffic gives a readable list
+/// too.
 public struct JUnitReport: Sendable {
     private struct Case {
         var suite: String
@@ -13,7 +14,7 @@ public struct JUnitReport: Sendable {
         /// Why a case without a finding has failed, if its name does not say so.
         var failureReason: String?
         var skipReason: String?
-        /// Where the case is one operation of a finding: the occurrences at that operation.
+        /// If the case covers one of a finding's operations, these are the occurrences in that operation.
         var occurrences: [Finding.Occurrence]?
     }
 
@@ -28,7 +29,7 @@ public struct JUnitReport: Sendable {
         let order = cases.map(\.suite).filter { seen.insert($0).inserted }
         let words = ReportWords(report)
         var xml = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-        // This element alone has no attribute for what was skipped.
+        // The schema allows no `skipped` attribute on `testsuites`.
         xml += "<testsuites name=\"\(MarkupText.attribute(words.title))\" \(Self.counts(cases))"
         xml += " time=\"\(Self.seconds(report.durationMilliseconds))\">\n"
         for (index, name) in (order.isEmpty ? ["contract"] : order).enumerated() {
@@ -82,7 +83,7 @@ public struct JUnitReport: Sendable {
         }
     }
 
-    /// One failed case for each operation at which the cause was met.
+    /// Returns one failed case for each operation in which the cause occurred.
     private func casesByOperation(_ finding: Finding) -> [Case] {
         let groups = Dictionary(grouping: finding.occurrences, by: \.operationID)
         var seen: Set<String?> = []
@@ -109,7 +110,7 @@ public struct JUnitReport: Sendable {
         }
     }
 
-    /// The summary, the coverage and every warning: what does not fail a case.
+    /// The `system-out` element, with the summary, the coverage and the warnings.
     private var output: String {
         let words = ReportWords(report)
         let warnings = report.findings.filter { $0.severity == .warning }.flatMap { finding in
@@ -139,7 +140,7 @@ public struct JUnitReport: Sendable {
         if test.failures.isEmpty {
             xml += "      <failure message=\"\(MarkupText.attribute(test.failureReason ?? test.name))\"/>\n"
         }
-        // The format has room for one failure a case.
+        // The format allows one failure per case, so all the findings go into one element.
         if let first = test.failures.first {
             let message = FindingText(first, in: report.coverage).sentence
             let body = test.failures.map { self.body($0, test.occurrences ?? $0.occurrences) }.joined(separator: "\n\n")

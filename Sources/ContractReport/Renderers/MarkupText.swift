@@ -12,9 +12,9 @@ enum MarkupText {
             case ">": result += "&gt;"
             case "\"": result += "&quot;"
             case "'": result += "&#39;"
-            // XML 1.0, 2.2: what is no character cannot be written at all, not even as a reference.
+            // XML 1.0, 2.2 forbids most of these code points, even as character references.
             case _ where !isCharacter(scalar): result += "\\u{\(String(scalar.value, radix: 16))}"
-            // As themselves these would be read back as spaces or line feeds.
+            // If these were written literally, a parser would normalise them to spaces or line feeds.
             case "\r", "\u{85}", "\u{2028}": result += "&#\(scalar.value);"
             default: result.unicodeScalars.append(scalar)
             }
@@ -22,7 +22,7 @@ enum MarkupText {
         return result
     }
 
-    /// For attributes, whose line breaks and tabs a parser turns into spaces.
+    /// Also escapes line feeds and tabs, which a parser would turn into spaces in an attribute.
     static func attribute(_ text: String) -> String {
         escaped(text).replacingScalars(["\n": "&#10;", "\t": "&#9;"])
     }
@@ -30,7 +30,7 @@ enum MarkupText {
     private static func isCharacter(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
         case 0x9, 0xa, 0xd, 0x20...0x7e, 0x85, 0xa0...0xd7ff, 0xe000...0xfffd: true
-        // The last two of each plane are no characters; allowed by XML, refused by some readers.
+        // The last two code points of each plane are noncharacters. XML allows them, but some parsers reject them.
         case 0x10000...0x10ffff: scalar.value & 0xfffe != 0xfffe
         default: false
         }

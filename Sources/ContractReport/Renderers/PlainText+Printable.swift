@@ -1,5 +1,5 @@
 extension PlainText {
-    /// What GitHub Actions, Azure Pipelines and TeamCity obey anywhere in a line of a log.
+    /// GitHub Actions, Azure Pipelines and TeamCity treat these as commands anywhere in a log line.
     private static let logCommands = ["##[", "##vso[", "##teamcity["]
     private static let colours = [0, 1, 2, 31, 32, 33].map { "\u{1b}[\($0)m" }
 
@@ -31,7 +31,7 @@ extension PlainText {
         return result
     }
 
-    /// `::error::text` or `::add-mask::text`, but not the address `::1`.
+    /// Matches a GitHub Actions command such as `::error::text` or `::add-mask::text`, but not the address `::1`.
     private static func isWorkflowCommand(_ line: Substring.UnicodeScalarView) -> Bool {
         line.starts(with: "::".unicodeScalars) && line.dropFirst(2).firstRange(of: "::".unicodeScalars) != nil
     }

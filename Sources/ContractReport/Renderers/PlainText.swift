@@ -1,6 +1,6 @@
 /// Text from a server made safe for a terminal or a log.
 package enum PlainText {
-    /// Control characters, and the marks that turn the direction of text or hide in it.
+    /// Whether the scalar is a control character, a bidirectional mark or an invisible character.
     static func isUnprintable(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {
         case 0..<0x20, 0x7f..<0xa0, 0x200b...0x200f, 0x2028...0x202e, 0x2060...0x2069, 0xfeff, 0xfff9...0xfffb: true
@@ -8,10 +8,10 @@ package enum PlainText {
         }
     }
 
-    /// Without line breaks, so that a body cannot begin a line of its own.
+    /// Escapes unprintable characters, including line breaks, so that the text cannot forge a line of output.
     package static func oneLine(_ text: String) -> String { escaped(text) { _ in true } }
 
-    /// With its lines and tabs.
+    /// Escapes unprintable characters, but keeps line breaks and tabs.
     package static func block(_ text: String) -> String {
         escaped(text.replacing("\r\n", with: "\n")) { $0 != "\n" && $0 != "\t" }
     }
@@ -24,12 +24,12 @@ package enum PlainText {
         }.joined()
     }
 
-    /// Cut where it is longer than `limit` characters.
+    /// Truncates the text to `limit` characters, including an ellipsis.
     package static func short(_ text: String, _ limit: Int) -> String {
         text.count > limit ? text.prefix(limit - 1) + "…" : text
     }
 
-    /// With no line longer than `width`.
+    /// Breaks lines that are longer than `width`.
     static func folded(_ text: String, at width: Int) -> String {
         text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
             var rest = line
@@ -46,7 +46,7 @@ package enum PlainText {
         text.split(separator: "\n", omittingEmptySubsequences: false).map { prefix + $0 }.joined(separator: "\n")
     }
 
-    /// Columns as wide as their widest cell, two spaces apart; the last one ragged.
+    /// Aligns cells in columns two spaces apart. The last column is not padded.
     package static func table(_ rows: [[String]]) -> [String] {
         let columns = rows.map(\.count).max() ?? 0
         let widths = (0..<columns).map { column in rows.map { $0.count > column ? $0[column].columns : 0 }.max() ?? 0 }
@@ -63,7 +63,7 @@ package enum PlainText {
         "\(number) \(number == 1 ? one : many)"
     }
 
-    /// With one digit behind the point.
+    /// Formats a number with one decimal place, rounding down.
     static func decimal(_ number: Double) -> String {
         let tenths = (number * 10).rounded(.down)
         guard let whole = Int(exactly: tenths) else { return "\(number)" }

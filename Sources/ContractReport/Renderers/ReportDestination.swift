@@ -1,6 +1,6 @@
-/// Where a report goes, as `--report` says it: `junit=results.xml`, `json=-` for standard output, `github`.
+/// A parsed value of `--report`, such as `junit=results.xml`, `json=-` for standard output, or `github`.
 public struct ReportDestination: Sendable, Hashable {
-    /// Why a text names no destination, in words for the person who wrote it.
+    /// An invalid value, with a message for the user.
     public struct Fault: Error, Hashable, CustomStringConvertible {
         public let description: String
     }

@@ -2,7 +2,7 @@
 public enum ReportFormat: String, Sendable, Hashable, CaseIterable {
     case text, junit, json, html, github
 
-    /// The report as one text; of `github` the annotations, see ``GitHubReport`` for the summary.
+    /// Renders the report. For `github` this returns only the annotations; ``GitHubReport`` has the step summary.
     public func render(_ report: Report) -> String {
         switch self {
         case .text: TerminalReport(report).text

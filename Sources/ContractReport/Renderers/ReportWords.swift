@@ -11,7 +11,7 @@ struct ReportWords {
             "\(target) against \(PlainText.oneLine(report.documentTitle)) \(PlainText.oneLine(report.documentVersion))"
     }
 
-    /// `GREEN`, or `RED` with the reason; what was broken off is `RED` or `INTERRUPTED`.
+    /// `GREEN` or `RED`, with the reason. An interrupted run that has not failed is `INTERRUPTED`.
     var verdict: String {
         let counts = report.counts
         guard report.hasFailed else {
@@ -62,7 +62,7 @@ struct ReportWords {
         return parts.isEmpty ? nil : parts.joined(separator: ", ")
     }
 
-    /// `12 checks passed, 1 failed, 2 skipped; 340 exchanges; 1 contract violation, 0 warnings; 1.2 s`
+    /// For example, `12 checks passed, 1 failed, 2 skipped; 340 exchanges; 1 breach, 0 warnings; 1.2 s`.
     var summary: String {
         let counts = report.counts
         var parts: [String] = []
@@ -82,7 +82,7 @@ struct ReportWords {
         return parts.joined(separator: "; ")
     }
 
-    /// What every summary line adds when there is any: `2 ignored inputs`, `1 body not checked`.
+    /// The counts that a summary line includes unless they are zero, such as `2 ignored inputs`.
     var caveats: [String] {
         let counts: [(count: Int, one: String, many: String, rest: String)] = [
             (report.total(of: [.ignored]), "ignored input", "ignored inputs", ""),
@@ -107,7 +107,7 @@ struct ReportWords {
         return text
     }
 
-    /// What was left out of the findings, one line, nil when nothing was.
+    /// A line that says how many findings were omitted, or nil if none was.
     var omitted: String? {
         let number = report.omitted.values.reduce(0, +)
         guard number > 0 else { return nil }
@@ -115,7 +115,7 @@ struct ReportWords {
             + " (the first \(report.findingLimit) are)"
     }
 
-    /// Parts that were not checked, and what else there is to say, one line each.
+    /// One line for each part that was not checked and for each note.
     var remarks: [String] { remarksOnTheRun + remarksOnTheDocument }
 
     var remarksOnTheDocument: [String] { report.uncheckedParts.map { "not checked: \(PlainText.oneLine($0))" } }
@@ -139,7 +139,7 @@ struct ReportWords {
         return documented + others
     }
 
-    /// Unseen answers with their reason, those that share one together.
+    /// The documented responses that were not seen, grouped by the reason.
     var unseenReasons: [(reason: String, pairs: [Coverage.Pair])] {
         let unseen = report.coverage.unseenPairs
         let groups = Dictionary(grouping: unseen) { report.coverage.reasons[$0] ?? "" }

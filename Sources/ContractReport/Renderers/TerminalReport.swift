@@ -1,6 +1,6 @@
 import OpenAPIContract
 
-/// The report for a terminal: what one has to read fits a screen. As a file it has everything.
+/// The report as plain text, either shortened to fit a terminal's screen or complete for a file.
 public struct TerminalReport: Sendable {
     public enum Length: Sendable {
         case screen, whole
@@ -36,7 +36,7 @@ public struct TerminalReport: Sendable {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// The outcome in one line: `RED: 2 contract violations (…)`.
+    /// The outcome in one line, such as `RED: 2 breaches (…)`.
     public var verdict: String { "\(words.verdict) (\(words.summary); \(words.coverage))" }
 
     private enum Color: String {
@@ -51,7 +51,8 @@ public struct TerminalReport: Sendable {
 
     // MARK: - Findings
 
-    /// On a screen the first few at length, and the next by name. An exposure is never left out.
+    /// The short report shows the first findings in full and the next in one line each. It never omits a finding whose
+    /// seriousness is `exposure`.
     private static let screenfuls = (atLength: 5, byName: 8)
 
     private var findings: [String] {
@@ -88,14 +89,14 @@ public struct TerminalReport: Sendable {
         if finding.fault == nil { lines += text.faults.dropFirst().map { "   \($0)" } }
         lines.append("   \(text.title)")
         guard let curl = text.curl else { return lines }
-        // Continued lines stay where they are: a blank more would be part of the command.
+        // Continuation lines are not indented, because the spaces could split one of the command's arguments.
         let isShort = curl.split(separator: "\n").count <= 5
         if length == .whole || isShort { lines.append("   " + curl) }
         if length == .whole, let response = text.response { lines.append(PlainText.indented(response, by: "   | ")) }
         return lines
     }
 
-    /// What is accepted, and what the server is known for, one line each.
+    /// One line for each known deviation and each accepted finding.
     private var known: [String] {
         let groups = [(Finding.Severity.deviation, "Known deviations of the real server:"), (.accepted, "Accepted:")]
         return groups.flatMap { severity, title -> [String] in
@@ -107,9 +108,9 @@ public struct TerminalReport: Sendable {
         }
     }
 
-    // MARK: - The rest
+    // MARK: - Skipped checks and coverage
 
-    /// The most frequent reasons, each with its checks when there is room.
+    /// Lists the most frequent reasons for skipping a check. The complete report also names the checks.
     private func skipped(_ limit: Int) -> [String] {
         let reasons = report.checks.compactMap { check -> (String, String)? in
             if case .skipped(let reason) = check.outcome { (reason, check.fullName) } else { nil }
@@ -129,7 +130,7 @@ public struct TerminalReport: Sendable {
         return ["Skipped:"] + lines + (more > 0 ? ["  and for \(more) more reasons"] : []) + [""]
     }
 
-    /// The first of very many; the other formats have them all.
+    /// Joins the first 20 items. The other report formats list them all.
     private static func list(_ items: [String]) -> String {
         items.prefix(20).joined(separator: "; ") + (items.count > 20 ? "; and \(items.count - 20) more" : "")
     }

@@ -15,7 +15,7 @@ package struct AddedHeaders: Sendable {
             let isPlain = Self.plain.contains(name.lowercased())
             fields.append(.init(name, isPlain ? value : SecretMask.hidden))
             guard !isPlain else { continue }
-            // Also the token of "Bearer token" or "session=token" alone.
+            // A response may quote only the token from "Bearer token" or "session=token", so each part is masked too.
             let parts = [Array(value.utf8)] + value.utf8.split { " ;=".utf8.contains($0) }.map { Array($0) }
             secrets += parts.filter { $0.count >= Self.shortestQuotedSecret }
         }

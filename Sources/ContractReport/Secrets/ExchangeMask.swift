@@ -1,8 +1,8 @@
 import OpenAPIContract
 import UserInput
 
-/// Masks the parts of one request and its response. A secret that any part names is hidden in all of them, because a
-/// server may quote the key that it refuses.
+/// Masks the secrets in one request and its response. A secret found in any URL, header or body is hidden in all of
+/// them, because a server may quote the key that it rejects.
 package struct ExchangeMask {
     /// The mock's default secret is in the manual, and a hint about a wrong key has to name it.
     private static let publishedSecret = "api-secret"
@@ -26,7 +26,7 @@ package struct ExchangeMask {
             bodies: [exchange.requestBody.bytes, exchange.responseBody.bytes])
     }
 
-    /// A URL or a message.
+    /// Masks a URL or a message.
     package func shown(_ text: String) -> String { walk.rewrite(known.maskingCutSecret(in: text)) }
 
     package func shown(body: [UInt8]) -> String { String(decoding: walk.rewrite(body), as: UTF8.self) }
@@ -39,7 +39,8 @@ package struct ExchangeMask {
         walk.rewrite(value, as: SecretName(name.utf8, isInQuery: true))
     }
 
-    /// For renderers, which mask each part by itself. Only the parts that repeat a secret are changed.
+    /// Masks the parts of an exchange that repeat a secret from another part. Renderers mask each part separately, so
+    /// they would miss these.
     package func withoutRepetitions(_ exchange: RecordedExchange) -> RecordedExchange {
         var result = exchange
         result.url = withoutRepetitions(exchange.url)
@@ -68,7 +69,7 @@ package struct ExchangeMask {
 }
 
 extension Finding {
-    /// A copy in which no part quotes a secret of another.
+    /// Returns a copy in which a secret from one part of the exchange is masked wherever else it is quoted.
     ///
     /// - Parameter isExample: Whether its headers and bodies will be shown. Otherwise only its URL is.
     func withoutRepeatedSecrets(isExample: Bool) -> Finding {

@@ -4,18 +4,18 @@ import UserInput
 public enum SecretMask {
     static let hidden = SecretWalk.hidden
 
-    /// The value of a header or a field.
+    /// Masks the value of a header or a field.
     public static func shown(_ value: String, of name: String) -> String {
         SecretWalk.masked(value, as: SecretName(name.utf8))
     }
 
-    /// A URL without its login and the secrets of its query.
+    /// Masks a URL's login and the secrets in its query.
     public static func shown(url: String) -> String { SecretWalk.masked(url) }
 
-    /// A body or a message.
+    /// Masks the secrets in a body or a message.
     public static func shown(text: String) -> String { SecretWalk.masked(text) }
 
-    /// A violation's `found`, which quotes from the value that `pointer` leads to.
+    /// Masks a violation's `found`, which quotes the value at `pointer`.
     public static func shown(found: String, at pointer: String) -> String {
         let isSecret = pointer.utf8.split(separator: UInt8(ascii: "/")).contains { SecretName.hidesContents($0) }
         guard isSecret, let type = ["string ", "integer ", "number "].first(where: found.hasPrefix) else {
