@@ -29,7 +29,7 @@ enum CronText {
         }.joined(separator: ",")
     }
 
-    /// Numbers that follow one another, together.
+    /// Groups consecutive numbers into ranges.
     static func stretches(_ sorted: [Int]) -> [ClosedRange<Int>] {
         sorted.reduce(into: []) { stretches, value in
             if let last = stretches.last, last.upperBound == value - 1 {

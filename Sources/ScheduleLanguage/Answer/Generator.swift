@@ -1,8 +1,8 @@
 internal import CivilTime
 
-/// Answers a prompt in English: its jobs, or why there are none.
+/// Returns the jobs for an English prompt, or the reason why there are none.
 ///
-/// Pure: the same request gives the same answer.
+/// The function is pure, so the same request always gives the same result.
 public func schedule(_ request: ScheduleRequest) -> ScheduleAnswer {
     guard request.prompt.utf8.count <= ScheduleRequest.maximumPromptBytes else {
         return .refused(
@@ -19,12 +19,12 @@ func schedule(_ request: ScheduleRequest, _ prompt: ReadPrompt) -> ScheduleAnswe
     }
 }
 
-/// The way from a prompt to its jobs: tokens, fragments, frames, meanings, jobs.
+/// Runs the steps from a prompt to its jobs: tokens, fragments, frames, schedules and jobs.
 struct Generator {
     let request: ScheduleRequest
     let prompt: ReadPrompt
 
-    /// Enough for two schedules whose days have to be listed.
+    /// This is enough for two schedules whose dates have to be listed individually.
     static let maximumJobs = 100
 
     func jobs() throws(Refusal) -> [JobConfiguration] {
@@ -47,7 +47,7 @@ struct Generator {
         return jobs
     }
 
-    /// What was read, once the sentence is known to be a request and all that says when was understood.
+    /// Returns the schedule's fragments, after checking that the prompt is a request and that no time word was skipped.
     private func understood(_ reader: Reader) throws(Refusal) -> [Fragment] {
         if let objection = prompt.objection { throw objection }
         let strong = try Attributes(reader: reader, fragments: prompt.fragments).settled()
@@ -58,7 +58,7 @@ struct Generator {
                     "When should that happen? Say for example 'tomorrow at 9am' or 'every Monday'.")
         }
         if !strong.contains(where: \.kind.isRefusal),
-            let refusal = Edges(reader: reader, fragments: prompt.fragments).refusal()
+            let refusal = UnreadTimeWords(reader: reader, fragments: prompt.fragments).refusal()
         {
             throw refusal
         }
@@ -80,7 +80,9 @@ struct Generator {
             var interpreter = Interpreter(frame: frame, utterance: utterance, calendar: calendar, asker: asker)
             schedules.append(try interpreter.schedule())
         }
-        if schedules.contains(where: \.isDayAssumed), Edges(reader: reader, fragments: prompt.fragments).namesDay {
+        if schedules.contains(where: \.isDayAssumed),
+            UnreadTimeWords(reader: reader, fragments: prompt.fragments).namesDay
+        {
             throw .clarify("day_not_said", "On which day? The prompt only names a day of something else.")
         }
         guard !schedules.isEmpty else { throw .noTime }
@@ -89,7 +91,7 @@ struct Generator {
 }
 
 extension Fragment.Kind {
-    /// Whether it can be the heart of a schedule; zones, bounds and exceptions only add to one.
+    /// Whether the fragment can form a schedule by itself. Zones, bounds and exceptions only modify one.
     var saysWhen: Bool {
         switch self {
         case .start, .end, .lasting, .zone, .except, .filler, .period: false

@@ -1,11 +1,11 @@
 internal import CivilTime
 internal import Cron
 
-/// Makes the jobs of a schedule: crons, bounds, first and last runs.
+/// Makes the jobs of a schedule: cron expressions, bounds, first and last runs.
 struct JobBuilder {
     let schedule: Schedule
     let request: ScheduleRequest
-    /// The job as the words around the schedules have it.
+    /// The template from `Wording`, which has every field except those of the schedule.
     let wordedJob: JobConfiguration
 
     /// A cron with the instants between which it runs.
@@ -18,7 +18,7 @@ struct JobBuilder {
         var spec: CronSpec? { try? CronSpec(parsing: text) }
     }
 
-    /// Runs that are worked out where a count or a list of dates bounds a schedule.
+    /// The number of runs to cover when dates must be listed individually and the prompt gives no count.
     private static let listedRuns = 50
 
     func jobs() throws(Refusal) -> [JobConfiguration] {
@@ -45,9 +45,9 @@ struct JobBuilder {
         let text = rfc3339(instant)
         let civil = schedule.zone.civil(at: instant)
         let cron = civil.second == 0 ? "\(civil.minute) \(civil.hour) \(civil.date.day) \(civil.date.month) *" : nil
-        // A year later the same cron would run again; its end says that it does not.
+        // The end date stops the cron expression from running again a year later.
         (job.nextRunAt, job.cronExpression, job.endDate) = (text, cron, cron == nil ? nil : text)
-        // Where the same date comes before, as in "March 1 next year", the start leaves that out.
+        // A start date is needed if the expression also matches an earlier year, as with "March 1 next year".
         let next = cron.flatMap { try? CronSpec(parsing: $0) }?.next(after: request.now, in: schedule.zone)
         job.startDate = next == instant ? nil : text
         return job
@@ -78,9 +78,9 @@ struct JobBuilder {
         }
     }
 
-    /// The nearest value of the recurrence field.
+    /// Returns the closest value of the `recurrence` field.
     ///
-    /// Documented: schedule-language 1: the cron keeps what the field cannot say.
+    /// Documented: schedule-language 1. The cron expression holds the detail that this field cannot.
     private func nearest(_ recurrence: Recurrence) -> JobConfiguration.Recurrence {
         let days = recurrence.days
         let perDay = recurrence.minutes.count
@@ -95,7 +95,7 @@ struct JobBuilder {
         return weekdays.count >= 5 ? .daily : .weekly
     }
 
-    /// The crons of a schedule, each with its first run after now and within its start.
+    /// Returns the schedule's cron expressions, each with its first run that is after now and not before the start.
     private func parts(_ recurrence: Recurrence, notes: inout [String]) throws(Refusal) -> [Part] {
         let afterNow = request.now + .milliseconds(1)
         let from = recurrence.start.map { max(afterNow, instant($0)) } ?? afterNow
@@ -109,7 +109,8 @@ struct JobBuilder {
             notes.append("note: the last days of February are given for \(DayPlan.februaryYears) years")
         }
         guard let listed = plan.listed else { return parts }
-        // Dates in a list become crons with a first and a last run, exact up to a last date that the note names.
+        // Dates in a list become cron expressions with a first and a last run, exact up to a last date that the note
+        // names.
         let perDay = max(recurrence.minutes.count, 1)
         let wanted = recurrence.runs ?? Self.listedRuns
         let limit = min(max((wanted + perDay - 1) / perDay + 1, 12), Self.listedRuns + 2)
@@ -121,7 +122,7 @@ struct JobBuilder {
         return parts
     }
 
-    /// The cron, if it runs at all from an instant on, within some years if there are any.
+    /// Returns the expression with its first run at or after `from`, limited to `years`, or nil if it never runs then.
     private func part(_ text: String, from: Instant, in years: ClosedRange<Int>?) -> Part? {
         let start = years.flatMap { CivilDate(year: $0.lowerBound, month: 1, day: 1) }.flatMap(midnight)
         let end = years.flatMap { CivilDate(year: $0.upperBound + 1, month: 1, day: 1) }.flatMap(midnight)
@@ -131,7 +132,8 @@ struct JobBuilder {
         return end.map { bounded(part, through: $0 - .milliseconds(1)) } ?? part
     }
 
-    /// The crons that run at some times of day on just those dates. One daily cron finds the runs of all of them.
+    /// The cron expressions that run at some times of day on just those dates. One daily cron finds the runs of all of
+    /// them.
     private func parts(_ time: String, on dates: [CivilDate], from: Instant) -> [Part] {
         guard let daily = try? CronSpec(parsing: time + " * * *") else { return [] }
         var runs: [CivilDate: ClosedRange<Instant>] = [:]
@@ -150,7 +152,7 @@ struct JobBuilder {
 
     private func midnight(_ date: CivilDate) -> Instant? { CivilDateTime(date: date).map(instant) }
 
-    /// A local time's instant; where clocks skip it, the instant at which they do.
+    /// Returns the instant of a local time, or that of the daylight-saving change if it skips the time.
     private func instant(_ local: CivilDateTime) -> Instant {
         switch schedule.zone.resolve(local) {
         case .unique(let instant), .overlap(let instant, _), .gap(let instant): instant
@@ -159,7 +161,7 @@ struct JobBuilder {
 
     // MARK: Ends
 
-    /// The last instant at which any part may run: from the end, the number of runs or the time it lasts.
+    /// Returns the earliest of the limits set by the end date, the number of runs and the duration.
     private func lastInstant(_ parts: [Part], _ recurrence: Recurrence) throws(Refusal) -> Instant? {
         var ends = [recurrence.end.map(instant), recurrence.runs.flatMap { instantOfRun($0, parts) }]
         if let amount = recurrence.lasting, let first = parts.first?.first {
@@ -168,7 +170,8 @@ struct JobBuilder {
         return ends.compactMap(\.self).min()
     }
 
-    /// N periods from the first run on, that end excluded; a stretch of hours or minutes counts from now.
+    /// Returns the last instant of a duration. Days and longer units count from the first run and exclude their end.
+    /// Hours and minutes count from now.
     private func end(of amount: Amount, from first: Instant) throws(Refusal) -> Instant {
         if amount.unit < .day { return request.now + .seconds(Int64(amount.seconds)) }
         let civil = schedule.zone.civil(at: first)
@@ -186,7 +189,7 @@ struct JobBuilder {
         return Set(runs).sorted().prefix(wanted).last
     }
 
-    /// The part up to an instant; nil when it does not run before that.
+    /// Ends the part with its last run at or before `end`. Returns nil if it has no such run.
     private func bounded(_ part: Part, through end: Instant) -> Part? {
         guard let last = part.spec?.previous(before: end + .milliseconds(1), in: schedule.zone), last >= part.first
         else { return nil }

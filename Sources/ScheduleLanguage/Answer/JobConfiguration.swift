@@ -1,4 +1,4 @@
-/// One job of an answer. What is nil or empty is left out of the JSON.
+/// One job of a response. A field that is nil or empty is left out of the JSON.
 ///
 /// Documented: schedule-language 1 (job fields). Dates are RFC 3339 with the offset of `timezone` at that date, `Z`
 /// only where that is UTC.
@@ -20,7 +20,7 @@ public struct JobConfiguration: Hashable, Sendable {
         case daily, weekly, monthly, yearly, none
     }
 
-    /// A key and a text of `metadata`.
+    /// A key and its value in `metadata`.
     public struct Entry: Hashable, Sendable {
         public var key: String
         public var value: String
@@ -39,8 +39,8 @@ public struct JobConfiguration: Hashable, Sendable {
     public var recurrence: Recurrence
     public var event: String?
     public var delivery: Delivery
-    /// Five fields, minute first: usable as a job's `spec`. Nil for a single run at a second that is no whole minute;
-    /// then `startDate` says when.
+    /// A five-field cron expression, minute first, that can be used as a job's `spec`. It is nil for a single run that
+    /// is not on a whole minute, and `startDate` then gives the time.
     public var cronExpression: String?
     public var channel: String
     public var recipients: [String]
@@ -53,9 +53,9 @@ public struct JobConfiguration: Hashable, Sendable {
     public var metadata: [Entry]
 }
 
-/// What a prompt comes to.
+/// The result of scheduling a prompt.
 public enum ScheduleAnswer: Hashable, Sendable {
-    /// One job or more, in the order of their first runs.
+    /// One or more jobs. Those of each schedule are in the order of their first runs.
     case jobs([JobConfiguration])
     /// Nothing can be scheduled; the decision is `clarify` or `reject`.
     case refused(Refusal)

@@ -4,11 +4,11 @@ internal import CivilTime
 public struct Reading: Hashable, Sendable {
     /// The range of the prompt's UTF-8 bytes.
     public let source: Range<Int>
-    /// In a few words, for people: `Monday to Friday`, `09:00`.
+    /// A short description for display: `Monday to Friday`, `09:00`.
     public let means: String
 }
 
-/// What in the prompt says when, in its order.
+/// Returns the prompt's time phrases with their meanings, in prompt order.
 public func readings(of prompt: String) -> [Reading] {
     let read = ReadPrompt(prompt)
     let fragments = (try? Attributes(reader: read.reader, fragments: read.fragments).settled()) ?? read.fragments
@@ -42,7 +42,7 @@ extension Wording {
 }
 
 extension Fragment.Kind {
-    /// As short as it can be said; nil for what restricts nothing.
+    /// A short description, or nil for a filler or an error.
     fileprivate var means: String? {
         switch self {
         case .filler, .refusal: nil
@@ -53,7 +53,7 @@ extension Fragment.Kind {
         }
     }
 
-    /// The kind in words, for people.
+    /// The description that `explain` puts in a job's metadata.
     fileprivate var explained: String {
         switch self {
         case .step(let amount): "interval of \(amount.words)"

@@ -1,4 +1,4 @@
-/// What is to be done with a prompt, as the real service's classifier says it.
+/// The decision on a prompt, as the real service's classifier names it.
 public enum Decision: String, Hashable, Sendable, CaseIterable {
     case allow, clarify, reject
 }
@@ -10,7 +10,7 @@ public enum Decision: String, Hashable, Sendable, CaseIterable {
 public struct Refusal: Error, Hashable, Sendable {
     /// `clarify` or `reject`.
     public let decision: Decision
-    /// One word in snake case, for programs.
+    /// A machine-readable code in snake case.
     public let reason: String
     /// One sentence for people: what was wrong and what would be right.
     public let explanation: String

@@ -1,6 +1,6 @@
 public import CivilTime
 
-/// A prompt with everything that restricts or dates its answer.
+/// A prompt, with the allowed values of its jobs' fields and the current time and zone.
 public struct ScheduleRequest: Sendable {
     /// The prompt as written; more than 160 bytes are refused.
     public var prompt: String

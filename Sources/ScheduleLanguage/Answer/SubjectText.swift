@@ -4,11 +4,11 @@ extension Wording {
         if let quoted = reader.tokens.firstIndex(where: { $0.kind == .opaque && $0.text.hasPrefix("\"") }) {
             return text(quoted..<quoted + 1).map(Self.trimmed)
         }
-        // "Concert on Saturday, remind me on Friday": the task may stand before the request.
+        // "Concert on Saturday, remind me on Friday": the task may come before the request.
         return subject(in: objectStart..<reader.count) ?? subject(in: 0..<(utterance.verbIndex ?? 0))
     }
 
-    /// The prompt's own words at those places.
+    /// The prompt's own words at those positions.
     func text(_ range: Range<Int>) -> String? {
         reader.source(of: range).map { String(decoding: Array(request.prompt.utf8)[$0], as: UTF8.self) }
     }
@@ -19,7 +19,8 @@ extension Wording {
         return subject.isEmpty ? nil : subject.prefix(1).uppercased() + subject.dropFirst()
     }
 
-    /// Behind "remind me to", "remind the team about", "don't forget to"; other verbs belong to the subject.
+    /// Where the subject starts. "Remind me to", "remind the team about" and "don't forget to" are skipped, but other
+    /// verbs are part of the subject.
     private var objectStart: Int {
         guard let verb = utterance.verbIndex else { return 0 }
         guard utterance.verb == .reminder, !reader.isWord(verb, "call wake phone") else { return verb }

@@ -1,9 +1,9 @@
 internal import CivilTime
 
-/// The fields of a job that come from the words around the schedule.
+/// Fills in the job fields that come from the words around the schedule.
 ///
-/// Documented: schedule-language 1: lists restrict the values; delivery email, channel "primary" and the kinds by
-/// default.
+/// Documented: schedule-language 1 gives the kinds, says that the request's lists restrict the values, and sets the
+/// defaults: delivery by email and the channel "primary".
 struct Wording {
     let request: ScheduleRequest
     let reader: Reader
@@ -84,7 +84,7 @@ struct Wording {
 
     // MARK: Recipients, purpose, event
 
-    /// Addresses and names that are in the prompt; with none of them, all that the request allows.
+    /// The recipients that the prompt names, or all those of the request if it names none.
     var recipients: [String] {
         let written = reader.tokens.filter { $0.kind == .email }.map(\.text)
         guard !request.recipients.isEmpty else { return written }
@@ -94,7 +94,8 @@ struct Wording {
         return named.isEmpty ? request.recipients : named
     }
 
-    /// "anna@acme.com" is meant by "Anna" or "anna"; "the-team@acme.com" by "the team".
+    /// Whether the prompt names a recipient. "Anna" or "anna" matches "anna@acme.com", and "the team" matches
+    /// "the-team@acme.com".
     private func isNamed(_ recipient: String) -> Bool {
         let local = recipient.lowercased().split(separator: "@").first.map(String.init) ?? ""
         let parts = local.split(whereSeparator: { !$0.isLetter }).map(String.init).filter { $0.count > 1 }
@@ -112,7 +113,7 @@ struct Wording {
 
     var event: String? { best(of: request.events) ?? (request.events.count == 1 ? request.events[0] : nil) }
 
-    /// The name that shares the most words, by their stems, with the prompt; the first of equals.
+    /// Returns the name that shares the most word stems with the prompt. The first wins a tie.
     private func best(of names: [String]) -> String? {
         guard !names.isEmpty else { return nil }
         let stems = Set(reader.tokens.filter { $0.kind == .word }.map { Self.stem($0.text) })
@@ -123,7 +124,7 @@ struct Wording {
         return scored.filter { $0.score > 0 }.max { $0.score < $1.score }?.name
     }
 
-    /// Enough to match "reporting" with "reports" and "payment" with "payments".
+    /// A crude stemmer, which is enough to match "reporting" with "reports" and "payment" with "payments".
     private static func stem(_ word: String) -> String {
         for suffix in ["ings", "ing", "ers", "ies", "ed", "er", "es", "ly", "s"]
         where word.hasSuffix(suffix) && word.count - suffix.count >= 4 {

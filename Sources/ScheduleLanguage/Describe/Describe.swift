@@ -1,9 +1,9 @@
 internal import CivilTime
 internal import Cron
 
-/// Says in English what a cron of five fields does, in words that `schedule` reads back as the same runs.
+/// Describes a five-field cron expression in English that `schedule` parses back to the same runs.
 ///
-/// Nil for what is no such cron, or one that no sentence says: both day fields restricted, or days that do not exist.
+/// Returns nil if the expression is invalid, as with a day that does not exist, or if it restricts both day fields.
 public func describe(_ cronExpression: String) -> String? {
     CronSentence(cronExpression)?.text
 }
@@ -50,7 +50,7 @@ struct CronSentence {
         return "at \(Self.list(minutes.map(String.init))) minutes past the hour \(windows)"
     }
 
-    /// The hours as stretches, each up to its last minute.
+    /// The hours as time windows, each ending at minute 59.
     private var windows: String {
         Self.list(
             CronText.stretches(hours).map {
@@ -71,7 +71,7 @@ struct CronSentence {
 
     // MARK: Words
 
-    /// The step of values that start at 0 and go evenly through the whole.
+    /// Returns the step if the values start at 0 and divide `count` evenly.
     private static func step(_ values: [Int], count: Int) -> Int? {
         guard values.count > 1, count % values.count == 0 else { return nil }
         let step = count / values.count

@@ -2,7 +2,7 @@
 extension Reader {
     typealias AmountFound = (amounts: [Amount], next: Int)
 
-    /// All the parts of an amount; halves come as the next smaller unit.
+    /// Parses a duration of one or more parts. A fraction is converted to a smaller unit.
     func amount(_ start: Int) -> AmountFound? {
         guard var found = amountPart(start) else { return nil }
         // Parts follow from the larger to the smaller: "1 hour and 15 minutes", "1 hour 15 minutes".
@@ -23,7 +23,7 @@ extension Reader {
         return found
     }
 
-    /// One of a unit, after "every" or "next": "week", "fortnight".
+    /// Parses a unit without a number, as it follows "every" or "next": "week", "fortnight".
     func singleUnit(_ index: Int) -> Amount? {
         unit(index).map { Amount(count: 1, unit: $0) } ?? Lexicon.multiples[word(index)].map(Amount.init)
     }
@@ -89,7 +89,7 @@ extension Reader {
         return fraction(thousandths, unit).map { ($0, next + 1) }
     }
 
-    /// Whole units, or the same in a smaller one; nil when it does not come out even.
+    /// Converts thousandths of a unit to a whole number of that unit or a smaller one. Returns nil if none is exact.
     private func fraction(_ thousandths: Int, _ unit: TimeUnit) -> [Amount]? {
         if thousandths % 1000 == 0 { return [Amount(count: thousandths / 1000, unit: unit)] }
         let parts: [TimeUnit: (Int, TimeUnit)] = [

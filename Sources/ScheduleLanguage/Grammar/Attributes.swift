@@ -1,9 +1,10 @@
-/// Settles what phrases said in passing mean: "the weekly report", "the 9am standup".
+/// Decides whether weak fragments, which describe a noun, also set the schedule: "the weekly report", "the 9am
+/// standup".
 struct Attributes {
     let reader: Reader
     let fragments: [Fragment]
 
-    /// The fragments that count. Attributes count only for what nothing else says.
+    /// Returns the fragments of the schedule. A weak fragment is kept only if it supplies what the others lack.
     func settled() throws(Refusal) -> [Fragment] {
         let strong = fragments.filter { !$0.isWeak }
         let weak = fragments.filter(\.isWeak)
@@ -12,15 +13,15 @@ struct Attributes {
         let hasTime = strong.contains(where: \.kind.isTime)
         let step = weak.first(where: \.kind.isStep)
         if let step, let settled = try joined(step, strong) { return settled }
-        // "Hourly snapshots between 8 and 18 on weekdays": nothing else says how often within the stretch.
+        // In "Hourly snapshots between 8 and 18 on weekdays", only the weak fragment gives an interval for the window.
         if strong.contains(where: \.kind.isWindow), !hasTime,
             let step = weak.first(where: { $0.kind.isStep && $0.kind.isTime })
         {
             return keeping(step)
         }
         if hasDay {
-            // "Remind me of the 3pm call every Tuesday": whether at 3pm is not said. "… that the match is on Saturday at 2"
-            // and "…, the shop opens at 9" state facts.
+            // "Remind me of the 3pm call every Tuesday" may or may not mean 3pm, so it needs clarification. "… that the
+            // match is on Saturday at 2" and "…, the shop opens at 9" only state facts.
             let isSaid = hasTime || strong.contains(where: \.kind.isDayPart) || weak.contains(where: \.kind.isNamedDay)
             guard
                 isSaid
@@ -68,14 +69,15 @@ struct Attributes {
         return nil
     }
 
-    /// "nightly" also says a part of the day, which counts where no time is said.
+    /// Returns the strong fragments and the weak `step`. The part of the day in "nightly" is kept too, unless the
+    /// prompt gives a time.
     private func keeping(_ step: Fragment) -> [Fragment] {
         fragments.filter {
             !$0.isWeak || $0 == step || $0.range == step.range && !fragments.contains(where: \.kind.isClock)
         }
     }
 
-    /// The same, unless only the task comes that often.
+    /// Like `keeping`, but asks for clarification if the interval may describe only the subject of the task.
     private func repeating(_ step: Fragment) throws(Refusal) -> [Fragment] {
         guard !isInComplement(step) else {
             throw .clarify("once_or_repeating", "Is that once, or as often as the thing that is named? Say 'every'.")
@@ -83,7 +85,8 @@ struct Attributes {
         return keeping(step)
     }
 
-    /// "Remind me to send the weekly report", "ping Bob about the daily sync".
+    /// Whether the fragment is in the subject of a message: "Remind me to send the weekly report", "ping Bob about the
+    /// daily sync".
     private func isInComplement(_ fragment: Fragment) -> Bool {
         // "upload a picture for the monthly contest by the 28th"
         let article = fragment.range.lowerBound - 1

@@ -1,6 +1,6 @@
-/// Tells a request from what is said beside it: "*The flight is on 2 May at 10:55*, wake me at 7".
+/// Separates a request from a fact stated before it: "*The flight is on 2 May at 10:55*, wake me at 7".
 ///
-/// What stands before the request is the time of something else, where the request has its own.
+/// The fact's day or time is ignored if the request has its own.
 struct Background {
     let reader: Reader
     let fragments: [Fragment]
@@ -11,9 +11,9 @@ struct Background {
         signal = TemporalSignal(reader: reader, fragments: fragments)
     }
 
-    /// The fragments; those of the background say nothing where the request does.
+    /// The fragments, with those of the fact turned into fillers where the request overrides them.
     var settled: [Fragment] {
-        // "Tell them the water is off on 17 March. Send it on 16 March": an order may have its order besides.
+        // The background can itself be a command: "Tell them the water is off on 17 March. Send it on 16 March".
         let first = (0..<reader.count).first { !isRead($0) && !reader.isMark($0) } ?? 0
         let isOrder = reader.isWord(0, Verbs.all) || reader.word(first) == "let"
         guard let request = (1..<max(reader.count, 1)).lazy.compactMap({ start($0, isOrder: isOrder) }).first
@@ -45,7 +45,8 @@ struct Background {
                     || isOnce && hasTask && !fragment.kind.saysWhen
             return isOther ? Fragment(kind: .filler, range: fragment.range) : fragment
         }
-        // The request alone says what is to be done, unless it asks to be told or speaks of the fact: "renew *it*".
+        // The fact's words are left out of the task, unless the request asks for a message or refers back to the fact:
+        // "renew *it*".
         let tells = (request..<reader.count).contains { reader.isWord($0, Verbs.reminder) }
         guard hasTime, !tells, !isOrder, clause(0..<request - 1).mood == .statement else { return result }
         // "… comes on Tuesday, unlock the gate at 7:30 *that day*"
@@ -57,31 +58,32 @@ struct Background {
         return (result + fact.map { Fragment(kind: .filler, range: $0..<$0 + 1) })
             .sorted { $0.range.lowerBound < $1.range.lowerBound }
             .map { fragment in
-                // "The plumber comes on Thursday, clear the cupboard at 8pm": on that day or before?
+                // "The plumber comes on Thursday, clear the cupboard at 8pm" may mean Thursday or an earlier day, so
+                // the day becomes weak.
                 let isUnsure =
                     fragment.range.lowerBound < request && !hasDay && !isSameDay && fragment.kind.singleDay != nil
                 return Fragment(kind: fragment.kind, range: fragment.range, isWeak: fragment.isWeak || isUnsure)
             }
     }
 
-    /// A day or time of the request, with what the fact tells about it.
+    /// Completes a day or time of the request from the fact's date (`event`) and time (`clock`).
     private func completed(_ kind: Fragment.Kind, by event: CalendarDay?, and clock: WrittenClock?) -> Fragment.Kind {
         switch (kind.singleDay, event) {
-        // "The hearing is on Wednesday 18 March, remind me on Tuesday": the one before
+        // "The hearing is on Wednesday 18 March, remind me on Tuesday" means the Tuesday before.
         case (.coming(let day)?, let event?) where kind.isDaysOfWeek:
             return .moments([.counted(-1, [day], from: .date(event))])
-        // "Perseids on 12 August, wake me on the 13th": in that month as well
+        // "Perseids on 12 August, wake me on the 13th" means 13 August.
         case (.inMonth(.day(let day))?, let event?) where kind.isNamedDay:
             return .dates([CalendarDay(month: event.month, day: day, year: event.year)], isYearly: false)
-        // "the call at 3pm, remind me at 2:45": in the afternoon as well
+        // "the call at 3pm, remind me at 2:45" means 2:45pm.
         default:
             guard let clock, let own = kind.clock, own.reading == .face else { return kind }
             return (try? ClockReading.distributed([own, clock])).map { .times([$0[0]]) } ?? kind
         }
     }
 
-    /// Where the request with that verb begins, if it is one behind something else: "…, *please tell* us", "… so *every
-    /// Tuesday at 9 remind* me".
+    /// Returns the start of the request whose verb is at `verb`, if it follows a background clause: "…, *please tell*
+    /// us", "… so *every Tuesday at 9 remind* me". `isOrder` is true if the prompt starts with a command.
     private func start(_ verb: Int, isOrder: Bool) -> Int? {
         guard reader.isWord(verb, Verbs.all) else { return nil }
         let refersBack = reader.isWord(verb + 1, "it them him her this that")
@@ -115,14 +117,14 @@ struct Background {
             ? verb : nil
     }
 
-    /// "*The survey closes on Friday*, send a nudge", "*gift for the wedding on 6 June*, buy *it* on 30 May": a subject with
-    /// its verb, or a thing that the request speaks of.
+    /// Whether the range is a statement ("*The survey closes on Friday*, send a nudge") or a noun phrase that the
+    /// request refers to ("*gift for the wedding on 6 June*, buy *it* on 30 May").
     private func isFact(_ range: Range<Int>, _ refersBack: Bool) -> Bool {
         let mood = clause(range).mood
         return mood == .statement || refersBack && mood == .fragment && reader.hasTaskWords(range, besides: fragments)
     }
 
-    /// Bounded: a text of nothing but orders is read again from each of them.
+    /// The length is capped because a prompt with many commands is parsed again from each of them.
     private func clause(_ range: Range<Int>) -> Sentence {
         Sentence(reader: reader, signal: signal, range: range.clamped(to: range.lowerBound..<range.lowerBound + 40))
     }

@@ -13,7 +13,7 @@ extension Reader {
 
     // MARK: Points
 
-    /// A day, a time or both, as the start or end of something.
+    /// Parses a day, a time or both as the start or end of a schedule.
     func boundPoint(_ start: Int, isEnd: Bool) throws(Refusal) -> (point: BoundPoint, next: Int)? {
         var index = skipping(start, "on at")
         var point = BoundPoint()
@@ -64,7 +64,7 @@ extension Reader {
 
     func isClockToken(_ index: Int) -> Bool { tokens.indices.contains(index) && tokens[index].isClock }
 
-    /// A day as people name it in a bound: also a bare weekday, month or year.
+    /// Parses the day of a start or an end. Here a bare weekday, month or year also counts as a day.
     func boundDay(_ start: Int) throws(Refusal) -> MomentFound? {
         if let found = try knownDay(start, isBound: true) { return found }
         let index = skipping(start, "the")
@@ -89,7 +89,7 @@ extension Reader {
             if isWord(index + 1, "at on") || isAmount { next = index + 1 }
             // "at the beginning of April" alone is a day.
             if word(index + 1) == "of", !(0..<count).contains(where: saysRecurring) { return nil }
-            // "the match starts tomorrow" is no start of a schedule.
+            // "the match starts tomorrow" is not the start of a schedule.
             if isWord(index, "starts begins"), isVerbOfThing(index) { return nil }
         } else if word(index) == "after", dayBehind(index + 1) {
             next = index + 1
@@ -116,12 +116,12 @@ extension Reader {
             || dayNames(index)?.names.repetition ?? .single != .single
     }
 
-    /// "*the trial* ends on the 23rd"
+    /// Whether the verb has a subject of its own: "*the trial* ends on the 23rd".
     private func isVerbOfThing(_ index: Int) -> Bool {
         index > 0 && isWord(index - 1) && !endsPhrase(index - 1) && unit(index - 1) == nil
     }
 
-    /// "after March 1": a date, not an event.
+    /// Whether a date starts at `index`, as in "after March 1", rather than an event.
     private func dayBehind(_ index: Int) -> Bool {
         let place = skipping(index, "the")
         return word(place) == "tomorrow" || holiday(place) == nil && (try? dateItem(place)) != nil
@@ -148,7 +148,7 @@ extension Reader {
         if isWord(index, "end stop"), !isWord(index + 1, "on at after") { return nil }
         if isWord(index, "ends"), isVerbOfThing(index) { return nil }
         let place = skipping(skipping(skipping(index + 1, "on after"), "and"), "including")
-        // "until March" leaves open whether March is in.
+        // "until March" does not say whether March is included.
         let named = skipping(place, "the")
         let isMonth =
             month(named) != nil && ordinal(named + 1) == nil && (number(named + 1) == nil || year(named + 1) != nil)
@@ -174,7 +174,7 @@ extension Reader {
         return ([.end(found.point)], found.next)
     }
 
-    /// "at 9am to Feb 1"
+    /// Whether `index` directly follows a time, as "to" does in "at 9am to Feb 1".
     func isBehindClock(_ index: Int) -> Bool {
         isClockToken(index - 1) || meridiem(index - 1) != nil || clockWord(index - 1) != nil
     }

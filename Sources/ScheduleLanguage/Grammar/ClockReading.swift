@@ -1,6 +1,6 @@
-/// Turns clocks as written into times of day: am and pm, parts of the day, lists that share a suffix.
+/// Resolves written times to 24-hour times, using am and pm, parts of the day, and the other times of a list.
 enum ClockReading {
-    /// The clock with am or pm applied; impossible ones keep an hour that is none, for the message.
+    /// Applies am or pm. An impossible time, such as 13pm, gets an hour of 100 or more, so that `checked` rejects it.
     static func applying(isAfternoon: Bool, to clock: WrittenClock) -> WrittenClock {
         var result = clock
         result.reading = .exact
@@ -8,7 +8,7 @@ enum ClockReading {
         switch clock.hour {
         case 12: result.hour = isAfternoon ? 12 : 0
         case 1...11: result.hour = clock.hour + (isAfternoon ? 12 : 0)
-        // "15:00 pm" says the same thing twice; "13pm" and "0am" are slips that cannot be guessed at.
+        // "15:00 pm" is redundant but clear. "13pm" and "0am" are mistakes whose meaning cannot be guessed.
         case 13...23 where isAfternoon && clock.reading != .face: break
         case 0 where !isAfternoon && clock.reading != .face: break
         default: result.hour = 100 + clock.hour
@@ -30,7 +30,7 @@ enum ClockReading {
         return result
     }
 
-    /// The clock as it is meant in that part of the day.
+    /// Chooses am or pm from the part of the day. Throws if the time does not fall in that part.
     static func applying(_ part: DayPart, to clock: WrittenClock) throws(Refusal) -> WrittenClock {
         let isAfternoon =
             part == .night ? (5...11).contains(clock.hour) : part == .evening ? clock.hour != 12 : part == .afternoon
@@ -64,7 +64,8 @@ enum ClockReading {
         return result
     }
 
-    /// "8, 12, 4 and 8 again", "at 9 and 3": what goes back behind a morning is in the afternoon.
+    /// Resolves a list of bare hours that starts in the morning and continues past noon: "8, 12, 4 and 8 again", "at 9
+    /// and 3".
     private static func overNoon(_ clocks: [WrittenClock]) -> [WrittenClock]? {
         guard clocks.allSatisfy({ $0.reading == .face }), let first = clocks.first, first.hour > 6 else { return nil }
         var result: [WrittenClock] = []
@@ -78,7 +79,7 @@ enum ClockReading {
         return result.contains { $0.hour > 12 } ? result : nil
     }
 
-    /// "6, 12 and 18": one hour of 24 tells that all are.
+    /// Reads an ascending list as 24-hour times if any hour is above 12: "6, 12 and 18".
     private static func wholeDay(_ clocks: [WrittenClock]) -> [WrittenClock] {
         guard clocks.contains(where: { $0.hour > 12 }),
             zip(clocks, clocks.dropFirst()).allSatisfy({ $0.minuteOfDay < $1.minuteOfDay })
@@ -86,7 +87,8 @@ enum ClockReading {
         return clocks.map { WrittenClock(hour: $0.hour, minute: $0.minute, second: $0.second) }
     }
 
-    /// "8:30, 12:30 and 5:30": a time that goes back is meant for the afternoon, or is it?
+    /// Asks for clarification if a time repeats or goes backwards, because it may mean the afternoon: "8:30, 12:30 and
+    /// 5:30".
     private static func ascending(_ clocks: [WrittenClock]) throws(Refusal) -> [WrittenClock] {
         for (before, clock) in zip(clocks, clocks.dropFirst())
         where before.minuteOfDay == clock.minuteOfDay && clock.reading != .exact
@@ -98,7 +100,7 @@ enum ClockReading {
         return clocks
     }
 
-    /// The reading that comes before a known time, in the same half of the day if that does.
+    /// Chooses am or pm so that `clock` comes before `known`, preferring the same half of the day.
     private static func before(_ known: WrittenClock, _ clock: WrittenClock) -> WrittenClock {
         // "12:00 and midnight"
         if clock.hour == 12, known.minuteOfDay == 0 { return applying(isAfternoon: true, to: clock) }
@@ -107,7 +109,7 @@ enum ClockReading {
         return same.minuteOfDay < known.minuteOfDay || other.minuteOfDay > known.minuteOfDay ? same : other
     }
 
-    /// The reading that comes after a known time; refused where a listener could take either.
+    /// Chooses am or pm so that `clock` comes after `known`. Throws if either could be meant.
     private static func behind(_ known: WrittenClock, _ clock: WrittenClock) throws(Refusal) -> WrittenClock {
         let morning = applying(isAfternoon: false, to: clock)
         let afternoon = applying(isAfternoon: true, to: clock)
@@ -118,9 +120,10 @@ enum ClockReading {
         return afternoon
     }
 
-    /// The time of day where nothing else decides.
+    /// Resolves a time that has no context to decide between am and pm.
     ///
-    /// Documented: schedule-language 3: 7 to 11 as said, 12 = noon, 1 to 6 to be clarified; `3:15` is as it stands.
+    /// Documented: schedule-language 3. The hours 7 to 11 are in the morning, 12 is noon, and 1 to 6 need
+    /// clarification. `3:15` is taken literally.
     static func alone(_ clock: WrittenClock) throws(Refusal) -> WrittenClock {
         var result = clock
         if clock.reading == .face, (1...6).contains(clock.hour) { throw .ambiguousHour(clock.hour) }

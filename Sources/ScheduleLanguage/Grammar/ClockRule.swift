@@ -4,8 +4,8 @@
 extension Reader {
     typealias ClockFound = (clock: WrittenClock, next: Int)
 
-    /// The time of day at that place. A bare number counts only when `allowsBareHour` (after "at", in a list, in a
-    /// window).
+    /// Parses a time of day. A bare number counts only with `allowsBareHour`, which callers set after "at", in a list
+    /// and in a time window.
     func clock(_ start: Int, allowsBareHour: Bool) throws(Refusal) -> ClockFound? {
         let index = skipping(start, "exactly precisely promptly sharp")
         guard var found = try clockCore(index, allowsBareHour: allowsBareHour) else { return nil }
@@ -25,10 +25,10 @@ extension Reader {
         return (try ClockReading.applying(part.part, to: checked), part.next)
     }
 
-    /// Whether pm stands there; nil without either.
+    /// Returns true for "pm", false for "am" and nil for any other token.
     func meridiem(_ index: Int) -> Bool? { isWord(index, "am pm") ? word(index) == "pm" : nil }
 
-    /// "in the morning", "at night" right behind a time.
+    /// Parses a part of the day that follows a time: "in the morning", "at night".
     func dayPartSuffix(_ index: Int) -> (part: DayPart, next: Int)? {
         if let next = after(index, "at night") { return (.night, next) }
         return after(index, "in the|of the|at the|in").flatMap { next in
@@ -54,7 +54,8 @@ extension Reader {
         }
     }
 
-    /// `17h` and `1800h`, too long for most amounts; where a time is expected also `9h`.
+    /// Reads `17h` and `1800h` as times, because they are unlikely durations. `9h` is a time only where one is
+    /// expected.
     private func hourAmount(_ value: Int, _ index: Int, allowsBareHour: Bool) -> ClockFound? {
         let isFourDigits = tokens[index].text.utf8.prefix { $0.isDigit }.count == 4 && value < 2400 && value % 100 < 60
         let isCounted = isWord(index - 1, "every each in for after of within a the per next")
@@ -98,7 +99,8 @@ extension Reader {
         return (WrittenClock(hour: value, reading: .face), index + 1)
     }
 
-    /// "two puffs in the morning and *one* at night"; "at 7 in the morning and 9 at night" are times.
+    /// Whether the number is a quantity, as in "two puffs in the morning and *one* at night". In "at 7 in the morning
+    /// and 9 at night" it is a time.
     private func isDose(_ index: Int) -> Bool {
         isJoint(index - 1) && partOfDay(index - 2) != nil && word(index - 3) == "the" && word(index - 5) != ""
     }
@@ -132,7 +134,8 @@ extension Reader {
         let isPast = ["past", "after"].contains(direction)
         guard isPast || ["to", "before", "until", "of"].contains(direction) else { return nil }
         if !part.isSaid {
-            // "10 to 12" is a range, "5 of 6" a share, "10 after 9" a slip: only round minutes make a time of it.
+            // "10 to 12" may be a range, "5 of 6" a fraction and "10 after 9" a typo. Without a unit, minutes before an
+            // hour must be a round number.
             if direction == "after", number(part.next + 1) != nil, meridiem(part.next + 2) == nil { return nil }
             let isSpelled = isSpelled(start)
             let isRound = part.minutes % 5 == 0 && part.minutes < 30
@@ -155,12 +158,12 @@ extension Reader {
 
     private func opensTime(_ index: Int) -> Bool { index == 0 || isJoint(index - 1) || isWord(index - 1, "job me") }
 
-    /// Whether am, pm or a part of the day follows, so that what stands before is a time.
+    /// Whether the words at `index`, such as "pm" or "in the morning", show that a time precedes them.
     private func isTimeOfDay(_ index: Int) -> Bool {
         meridiem(index) != nil || dayPartSuffix(index) ?? partOfToday(index) != nil || word(index) == "o'clock"
     }
 
-    /// "half six", as it is said in Britain.
+    /// Parses the British "half six", which means 6:30.
     private func halfHour(_ index: Int, allowsBareHour: Bool) -> ClockFound? {
         guard word(index) == "half", let hour = number(index + 1), (1...12).contains(hour), bareHourMayEnd(index + 2),
             allowsBareHour || isTimeOfDay(index + 2) || weekday(index - 1) != nil

@@ -1,4 +1,4 @@
-/// What words around a phrase make of it: attributes, fillers, parts of the day.
+/// Rules that depend on the words around a phrase: time words that describe a noun, fillers, and parts of the day.
 ///
 /// Documented: schedule-language 5, point 11 (numbers and names that only look like times stay in the task).
 extension Reader {
@@ -59,7 +59,8 @@ extension Reader {
         }
     }
 
-    /// A frequency of a week or more that ends a modifier, beside a schedule: "members who pay *annually*, every Friday".
+    /// Whether a frequency of a week or more describes the task's object, while another phrase gives the schedule:
+    /// "members who pay *annually*, every Friday".
     private func isRateOfObject(_ index: Int) -> Bool {
         let next = isMark(index + 1) ? index + 2 : index + 1
         let others = next == count ? 0..<index : next..<next + 6
@@ -68,7 +69,7 @@ extension Reader {
             && mentions("every each daily hourly", in: others)
     }
 
-    /// "Tuesday Smith" is somebody.
+    /// Whether the weekday is part of a proper name, such as "Tuesday Smith".
     private func isName(_ range: Range<Int>) -> Bool {
         isWord(range.upperBound) && range.allSatisfy { tokens[$0].isCapitalised }
             && tokens[range.upperBound].isCapitalised
@@ -82,7 +83,7 @@ extension Reader {
 
     // MARK: Fillers
 
-    /// Words of a schedule that change nothing.
+    /// Returns the position after a phrase that does not change the schedule.
     func filler(_ index: Int) -> Int? {
         if let next = Self.fillers.end(in: self, at: index) { return next }
         if case .slashed(24, 7, nil)? = kind(index) { return index + 1 }
@@ -122,7 +123,8 @@ extension Reader {
         return nil
     }
 
-    /// "at 9, but 9:45 on Fridays", "at 9 but on Fridays at 9:45": days with a time of their own behind another time.
+    /// Whether days with their own time start here and override an earlier time: "at 9, but 9:45 on Fridays", "at 9 but
+    /// on Fridays at 9:45".
     func replaces(_ start: Int) -> Bool {
         guard (0..<start).contains(where: { (try? times($0)) != nil }) else { return false }
         let clock = try? times(start)
@@ -174,7 +176,7 @@ extension Reader {
 
     // MARK: Parts of the day
 
-    /// "in the morning", "mornings", "tonight", "this evening", "tomorrow morning" (behind a day), "at night".
+    /// "in the morning", "mornings", "tonight", "this evening", "tomorrow morning" (after a day), "at night".
     func dayPart(_ start: Int, followsDay: Bool) throws(Refusal) -> KindsFound? {
         if let (part, next) = partOfToday(start) { return ([.moments([.today]), .dayPart(part)], next) }
         if word(start) == "this", clockWord(start + 1) != nil { return ([.moments([.today])], start + 1) }
@@ -198,7 +200,8 @@ extension Reader {
         if let next = end ?? after(edge, "end of each day|end of every day").map({ $0 - 2 }) {
             return ([.times([WrittenClock(hour: 17, hasMeridiem: true)])], next)
         }
-        // "at 7 in the early evening", "late afternoon at 5", "Morning at 8": the part only says am or pm.
+        // The part of the day only decides am or pm: "at 7 in the early evening", "late afternoon at 5", "Morning at
+        // 8".
         let name = after(start, "in the early|in the late|early|late") ?? start
         if let part = partOfDay(name), word(name).last != "s", name > start || start == 0,
             word(name + 1) == "at"
@@ -211,7 +214,7 @@ extension Reader {
         if isWord(start, "mornings afternoons evenings nights"), number(start - 1) == nil {
             return ([.step(.day), .dayPart(part)], start + 1)
         }
-        // "tomorrow morning", "Monday night": a part of the day right behind a day.
+        // "tomorrow morning", "Monday night": a part of the day directly after a day.
         let isNamed = followsDay || isHour(start + 1, of: part) || isMark(start - 1, ",") && start > 1
         // "empty the dehumidifier morning and night", "tomorrow morning and evening"
         guard word(start + 1) == "and", let other = partOfDay(start + 2), endsPhrase(start + 3) else {

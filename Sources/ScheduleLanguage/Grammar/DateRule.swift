@@ -33,7 +33,7 @@ extension Reader {
         else { return nil }
         var days = first
         while days.count <= 366, let day = days.last, (day.month, day.day) != (last.days[0].month, last.days[0].day) {
-            // A leap year has all the dates there are.
+            // 2024 is a leap year, so 29 February is included.
             let isLast = day.day == CivilDate.daysInMonth(day.month, year: 2024)
             days.append(
                 CalendarDay(month: isLast ? day.month % 12 + 1 : day.month, day: isLast ? 1 : day.day + 1))
@@ -124,7 +124,7 @@ extension Reader {
         return (try days.map(checked), year?.next ?? next)
     }
 
-    /// A year behind a date, perhaps after a comma.
+    /// A year after a date, perhaps after a comma.
     func year(_ index: Int) -> (value: Int, next: Int)? {
         let place = isMark(index, ",") ? index + 1 : index
         let value = skipping(place, "of in")
@@ -141,11 +141,12 @@ extension Reader {
         return day
     }
 
-    /// `3/15`: month first unless only the other way makes a date; refused where both would.
+    /// Parses a date such as `3/15` in whichever order is valid. If both are, and no other date shows the order, it
+    /// asks for clarification.
     private func slashedDate(_ first: Int, _ second: Int, _ year: Int?) throws(Refusal) -> CalendarDay? {
         if first == 24, second == 7 { return nil }
         if year == nil, first == 1, second <= 4, second > 1 { return nil }
-        // "30/09 …, 1/09": another date tells the order.
+        // An unambiguous date elsewhere in the prompt shows the order: "30/09 …, 1/09".
         let isDayFirst = tokens.contains { if case .slashed(13..., 1...12, _) = $0.kind { true } else { false } }
         if first <= 12, second > 12 { return try checked(CalendarDay(month: first, day: second, year: year)) }
         if first > 12 || first == second || isDayFirst {

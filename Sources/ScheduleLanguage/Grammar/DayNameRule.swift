@@ -8,7 +8,7 @@ extension Reader {
     static let weekendNumbers: Set<Int> = [0, 6]
     static let allDays: Set<Int> = [0, 1, 2, 3, 4, 5, 6]
 
-    /// A list of days and ranges of days, without what stands before it.
+    /// Parses a list of weekdays and ranges of them. The caller handles a leading "on" or "every".
     func dayNames(_ start: Int) -> DaysFound? {
         if let pattern = letterPattern(start) { return pattern }
         guard var (names, next) = dayItem(start) else { return nil }
@@ -30,11 +30,11 @@ extension Reader {
             if names.days.isStrictSuperset(of: item.names.days), isMark(separated - 1, ",") { names.days = [] }
             names.days.formUnion(item.names.days)
             names.isGroup = names.isGroup && item.names.isGroup
-            // "Mon + Thu" is from a timetable.
+            // Timetable notation such as "Mon + Thu" means every week.
             if item.names.repetition != .single || isMark(separated - 1, "+") { names.repetition = .always }
             next = item.next
         }
-        // "Sat & Sun 6:30 turn on the oven" is from a timetable.
+        // A list of abbreviated days means every week: "Sat & Sun 6:30 turn on the oven".
         let isShort = (start..<next).allSatisfy { word($0).utf8.count < 5 }
         if names.days.count > 1, isShort, start == 0 || !isWord(start - 1, "on this next coming until from") {
             names.repetition = .always
@@ -68,13 +68,14 @@ extension Reader {
 
     private func singleDay(_ index: Int) -> DaysFound? {
         guard let (day, isPlural) = weekday(index) else { return nil }
-        // "sun", "sat" and "mon" are words too; "wed" and "fri" are not.
+        // Unlike "mon", "wed" and "fri", the words "sun" and "sat" are common English, so they need context.
         if isWord(index, "sun sat"), !isDayInContext(index) { return nil }
         let next = isWord(index + 2, Verbs.reminder) ? index + 1 : afterName(index)
         return (DayNames(days: [day], repetition: isPlural ? .always : .single), next)
     }
 
-    /// "the cat sat on the mat" names no day: behind a noun such a word needs a time behind it.
+    /// Whether "sun" or "sat" names a day here. After a noun it does only if the clause ends or a schedule continues,
+    /// which rules out "the cat sat on the mat".
     private func isDayInContext(_ index: Int) -> Bool {
         // "sun and fun"
         if index == 0, isWord(index + 1, "and or") { return weekday(index + 2) != nil }

@@ -60,7 +60,7 @@ extension Reader {
         return isDayLike(place) || unknownDays(place) != nil || ordinal(place) != nil
     }
 
-    /// The place behind the words that introduce an exception.
+    /// Returns the position after the words that introduce an exception.
     func exceptWord(_ start: Int) -> Int? {
         let index = isMark(start, ",") ? start + 1 : start
         if let next = after(index, "other than|apart from|aside from|save for|with the exception of|leaving out") {
@@ -96,7 +96,8 @@ extension Reader {
             || (ordinal(index) != nil && endsPhrase(index + 1)) || number(index) != nil && month(index + 1) != nil
     }
 
-    /// Days nobody can look up here: "holidays", "my days off".
+    /// Returns a request for clarification for days whose dates the mock cannot know, such as "holidays" or "my
+    /// vacation".
     func unknownDays(_ index: Int) -> Refusal? {
         let place = skipping(
             skipping(index, "the my our public bank national federal school us uk"), "public bank national")

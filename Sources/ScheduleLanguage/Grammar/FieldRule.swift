@@ -1,7 +1,7 @@
 /// Minutes, hours, days and months that are selected by their numbers.
 extension Reader {
-    /// As cron tools describe a field: "every fifth minute from 30 through 59", "past hours 2 and 4", "on every day of
-    /// month from 1 through 10". `listed` is the fragment that this one follows in a list.
+    /// Parses the wording that cron tools use for a field: "every fifth minute from 30 through 59", "past hours 2 and
+    /// 4", "on every day of month from 1 through 10". `listed` is the previous fragment of the same list.
     func cronField(_ start: Int, listed: Fragment.Kind?) -> KindsFound? {
         let isPast = word(start) == "past" && (unit(start - 1) == .minute || number(start - 1) != nil)
         let isHours = isPast || listed?.isWindow == true && (0..<24).contains { listed == .window(.hour($0)) }

@@ -21,7 +21,7 @@ struct Fragment: Hashable, Sendable {
         case window(Window)
         case start(BoundPoint)
         case end(BoundPoint)
-        /// "this week", "next month": a stretch that a repeating schedule is limited to.
+        /// A calendar period that limits a recurring schedule: "this week", "next month".
         case period(TimeUnit, ahead: Int)
         /// "for 4 weeks"
         case lasting(Amount)
@@ -31,29 +31,30 @@ struct Fragment: Hashable, Sendable {
         case perUnit(count: Int, unit: TimeUnit)
         case zone(String)
         case except(Exception)
-        /// A word that forbids guessing: vague, past, relative to an event.
+        /// A phrase that cannot be scheduled, for example because it is vague, past or relative to an event.
         case refusal(Refusal)
         /// Words that belong to a schedule and change nothing: "all day", "until further notice".
         case filler
     }
 
     var kind: Kind
-    /// The places of its tokens.
+    /// The positions of its tokens.
     var range: Range<Int>
-    /// Said in passing ("the weekly report"): counts only when nothing else says when.
+    /// A weak fragment describes something in the task ("the weekly report"). It is used only if the other fragments
+    /// leave the schedule incomplete. Those are called strong.
     var isWeak = false
 }
 
 extension Fragment.Kind {
-    /// The day, where it is a single one of the year.
+    /// The date, if the fragment names exactly one.
     var date: CalendarDay? { if case .dates(let days, _) = self, days.count == 1 { days[0] } else { nil } }
-    /// The time of day, where it is one.
+    /// The time of day, if the fragment names exactly one.
     var clock: WrittenClock? { if case .times(let clocks) = self, clocks.count == 1 { clocks[0] } else { nil } }
     var isStep: Bool { if case .step = self { true } else { false } }
     var refusal: Refusal? { if case .refusal(let refusal) = self { refusal } else { nil } }
     var isRefusal: Bool { refusal != nil }
 
-    /// Makes a schedule recurring.
+    /// Whether the fragment makes a schedule recurring.
     var repeats: Bool {
         switch self {
         case .step, .perUnit, .dates(_, isYearly: true): true
@@ -63,7 +64,7 @@ extension Fragment.Kind {
         }
     }
 
-    /// How long it lasts, or how long it takes to come again.
+    /// The fragment's duration, or its interval if it recurs.
     var span: Amount? {
         switch self {
         case .step(let amount), .lasting(let amount): amount
@@ -74,7 +75,7 @@ extension Fragment.Kind {
         }
     }
 
-    /// Says on which days.
+    /// Whether the fragment selects the days on which to run.
     var isDay: Bool {
         switch self {
         case .days, .monthDays, .months, .dates, .moments, .stamp: true
@@ -84,7 +85,7 @@ extension Fragment.Kind {
         }
     }
 
-    /// A day by its name or date.
+    /// Whether the fragment gives days by name or date, rather than by an interval.
     var isNamedDay: Bool {
         switch self {
         case .days, .monthDays, .dates, .moments: true
@@ -105,7 +106,7 @@ extension Fragment.Kind {
     var isDaysOfWeek: Bool { if case .days = self { true } else { false } }
     var isElapsed: Bool { if case .elapsed = self { true } else { false } }
 
-    /// Says how long or how often something goes on.
+    /// Whether the fragment limits the schedule to a duration or a number of runs.
     var isLength: Bool {
         switch self {
         case .lasting, .runs: true
@@ -113,10 +114,10 @@ extension Fragment.Kind {
         }
     }
 
-    /// A time of day.
+    /// Whether the fragment lists times of day.
     var isClock: Bool { if case .times = self { true } else { false } }
 
-    /// Says when within a day.
+    /// Whether the fragment determines when to run within a day.
     var isTime: Bool {
         switch self {
         case .times, .minutes, .elapsed, .stamp: true
@@ -127,7 +128,7 @@ extension Fragment.Kind {
     }
 }
 
-/// How a day was named, which tells once from every week.
+/// How a weekday was phrased, which helps to decide between a single run and a weekly schedule.
 enum Repetition: Hashable, Sendable {
     /// "every Monday", "Mondays", "only on Monday"
     case always
@@ -142,12 +143,12 @@ struct DayNames: Hashable, Sendable {
     /// 0 for Sunday to 6 for Saturday.
     var days: Set<Int>
     var repetition: Repetition
-    /// "weekends", "weeknights" and so on: named as a group.
+    /// Whether the days were named as a group, such as "weekends" or "weeknights".
     var isGroup = false
-    /// "every" or "each" stands before it.
+    /// Whether "every" or "each" precedes the days.
     var isEvery = false
 
-    /// The day, where it is one that comes once.
+    /// The weekday, if there is exactly one and it does not recur.
     var single: Int? { repetition == .single && days.count == 1 ? days.first : nil }
 }
 
@@ -156,7 +157,7 @@ enum MonthDay: Hashable, Sendable {
     case day(Int)
     /// 0 is the last day, 1 the one before.
     case fromEnd(Int)
-    /// One of those days of the week: 1 is the first in the month, -1 the last.
+    /// The nth day of the month that falls on one of `weekdays`. 1 is the first and -1 the last.
     case nth(Int, weekdays: Set<Int>)
     /// The Monday to Friday nearest to that day of the month.
     case nearestWeekday(Int)
@@ -165,7 +166,7 @@ enum MonthDay: Hashable, Sendable {
 /// Days of the month, and of which months.
 struct MonthDays: Hashable, Sendable {
     enum Scope: Hashable, Sendable {
-        /// Nothing was said: "on the 5th".
+        /// The prompt does not say which month: "on the 5th".
         case unspecified
         /// "of the month"
         case theMonth
@@ -186,20 +187,20 @@ struct MonthDays: Hashable, Sendable {
     var scope: Scope
     /// "every 15th", "on each first Monday"
     var isEvery = false
-    /// "at the end of the month": a single time unless something says otherwise.
+    /// True for "at the end of the month", which means a single run by default.
     var isMonthEnd = false
-    /// "month-end": named as a thing that comes back.
+    /// True for a noun such as "month-end", which implies that it recurs.
     var isNamed = false
 }
 
 struct MonthNames: Hashable, Sendable {
     var months: Set<Int>
     var isRecurring: Bool
-    /// "every January": once in each, unless days are said.
+    /// True for "every January", which runs once in each such month unless the prompt names days.
     var isEvery = false
 }
 
-/// A day of a year, perhaps of a certain one. Floating holidays come as `holiday`.
+/// A month and a day, with an optional year. A holiday whose date varies sets `holiday` instead of the month and day.
 struct CalendarDay: Hashable, Sendable {
     var month: Int
     var day: Int
@@ -207,19 +208,19 @@ struct CalendarDay: Hashable, Sendable {
     var holiday: FloatingHoliday?
 }
 
-/// A day told from today or by the calendar, once.
+/// A single day, given relative to today or by the calendar.
 indirect enum DayReference: Hashable, Sendable {
     case daysAhead(Int)
     /// The next such day of the week, today if its time is still to come.
     case coming(weekday: Int)
-    /// The day in the week that is so many weeks ahead; weeks start on Monday.
+    /// A weekday in the week `ahead` weeks from this one. Weeks start on Monday.
     case inWeek(weekday: Int, ahead: Int)
     case date(CalendarDay)
-    /// A date of a year so many years ahead.
+    /// A date in the year `ahead` years from this one.
     case inYear(CalendarDay, ahead: Int)
-    /// A day of the next month that still has it to come.
+    /// The next occurrence of a day of the month.
     case inMonth(MonthDay)
-    /// A day of the month, quarter or year that is so many ahead.
+    /// A day of the month, quarter or year that is `ahead` periods from the current one.
     case inPeriod(MonthDay, TimeUnit, ahead: Int)
     /// A day of a named month: "the first Monday of March".
     case inNamedMonth(MonthDay, month: Int, year: Int?)
@@ -227,7 +228,7 @@ indirect enum DayReference: Hashable, Sendable {
     case endOf(TimeUnit, ahead: Int)
     /// "in two weeks", "a week from Monday"
     case shifted(DayReference, Amount)
-    /// The nth of those days of the week after a day, or below 0 before it: "the Monday before Thanksgiving".
+    /// The nth of the given weekdays after a day, or before it if n is negative: "the Monday before Thanksgiving".
     case counted(Int, Set<Int>, from: DayReference)
 
     var comesAgain: Bool { if case .date = self { true } else if case .inMonth = self { true } else { false } }
@@ -247,15 +248,15 @@ struct BoundPoint: Hashable, Sendable {
     var isInclusive = true
 }
 
-/// A stretch of every day; either end may be open.
+/// A time window within each day. Either end may be open.
 struct Window: Hashable, Sendable {
     var from: WrittenClock?
     var to: WrittenClock?
-    /// "between 2 and 3": some time in it.
+    /// True for "between 2 and 3", which can mean any time in the window.
     var isBetween = false
-    /// "from 9 through 10": with a run at its end.
+    /// True for "from 9 through 10", which includes a run at the end of the window.
     var includesEnd = false
-    /// Business hours bring their days along.
+    /// Business hours also imply Monday to Friday.
     var isBusinessHours = false
 
     static func hour(_ hour: Int) -> Window {
@@ -263,7 +264,7 @@ struct Window: Hashable, Sendable {
     }
 }
 
-/// What "except" takes away.
+/// The days and times that an "except" phrase excludes.
 struct Exception: Hashable, Sendable {
     var days: Set<Int> = []
     var months: Set<Int> = []
@@ -271,7 +272,7 @@ struct Exception: Hashable, Sendable {
     var dates: [CalendarDay] = []
     var window: Window?
     var times: [WrittenClock] = []
-    /// "except Sunday morning": all runs of a day must lie there.
+    /// The "morning" of "except Sunday morning". It is supported only if all of the day's runs fall in that part.
     var parts: [DayPart] = []
 
     var isOfDays: Bool { !days.isEmpty || !months.isEmpty || !monthDays.isEmpty || !dates.isEmpty }

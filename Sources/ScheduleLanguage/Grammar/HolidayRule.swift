@@ -1,6 +1,6 @@
-/// Days of the year with a name of their own.
+/// Holidays and other named days of the year.
 extension Reader {
-    /// The longest name that stands at that place.
+    /// Parses the longest holiday name that starts at `index`.
     func holiday(_ index: Int) -> (day: CalendarDay, next: Int)? {
         // "valentine's" and "valentines" are the same.
         func plain(_ index: Int) -> String {

@@ -2,7 +2,7 @@
 extension Reader {
     typealias MinutesFound = (minutes: [Int], next: Int)
 
-    /// `isListed`: other minutes and "and" stand before it, so that it needs no "at".
+    /// `isListed` is true if the phrase continues a list of minutes, in which case it needs no "at".
     func minutesOfHour(_ start: Int, isListed: Bool = false) -> MinutesFound? {
         let isIntroduced = isListed || isWord(start, "at on")
         var index = skipping(skipping(start, "at on"), "exactly")
@@ -43,20 +43,21 @@ extension Reader {
         return isExpected && isWord(next, "past to") && endsHourless(next + 1) ? (minutes, next + 1) : nil
     }
 
-    /// "hourly at quarter to": nothing follows that could be the hour.
+    /// Whether nothing follows that could be the hour, as in "hourly at quarter to".
     private func endsHourless(_ index: Int) -> Bool {
         guard index < count else { return repeatsWithinDay || mentions("hour hours") || isWord(index - 4, "past to") }
-        // "at half past run the job"; "at 9 to lock up" says what for.
+        // A verb may follow "past" ("at half past run the job"), but in "at 9 to lock up" the "to" starts the task.
         return isMark(index, ",.") || word(index - 1) == "past" && isWord(index, Verbs.all)
             || isWord(index, "every each on from between during in and hourly")
     }
 
-    /// The place behind one of those words and "the hour", or the same place.
+    /// Skips one of `words` followed by "the hour". Returns `index` if they are not there.
     private func skippingHour(_ index: Int, _ words: StaticString) -> Int {
         isWord(index, words) ? pastTheHour(index + 1) ?? index : index
     }
 
-    /// The place behind "the hour" or "hourly". "Every hour" and "every 2 hours" are left for the rule of intervals.
+    /// Returns the position after "the hour" or "hourly". "Every hour" and "every 2 hours" are left for the rule of
+    /// intervals.
     private func pastTheHour(_ index: Int) -> Int? {
         let article = skipping(index, "of past")
         if let next = after(index, "hourly")

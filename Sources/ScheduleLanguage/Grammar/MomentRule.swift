@@ -1,4 +1,4 @@
-/// Days told from today, and amounts of time from now.
+/// Days and times relative to now.
 ///
 /// Documented: schedule-language 5, point 8.
 extension Reader {
@@ -9,7 +9,7 @@ extension Reader {
         guard let first = try moment(start) else { return nil }
         var days = [first.day]
         var next = first.next
-        // "no standup next Monday, on Friday": a comma alone joins no second "on".
+        // An "on" after a bare comma does not continue the list: "no standup next Monday, on Friday".
         while days.count < 12, let separated = listSeparator(next),
             !isMark(separated - 1, ",") || word(separated) != "on",
             let item = try moment(skipping(separated, "also"), allowsBareWeekday: true)
@@ -25,7 +25,7 @@ extension Reader {
         return (days, next)
     }
 
-    /// A day told once. `allowsBareWeekday`: "Friday" alone, as in a bound.
+    /// Parses a single relative day. With `allowsBareWeekday`, "Friday" alone counts, as it does after "until".
     func moment(_ start: Int, allowsBareWeekday: Bool = false) throws(Refusal) -> MomentFound? {
         let index = skipping(start, "on by")
         if let found = namedDay(index) { return later(than: found) ?? found }
@@ -34,9 +34,11 @@ extension Reader {
         return try edge(skipping(skipping(index, "at by"), "the")).or(try countedAmount(index))
     }
 
-    /// One day in any form: "tomorrow", "Friday", "March 5", "the 15th". Only in a bound is "the 15th of the month" one.
+    /// Parses one day in any form: "tomorrow", "Friday", "March 5", "the 15th". "The 15th of the month" counts only as
+    /// the start or end of a schedule (`isBound`).
     func knownDay(_ start: Int, isBound: Bool = false) throws(Refusal) -> MomentFound? {
-        // "the day before, on Friday" restates the day. A chain of days is read again from each link, so it is bounded.
+        // "the day before, on Friday" restates the day. A chain of relative days is parsed again from each link, so its
+        // length is capped.
         if !isBound,
             isWord(start, "on by")
                 || (start..<max(start, count)).count(where: { isWord($0, "before prior after from on") }) > 6
@@ -85,7 +87,8 @@ extension Reader {
         return (base.day.shifted(by: amounts), next)
     }
 
-    /// "end of the week", "start of next month", "end of the year"; ends and starts of "every" period are no moments.
+    /// Parses "end of the week", "start of next month" or "end of the year", unless the prompt says "every" such
+    /// period.
     private func edge(_ index: Int) throws(Refusal) -> MomentFound? {
         let short = index == 0 || isWord(index - 1, "by at until") ? Lexicon.periodEnds[word(index)] : nil
         if let short, endsPhrase(index + 1), !comesEvery(short) { return (.endOf(short, ahead: 0), index + 1) }
@@ -100,7 +103,7 @@ extension Reader {
 
     // MARK: Days counted from another day
 
-    /// The place behind "from now" and its like.
+    /// Returns the position after "from now" and its like.
     private func fromNow(_ index: Int) -> Int? {
         after(
             index,
@@ -188,7 +191,7 @@ extension Reader {
         let isIn =
             isWord(start, "in after")
             || word(start) == "for" && isWord(start - 1, "alarm timer") && word(start - 2) != "the"
-        // "in 2h15": no time of day behind "in".
+        // After "in", "2h15" is a duration and not a time of day.
         if word(start) == "in", case .clock(let clock)? = kind(start + 1), clock.reading != .face, !clock.hasMeridiem,
             tokens[start + 1].text.utf8.contains(UInt8(ascii: "h"))
         {
@@ -200,7 +203,7 @@ extension Reader {
         let later = word(found.next + 1) == "today" && word(found.next) == "from" ? nil : fromNow(found.next)
         guard isIn || later != nil else { return nil }
         if isIn, place > start + 1, word(start + 1) == "the" { return nil }
-        // "after 5 minutes of silence" waits for something.
+        // "after 5 minutes of silence" depends on an event.
         if word(start) == "after", isWord(found.next, "of without") { throw .eventRelative }
         guard found.amounts.contains(where: { $0.unit < .day }) else { return nil }
         guard found.amounts.allSatisfy({ $0.count < 1_000_000 }) else { throw .tooFar }
@@ -228,7 +231,7 @@ extension Reader {
         return ([.elapsed(seconds: 0, from: day)], next)
     }
 
-    // MARK: Days of the week, told once
+    // MARK: Single weekdays
 
     /// "next Friday", "this Friday", "Monday next week", "the Monday after next".
     private func weekdayMoment(_ start: Int, allowsBare: Bool) -> MomentFound? {
@@ -246,7 +249,7 @@ extension Reader {
         return isModified || allowsBare ? (.coming(weekday: day.day), next) : nil
     }
 
-    /// "next week", "of next week", "the week after next", "this week" behind a weekday.
+    /// "next week", "of next week", "the week after next", "this week" after a weekday.
     private func weeksAhead(_ start: Int) -> (weeks: Int, next: Int)? {
         let index = skipping(start, "of in")
         if let next = after(skipping(index, "the"), "week after next") { return (2, next) }

@@ -32,7 +32,7 @@ extension Reader {
         if scope == nil, after(index, "day of month") != nil { scope = (.everyMonth, item.next) }
         if scope == nil, case .nearestWeekday? = days.first { scope = (.theMonth, item.next) }
         let isSaid = scope != nil || isEvery || isMonthly
-        // "last Monday" alone is over.
+        // Without a month, "last Monday" is in the past.
         if !isSaid, days.count == 1, days[0].rank == -1, days[0].weekday != nil { return nil }
         let isList = start == 0 && days.count > 1
         // "every 6 hours, first at 7am"
@@ -59,7 +59,7 @@ extension Reader {
                 "'Every second' could be every other week or the second of each month; say 'of each month' for the latter."
             )
         }
-        // "of every January" repeats as "every" in front does.
+        // "of every January" makes the day recur, as a leading "every" does.
         let isEach = mentions("every each", in: item.next..<(scope?.next ?? item.next))
         return (
             MonthDays(days: days, scope: scope?.scope ?? .unspecified, isEvery: isEvery || isEach),
@@ -93,7 +93,7 @@ extension Reader {
         return (try ranks.ranks.map { rank throws(Refusal) in try monthDay(rank) }, false, ranks.next)
     }
 
-    /// The day of that rank: from the start of the month, or below 0 from its end.
+    /// Returns the nth day of the month. A negative value counts from the end.
     func monthDay(_ value: Int) throws(Refusal) -> MonthDay {
         if value < 0 { return .fromEnd(-value - 1) }
         guard (1...31).contains(value) else { throw .clarify("impossible_date", "No month has a day \(value).") }
@@ -140,7 +140,8 @@ extension Reader {
         return nil
     }
 
-    /// "1st", "first and third", "1st to 5th", "second to last"; those from the end are below 0.
+    /// Parses ordinals: "1st", "first and third", "1st to 5th", "second to last". Those counted from the end are
+    /// negative.
     private func ranks(_ start: Int) throws(Refusal) -> (ranks: [Int], next: Int)? {
         guard let (rank, end) = rank(start) else { return nil }
         var (ranks, next) = ([rank], end)
@@ -195,7 +196,7 @@ extension Reader {
         return isBehindMonth || word(end) == "of" && unit(skipping(end + 1, "each every the")) == .month ? value : nil
     }
 
-    /// The noun that ranks belong to.
+    /// Parses the noun after the ordinals ("Monday", "business day", "day") and returns the days that they select.
     private func headed(_ ranks: [Int], _ index: Int) throws(Refusal) -> (days: [MonthDay], next: Int)? {
         if let weekdays = dayNames(index), !weekdays.names.isGroup {
             guard ranks.allSatisfy({ (1...5).contains(abs($0)) }) else {

@@ -1,4 +1,4 @@
-/// Which months the days of a month belong to, and the edges of a month.
+/// Rules for the months that a day of the month applies to, and for the start, middle and end of a month.
 extension Reader {
     /// "of every month", "of the quarter", "of March and June", "in each month".
     func monthScope(_ start: Int) -> (scope: MonthDays.Scope, next: Int)? {
@@ -34,7 +34,8 @@ extension Reader {
         unit(index).flatMap { [.month: month, .quarter: .quarter, .year: .span(1...12)][$0] }
     }
 
-    /// Days of one certain month: "the last day of next month", "the 2nd Friday of May 2027"; with `isOnce` also "… of May".
+    /// Converts days of one specific month to single days: "the last day of next month", "the 2nd Friday of May 2027".
+    /// With `isOnce`, "… of May" counts too.
     func certainDays(_ found: MonthDaysFound, isOnce: Bool) -> (days: [DayReference], next: Int)? {
         let (days, year) = (found.days.days, year(found.next))
         let references: [DayReference]
@@ -51,12 +52,13 @@ extension Reader {
         return (references, year?.next ?? found.next)
     }
 
-    /// "calendar month", "fiscal quarter"; when a fiscal year begins is not known.
+    /// Skips the adjective in "calendar month" or "fiscal quarter". A fiscal year is not accepted, because its start is
+    /// unknown.
     private func periodStart(_ index: Int) -> Int {
         unit(index + 1) == .year ? skipping(index, "calendar") : skipping(index, "calendar fiscal financial business")
     }
 
-    /// What stands behind "of every".
+    /// Parses the words after "of every".
     private func everyScope(_ index: Int) -> (scope: MonthDays.Scope, next: Int)? {
         let single = periodStart(skipping(index, "single"))
         if let scope = scope(single, month: .everyMonth) { return (scope, single + 1) }
@@ -69,8 +71,8 @@ extension Reader {
         number(index).map { (1...31).contains($0) } ?? false && endsPhrase(index + 1) && meridiem(index + 1) == nil
     }
 
-    /// "end of the month", "month end", "start of each quarter", "middle of the month", "mid-month", "mid-March" is
-    /// none.
+    /// Parses "end of the month", "month end", "start of each quarter", "middle of the month" and "mid-month", but not
+    /// "mid-March".
     func middleOrEdge(_ index: Int, isMonthly: Bool) throws(Refusal) -> MonthDaysFound? {
         if word(index) == "midmonth" { return (MonthDays(days: [.day(15)], scope: .everyMonth), index + 1) }
         if isWord(index + 1, "end start"), isWord(index, "month quarter year"),
@@ -103,7 +105,7 @@ extension Reader {
         var months: Set<Int> = [first]
         var last = first
         var next = afterName(start)
-        // Bounded: a text of nothing but months is read again from each of them.
+        // The length is capped because a long list of months is parsed again from each of them.
         while next < count, next < start + 36 {
             if let separated = rangeSeparator(next, itemAt: next - 1), let to = month(separated), !hasDay(separated) {
                 months.formUnion((1...12).wrapping(from: last, to: to))
@@ -143,7 +145,7 @@ extension Reader {
             return (MonthNames(months: Set(quarter.months), isRecurring: isEvery), quarter.next)
         }
         guard let found = monthList(index) else { return nil }
-        // Names of months are names of people, and "may" and "march" are verbs: alone they need more than that.
+        // Months are also first names, and "may" and "march" are verbs, so a bare month needs more context.
         let isPlain = !isIntroduced && !isEvery && !isOnly
         let isBehindVerb = isWord(start - 1, Verbs.reminder) || isWord(start - 1, Verbs.send)
         if isPlain, isBehindVerb || found.months.count == 1 || !endsPhrase(found.next) { return nil }

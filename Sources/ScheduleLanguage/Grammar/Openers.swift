@@ -1,8 +1,8 @@
-/// Where a prompt begins to say what it is about; looked for once, not at every fragment.
+/// The positions of the words that introduce a prompt's subject. They are found once, rather than for every fragment.
 struct Openers {
     /// The first word that opens a clause: "that", "about", "because".
     let complement: Int?
-    /// Each "to" behind a word of reminding: "remind me to", "remember to".
+    /// Each "to" after a word of reminding: "remind me to", "remember to".
     let aims: [Int]
     private let reader: Reader
     private let reminder: Int?
@@ -19,7 +19,8 @@ struct Openers {
         aims = reminder.map { start in (start..<reader.count).filter { reader.isWord($0, "to") } } ?? []
     }
 
-    /// Where the clause that reminds begins: "Her flight lands at 23:55, *remind me to* leave at 22:50".
+    /// Returns the start of the clause that asks for a reminder: "Her flight lands at 23:55, *remind me to* leave at
+    /// 22:50".
     func request(behind fragments: [Fragment]) -> Int {
         guard let reminder, reminder > 1,
             let joint = (1..<reminder).last(where: {
@@ -32,7 +33,7 @@ struct Openers {
 }
 
 extension Reader {
-    /// Whether a word stands there that is neither read as a time nor a courtesy.
+    /// Whether the range has a word that is neither in a fragment nor a polite word such as "please".
     func hasTaskWords(_ range: Range<Int>, besides fragments: [Fragment]) -> Bool {
         range.contains { place in
             isWord(place) && !isWord(place, Self.courtesies)
@@ -40,7 +41,8 @@ extension Reader {
         }
     }
 
-    /// Whether the task has begun. Words do not count that only ask for a schedule: "remind me", "set an alarm".
+    /// Whether a word of the task comes before `end`. Words that only ask for a schedule ("remind me", "set an alarm")
+    /// do not count.
     func hasTask(before end: Int, besides fragments: [Fragment] = []) -> Bool {
         (0..<end).contains { place in
             guard WordRole.of(place, in: self) == .task, !isWord(place, Self.courtesies) else { return false }
@@ -54,8 +56,8 @@ extension Reader {
     private static let courtesies = Sentence.courtesies.union(
         WordSet("can could would will you me to a i want need don't forget"))
 
-    /// "…, *it expires on 4 May*", "…, *the play starts* on Friday": behind a mark somebody or something with a verb of its
-    /// own states a fact.
+    /// Whether a statement with its own subject and verb starts here, after punctuation: "…, *it expires on 4 May*",
+    /// "…, *the play starts* on Friday".
     func beginsComment(_ place: Int) -> Bool {
         guard place > 1, isMark(place - 1), isWord(place) else { return false }
         if isWord(place, "it's he's she's they're we're") { return true }
@@ -75,7 +77,8 @@ extension Reader {
             && !isWord(place, Sentence.pronouns) && !isWord(place, Sentence.subordinators)
     }
 
-    /// "arrives", "is"; "needs" and "starts" only where they are no plurals, "come" behind a plural.
+    /// Whether the word is a finite verb, such as "arrives" or "is". "Needs" and "starts" count only where they are not
+    /// plural nouns, and "come" only after a plural or a pronoun.
     private func isVerb(_ index: Int, behindPronoun isPronoun: Bool) -> Bool {
         if isWord(index, Verbs.finite) || word(index) == "will" { return true }
         if isWord(index, Verbs.plain) { return isPronoun || word(index - 1).hasSuffix("s") }

@@ -1,16 +1,16 @@
 internal import CivilTime
 
-/// What is said of times that were said before: "two days earlier", "sorry, Wednesday", "before lunch, at 11:30".
+/// Phrases that refer to another time in the prompt: "two days earlier", "sorry, Wednesday", "before lunch, at 11:30".
 extension Parser {
-    /// Reads what speaks of another time; gives whether something did.
+    /// Parses a reference to another time, and returns whether there was one.
     mutating func readReference(_ start: Int) throws(Refusal) -> Bool {
         if try countBackFromEvent(start) { return true }
         if try countBack(start) { return true }
         return weekdayBefore(start) || endThen(start)
     }
 
-    /// "The fire drill is on the 24th at 11, remind everyone *an hour before*": counted from what was said, which is then
-    /// the time of something else.
+    /// Counts back from a time given earlier, and drops that time from the schedule: "The fire drill is on the 24th at
+    /// 11, remind everyone *an hour before*".
     private mutating func countBack(_ start: Int) throws(Refusal) -> Bool {
         guard let found = reader.amountBefore(start) else { return false }
         // "14 days and 2 days before", "file it on 31 January and remind me a month before"
@@ -66,7 +66,7 @@ extension Parser {
         if reader.word(found.next) == "after" { amount.count = -amount.count }
         let time = try reader.times(reader.isMark(day.next, ",") ? day.next + 1 : day.next)
         var kinds = day.kinds + (time.map { [.times($0.clocks)] } ?? [])
-        // "the day before the flight on 5 May at 7": is 7 when it leaves?
+        // In "the day before the flight on 5 May at 7", 7 may be the time of the flight or of the job.
         guard let changed = amount.unit >= .day ? 0 : time == nil ? nil : 1,
             time == nil || reader.word(start) != "the"
                 || kinds[1].clock?.reading == .exact && reader.partOfDay(start + 1) != nil,
@@ -89,7 +89,8 @@ extension Parser {
         return result
     }
 
-    /// "The office wants it by 31 May, remind me every Friday *until then*": the day that was said last is the end.
+    /// Ends the schedule on the last day mentioned: "The office wants it by 31 May, remind me every Friday *until
+    /// then*".
     private mutating func endThen(_ start: Int) -> Bool {
         guard let next = reader.after(start, "until then|up to then"),
             let place = fragments.lastIndex(where: { $0.kind.singleDay != nil }),
@@ -100,7 +101,7 @@ extension Parser {
         return true
     }
 
-    /// "before lunch, say 11:30", "overnight, 10pm to 6am": the time that follows tells what the word means.
+    /// Accepts a vague phrase if an exact time explains it: "before lunch, say 11:30", "overnight, 10pm to 6am".
     mutating func settleVagueParts() {
         for index in fragments.indices where fragments[index].kind.isRefusal && isToldBehind(index) {
             let end = fragments[index + 1].range.lowerBound
@@ -128,7 +129,7 @@ extension Parser {
         }
     }
 
-    /// "ring them *when they open* at 8:30 tomorrow": the time of the event is said.
+    /// Whether the next fragment gives the event's time: "ring them *when they open* at 8:30 tomorrow".
     private func isToldBehind(_ index: Int) -> Bool {
         guard index + 1 < fragments.count else { return false }
         let (range, next) = (fragments[index].range, fragments[index + 1])
@@ -137,7 +138,7 @@ extension Parser {
         case "while":
             if case .dates(let days, _) = next.kind { return days.count > 1 }
             return if case .start = next.kind { true } else { false }
-        // "on the day of the show, 25 April"; "on the evening of the show" says more
+        // A date explains "on the day of the show, 25 April", but not "on the evening of the show".
         case "on":
             let clause = range.lowerBound..<next.range.lowerBound - 1
             return next.kind.date != nil && reader.isMark(clause.upperBound, ",")
@@ -157,7 +158,8 @@ extension Parser {
         }
     }
 
-    /// "Every Tuesday, *sorry,* Wednesday at 2pm": what follows takes the place of what it corrects.
+    /// Applies a correction, in which a later phrase replaces an earlier one: "Every Tuesday, *sorry,* Wednesday at
+    /// 2pm".
     func corrected(_ all: [Fragment]) -> [Fragment] {
         let corrections = all.indices.dropFirst().lazy.compactMap { index in
             reader.correction(before: all[index].range.lowerBound, behind: all[index - 1].range.upperBound)
@@ -167,7 +169,7 @@ extension Parser {
         let behind = all[place...]
         let correction = Fragment(kind: .filler, range: words)
         let settled = all.enumerated().map { index, fragment in
-            // "weekly, say on Saturday": the day is one of every week.
+            // In "weekly, say on Saturday", the day does not replace the interval.
             let isInterval = if case .step(let amount) = fragment.kind { amount.unit > .day } else { false }
             let isReplaced =
                 isInterval
@@ -177,7 +179,7 @@ extension Parser {
                     : fragment.kind.isTime && behind.contains(where: \.kind.isTime)
             var result = fragment
             if index < place, isReplaced { result.kind = .filler }
-            // "every" goes on for the day that was meant.
+            // An earlier "every" also applies to the corrected day.
             if index >= place, case .days(var names) = fragment.kind,
                 all[..<place].contains(where: \.kind.repeatsWeekly)
             {
@@ -191,10 +193,11 @@ extension Parser {
 }
 
 extension Reader {
-    /// The place behind words that take back what was said before them.
+    /// Returns the position after a phrase that introduces a correction, such as "sorry" or "I mean".
     func correction(_ index: Int) -> Int? { Self.corrections.end(in: self, at: index) }
 
-    /// Such words right before a time: "at 3pm to call mum*, no,* 4pm", "… *no make that* 4pm"; not "to say no at 4pm".
+    /// Finds a correction phrase directly before a time: "at 3pm to call mum*, no,* 4pm", "… *no make that* 4pm", but
+    /// not "to say no at 4pm".
     func correction(before end: Int, behind start: Int) -> Range<Int>? {
         guard start < end else { return nil }
         return (max(start, end - 6, 0)..<end).first { place in
@@ -205,7 +208,7 @@ extension Reader {
         .map { $0..<end }
     }
 
-    /// Whether nothing but such words stands there: ", no, wait,".
+    /// Whether the gap has only correction phrases and punctuation: ", no, wait,".
     func isCorrection(_ gap: Range<Int>) -> Bool {
         var (index, isFound) = (gap.lowerBound, false)
         while index < gap.upperBound {
@@ -223,7 +226,7 @@ extension Reader {
     private static let corrections = PhraseTable(
         "no|wait|say|sorry|actually|rather|or rather|i mean|i meant|make it|make that|scratch that|correction")
 
-    /// "the day", "the evening": one day, before something.
+    /// Reads "the day" or "the evening" as a distance of one day, as in "the evening before".
     fileprivate func dayBefore(_ start: Int) -> AmountFound? {
         guard word(start) == "the", word(start + 1) == "day" || partOfDay(start + 1) != nil else { return nil }
         return ([.day], start + 2)
@@ -246,7 +249,7 @@ extension Reader {
 }
 
 extension Fragment.Kind {
-    /// The day, where it is one that comes once.
+    /// The day, if the fragment names exactly one that does not recur.
     var singleDay: DayReference? {
         switch self {
         case .dates(let days, false) where days.count == 1: .date(days[0])
@@ -261,7 +264,7 @@ extension Fragment.Kind {
 
     var repeatsWeekly: Bool { if case .days(let names) = self { names.repetition == .always } else { false } }
 
-    /// The same so much earlier, where that is one day or time.
+    /// Returns the day or time moved back by `amount`, or nil if this fragment cannot be moved.
     fileprivate func earlier(by amount: Amount, everyYear: Bool = false) -> Fragment.Kind? {
         switch self {
         case .times(let clocks):

@@ -1,11 +1,12 @@
-/// Reads a prompt from left to right: at every place the first rule that applies takes its words; the rest is object.
+/// Parses a prompt from left to right. At each position, the first rule that matches consumes its tokens. Tokens that
+/// no rule matches are left for the task.
 struct Parser {
     let reader: Reader
     var fragments: [Fragment] = []
     private var at = 0
     private let openers: Openers
 
-    /// All that rules could read in the tokens, in their order. What cannot be ("February 30") is read as its refusal.
+    /// Returns the fragments in prompt order. An impossible value ("February 30") becomes a `.refusal` fragment.
     static func fragments(_ reader: Reader) -> [Fragment] {
         var parser = Parser(reader: reader, openers: Openers(reader))
         while parser.at < reader.count {
@@ -54,7 +55,7 @@ struct Parser {
         }
     }
 
-    /// Whether a length or a condition is one of something else than the schedule, which `strong` has so far.
+    /// Whether a day or a condition describes something other than the schedule. `strong` is the schedule so far.
     private func isAside(_ kind: Fragment.Kind, _ range: Range<Int>, _ strong: [Fragment]) -> Bool {
         let first = range.lowerBound
         // "except Mondays when we're shut"
@@ -66,7 +67,7 @@ struct Parser {
         // "buy a gift on 30 May *for the wedding on 6 June*"
         if kind.isNamedDay, strong.contains(where: { $0.kind.singleDay != nil }) { return isOfEvent(first) }
         guard kind.isRefusal else { return false }
-        // "remind me at 5pm to call Tom after his exam": what is to be done then
+        // In "remind me at 5pm to call Tom after his exam", the event is part of the task.
         let aim = reader.isWord(first, "before after") ? openers.aims.first { $0 < first } ?? 0 : 0
         let said = strong.filter { $0.range.upperBound <= aim }
         if said.contains(where: { $0.kind.isTime || reader.word($0.range.lowerBound) == "in" }) { return true }
@@ -83,8 +84,7 @@ struct Parser {
         }
     }
 
-    /// "on Thursday for the match on Friday *at 7pm*": a time goes with the day that it touches, unless the schedule
-    /// touches it too.
+    /// Makes a time weak if every day next to it is weak: "on Thursday for the match on Friday *at 7pm*".
     private mutating func settleTimesOfWeakDays() {
         guard fragments.contains(where: { $0.isWeak && $0.kind.isNamedDay }),
             let day = fragments.firstIndex(where: { !$0.isWeak && $0.kind.isDay })
@@ -98,7 +98,7 @@ struct Parser {
         }
     }
 
-    /// "this weekend at 8am and 6pm": on both its days.
+    /// With several times, as in "this weekend at 8am and 6pm", a weekend means both Saturday and Sunday.
     private mutating func settleWeekend() {
         guard
             fragments.count(where: \.kind.isClock) > 1
@@ -111,15 +111,17 @@ struct Parser {
         }
     }
 
-    /// "Remind me at 9 that the invoice is due on Friday": what is said behind a complete schedule is its object, and so
-    /// is a second day: "every 1st that rent is due by the 5th".
+    /// Whether a phrase after "that", "about" or a similar word belongs to the task. It does if the schedule is
+    /// complete ("Remind me at 9 that the invoice is due on Friday") or it is a second day ("every 1st that rent is due
+    /// by the 5th").
     private func isBehindComplement(_ index: Int, _ kind: Fragment.Kind) -> Bool {
         guard let opener = openers.complement, opener < index || opener == index && reader.word(index) == "if",
             !hasNewSchedule(behind: opener), !reader.beginsOrder(opener..<index)
         else { return false }
         if kind.isDay, index > opener, reader.isJoint(reader.placeBefore(index)) { return false }
         let before = fragments.filter { !$0.isWeak && $0.range.upperBound <= opener }
-        // "text her that the order is ready at 5": when to text is not said; "remind me that rent is due on Friday" says it.
+        // "text her that the order is ready at 5" does not say when to text, but "remind me that rent is due on Friday"
+        // does say when to remind.
         if before.isEmpty, reader.word(opener) == "that",
             reader.mentions("is are was will", in: opener..<index),
             (0..<opener).contains(where: {
@@ -130,7 +132,7 @@ struct Parser {
         }
         let hasTime = before.contains { $0.kind.isTime }
         let hasDay = before.contains { if case .months = $0.kind { false } else { $0.kind.isDay } }
-        // "at 8pm, we leave at 6 tomorrow": nothing of a fact is the schedule's.
+        // The times in a stated fact are not part of the schedule: "at 8pm, we leave at 6 tomorrow".
         if hasTime || hasDay, kind.isTime || kind.isNamedDay, reader.beginsComment(opener) { return true }
         let isTimeless = before.contains(where: \.kind.isElapsed)
         // "on Monday that the trial ends in 3 days"
@@ -140,7 +142,7 @@ struct Parser {
         return hasDay && (hasTime || kind.isDay) || (hasDay || hasTime) && isOwnVerb || isTimeless
     }
 
-    /// "Poll it every 3 minutes and ping me if it is down": the condition is that of the second action alone.
+    /// Whether a condition applies only to a second action: "Poll it every 3 minutes and ping me if it is down".
     private func isOfSecondAction(_ opener: Int, _ before: [Fragment]) -> Bool {
         guard let last = before.last, before.contains(where: { $0.kind.isDay || $0.kind.isTime }) else { return false }
         return last.range.upperBound < opener
@@ -149,7 +151,7 @@ struct Parser {
                     && reader.isWord(last.range.upperBound + 1, Verbs.all))
     }
 
-    /// "… to swim and every Sunday at 5pm to cook": another schedule has begun.
+    /// Whether another schedule starts after `place`: "… to swim and every Sunday at 5pm to cook".
     private func hasNewSchedule(behind place: Int) -> Bool {
         fragments.contains { fragment in
             !fragment.isWeak && fragment.kind.isDay && fragment.range.lowerBound > place
@@ -157,8 +159,8 @@ struct Parser {
         }
     }
 
-    /// "Remind me at 4pm to leave by 5pm": behind "to" a second time or day belongs to what is to be done; "and at 9pm" does
-    /// not. "A table for 14 June" is one in any case.
+    /// Whether a second time or day after "to" belongs to the task, as in "Remind me at 4pm to leave by 5pm" but not
+    /// "and at 9pm". A day after "for" ("a table for 14 June") does even if it is the only day.
     private func isBehindAim(_ index: Int, _ kind: Fragment.Kind) -> Bool {
         guard !reader.isWord(index - 1, "and then again"), !reader.isMark(index - 1, ",") else { return false }
         let aim = openers.aims.first { $0 < index && !isRead($0) }
@@ -184,7 +186,7 @@ struct Parser {
     private func read(_ i: Int) throws(Refusal) -> Reader.KindsFound? {
         switch reader.kind(i) {
         case .timestamp(let stamp): return ([.stamp(stamp)], i + 1)
-        // A mark begins only an exception or a zone: ", except Mondays", "(UTC)".
+        // Punctuation can start only an exception or a time zone: ", except Mondays", "(UTC)".
         case .mark where reader.isMark(i, "("): return try zone(i)
         case .mark: return try reader.except(i).map { ([.except($0.exception)], $0.next) }
         default: break
@@ -230,7 +232,7 @@ struct Parser {
         if isRange, let (months, next) = reader.monthList(i + 1), next > i + 3, reader.year(next) == nil {
             return ([.months(MonthNames(months: months, isRecurring: true))], next)
         }
-        // "from the 25th to the last" is of every month.
+        // "from the 25th to the last" applies to every month.
         if let found = try reader.monthDays(i),
             found.days.scope != .unspecified || reader.word(found.next - 1) == "last"
                 || reader.after(found.next - 2, "last day") != nil
@@ -240,7 +242,7 @@ struct Parser {
         return nil
     }
 
-    /// "training has moved *from Tuesday to* Wednesday": the one before "to" no longer holds.
+    /// Skips the old day of a change, which no longer applies: "training has moved *from Tuesday to* Wednesday".
     private func changedDay(_ start: Int) throws(Refusal) -> Int? {
         guard
             reader.mentions("move moved moves change changed switched shifted", in: max(0, start - 5)..<start),
@@ -264,7 +266,7 @@ struct Parser {
         }
         if let found = try reader.momentList(i) { return ([.moments(found.days)], found.next) }
         if let found = try reader.monthDays(i) { return monthDays(found) }
-        // "waiting for 5 *business days*" is a length.
+        // "waiting for 5 *business days*" is a duration.
         let isCounted = reader.dayGroup(i) != nil && reader.lengthOfTime(i - 1) != nil && !isRead(i - 1)
         if isCounted, reader.word(i - 2) == "for" { throw .unread(reader, i - 2..<i + 1) }
         if !isCounted, let found = reader.namedDays(i) { return found }

@@ -1,6 +1,7 @@
-/// Whether a number or ordinal ends where a schedule may go on, so that "2 pills" and "the 7th game" stay objects.
+/// Checks the word after a number or an ordinal, so that "2 pills" and "the 7th game" stay in the task.
 extension Reader {
-    /// Nothing that could make the number before it an amount of something else.
+    /// Whether a time phrase can end before `index`, because the token there is nothing that a number could be
+    /// counting.
     func endsPhrase(_ index: Int) -> Bool {
         guard index < count else { return true }
         switch tokens[index].kind {
@@ -25,7 +26,7 @@ extension Reader {
         tokens[index].isCapitalised && isWord(index + 1, "street st avenue ave road rd lane blvd drive square park")
     }
 
-    /// Whether the word there joins a phrase to the rest of the sentence, and is no noun that the phrase describes.
+    /// Whether the word there joins a phrase to the rest of the sentence, and is not a noun that the phrase describes.
     func connects(_ index: Int) -> Bool { endsPhrase(index) && !isWord(index, Self.verbs) }
 
     private func isScheduleWord(_ word: String) -> Bool {
@@ -51,7 +52,7 @@ extension Reader {
         we they i hrs once twice daily again minutes new los a me twice instead sharp
         """)
 
-    /// Verbs behind a time: "at 9 call Bob"; "the 9am call" is a noun.
+    /// Words that are verbs after a time ("at 9 call Bob") but can also be nouns ("the 9am call").
     private static let verbs = WordSet(
         "remind send run email call ping text post check report update review tell wake buy pay")
 }

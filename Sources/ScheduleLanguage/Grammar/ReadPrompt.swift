@@ -1,11 +1,11 @@
 internal import CivilTime
 
-/// A prompt taken apart once, for everything that is asked of it.
+/// A parsed prompt, which the classifier and the generator share.
 final class ReadPrompt {
     /// The prompt as written, and the same with the time phrases of its task hidden from the grammar.
     let written: Reader, reader: Reader
     private let question: Refusal?
-    /// What the grammar reads, in its order.
+    /// The parsed fragments, in prompt order.
     let fragments: [Fragment]
     /// What sort of sentence it is.
     private(set) lazy var reason = ClassificationReason.of(reader, fragments)
@@ -21,8 +21,8 @@ final class ReadPrompt {
         question = task.question
     }
 
-    /// Why nothing is to be scheduled, whatever the words of time say. A bare schedule is a request here; only the
-    /// classifier of the newer API asks for more.
+    /// The reason not to schedule the prompt even if its time phrases are valid, or nil. A bare schedule counts as a
+    /// request here, although the classifier of the newer API level requires more.
     var objection: Refusal? {
         switch reason {
         case .informationalQuestion, .informationalRequest:
@@ -37,7 +37,7 @@ final class ReadPrompt {
             .reject("statement", "That states something; ask for a schedule, such as 'remind me every Monday at 9am'.")
         case .notAScheduleRequest where CodeSigns.found(in: reader):
             .reject("code", "That looks like code, not like a schedule in words.")
-        // "every second" and "the laundry reminder" ask for something, if not for enough.
+        // "every second" and "the laundry reminder" are incomplete requests rather than small talk.
         case .notAScheduleRequest: fragments.isEmpty && !reader.mentions("reminder remind") ? Self.chatter : nil
         case .timeWithoutRequest: isGreeting || isAboutTime ? Self.chatter : question
         case .requestWithTime, .requestWithoutTime: question

@@ -1,22 +1,23 @@
-/// Looks at tokens by place; every rule of the grammar is an extension of it.
+/// Gives access to a prompt's tokens by position. Every grammar rule is an extension of this type.
 ///
-/// A rule takes the place to start at and gives what it read together with the place after it, or nil when it does not
-/// apply. It throws when it applies but what was said cannot be.
+/// A rule takes a start position and returns its result with the next position, or nil if it does not match. It throws
+/// if it matches an impossible or ambiguous value. A comment that only quotes phrases gives examples of the input that
+/// the code below it handles. Asterisks mark the words in question.
 struct Reader: Sendable {
-    /// What a rule read that says several things at once.
+    /// The result of a rule that can produce several fragments from one phrase.
     typealias KindsFound = (kinds: [Fragment.Kind], next: Int)
 
     let tokens: [Token]
-    /// The letters of each word and a space behind every token; rules compare these instead of strings.
+    /// The letters of each word and a space after every token; rules compare these instead of strings.
     private let letters: [UInt8]
     /// Where each token starts in `letters`.
     private let starts: [Int]
-    /// The byte of each mark; 0 for what is none.
+    /// The byte of each punctuation token, and 0 for any other token.
     private let marks: [UInt8]
     private let units: [TimeUnit?]
     private let months: [Int?]
     private let weekdays: [(day: Int, isPlural: Bool)?]
-    /// The last place where a month is named; -1 without any.
+    /// The position of the last month name, or -1 if there is none.
     let lastMonth: Int
 
     init(tokens: [Token]) {
@@ -30,7 +31,7 @@ struct Reader: Sendable {
         }
         self.letters = letters + [.space]
         marks = tokens.map { $0.kind == .mark && $0.text.utf8.count == 1 ? $0.text.utf8.first ?? 0 : 0 }
-        // "to HR"
+        // A capitalised "HR", as in "to HR", is a department and not an hour.
         units = tokens.map { $0.kind != .word || $0.text == "hr" && $0.isCapitalised ? nil : Lexicon.units[$0.text] }
         months = tokens.map { $0.kind == .word ? Lexicon.month($0.text) : nil }
         weekdays = tokens.map { $0.kind == .word ? Lexicon.weekday($0.text) : nil }
@@ -39,32 +40,31 @@ struct Reader: Sendable {
 
     var count: Int { tokens.count }
 
-    /// Whether any word stands there.
     func isWord(_ index: Int) -> Bool { index >= 0 && index < starts.count && letters[starts[index]] != .space }
 
-    /// The word at that place, or an empty string when there is none.
+    /// Returns the word at `index`, or an empty string if the token is not a word.
     func word(_ index: Int) -> String { isWord(index) ? tokens[index].text : "" }
 
-    /// Whether one of a few words stands there; they are written with a space between them.
+    /// Whether the token is one of `words`, a short list separated by spaces.
     func isWord(_ index: Int, _ words: StaticString) -> Bool { after(index, words, separator: .space) != nil }
 
-    /// Whether one of many words stands there.
+    /// Whether the token is one of `words`. Use this form for a long list.
     func isWord(_ index: Int, _ words: WordSet) -> Bool { isWord(index) && words.contains(tokens[index].text) }
 
-    /// Whether one of a few words stands anywhere in a range, by default in the whole prompt.
+    /// Whether one of `words` occurs in the range, which by default is the whole prompt.
     func mentions(_ words: StaticString, in range: Range<Int>? = nil) -> Bool {
         (range ?? 0..<count).contains { isWord($0, words) }
     }
 
-    /// Whether any mark stands there.
+    /// Whether the token is a punctuation mark.
     func isMark(_ index: Int) -> Bool { index >= 0 && index < marks.count && marks[index] != 0 }
 
-    /// Whether one of those marks, of one byte each, stands there.
+    /// Whether the token is one of the ASCII punctuation marks in `anyOf`.
     func isMark(_ index: Int, _ anyOf: StaticString) -> Bool {
         isMark(index) && anyOf.withUTF8Buffer { $0.contains(marks[index]) }
     }
 
-    /// The place after the first of some phrases that stands there; they are written with "|" between them.
+    /// Returns the position after the first of `phrases` that matches at `index`. Phrases are separated by "|".
     func after(_ index: Int, _ phrases: StaticString, separator: UInt8 = UInt8(ascii: "|")) -> Int? {
         guard isWord(index) else { return nil }
         let first = letters[starts[index]]
@@ -81,7 +81,7 @@ struct Reader: Sendable {
         }
     }
 
-    /// The place after one of the words, or the same place when none stands there.
+    /// Returns the next position if the token is one of `words`, and otherwise `index`.
     func skipping(_ index: Int, _ words: StaticString) -> Int { isWord(index, words) ? index + 1 : index }
 
     func number(_ index: Int) -> Int? { if case .number(let value)? = kind(index) { value } else { nil } }
@@ -113,13 +113,13 @@ struct Reader: Sendable {
         // "put the seedlings out in the sun"
         !weekdays.indices.contains(index) || after(index - 1, "the sun") != nil ? nil : weekdays[index]
     }
-    /// The place behind the name of a day or month, with the full stop of an abbreviation: "Thurs. at 9".
+    /// Returns the position after the name of a day or month, with the full stop of an abbreviation: "Thurs. at 9".
     func afterName(_ index: Int) -> Int {
         let isShort = word(index).utf8.count <= (month(index) == nil ? 5 : 4)
         return isShort && isMark(index + 1, ".") && index + 2 < count && !isMark(index + 2, ".") ? index + 2 : index + 1
     }
 
-    /// By its form alone: "tickets", "people", "anything".
+    /// Guesses from its form whether a word is a plural or acts as one: "tickets", "people", "anything".
     func isPlural(_ index: Int) -> Bool {
         isWord(index, "anything everything anyone everyone anybody everybody people children men women")
             || word(index).hasSuffix("s") && !["ss", "us", "'s"].contains(where: word(index).hasSuffix)
@@ -145,7 +145,7 @@ struct Reader: Sendable {
     /// "daily", "weekly"
     func frequency(_ index: Int) -> Amount? { isWord(index) ? Lexicon.frequency(word(index)) : nil }
 
-    /// What a rule reads, alone or in a list: "X, X and X".
+    /// Parses one or more items with the rule `item`: "X, X and X".
     func list<Item>(_ start: Int, _ item: (Int) -> (Item, Int)?) -> (values: [Item], next: Int)? {
         guard var (value, next) = item(start) else { return nil }
         var values = [value]
@@ -178,17 +178,17 @@ struct Reader: Sendable {
         return after(index, "up to|right through|to|through|until")
     }
 
-    /// The same where the range's first item begins at `start`: after "between", "and" joins its ends too.
+    /// Also accepts "and" as the separator, if "between" precedes the range's first item at `start`.
     func rangeSeparator(_ index: Int, itemAt start: Int) -> Int? {
         word(start - 1) == "between" && word(index) == "and" ? index + 1 : rangeSeparator(index)
     }
 
-    /// Whether a word or mark stands there that adds another part: "and", "then", a comma.
+    /// Whether the token joins two parts of a sentence, as "and", "then" and a comma do.
     func isJoint(_ index: Int) -> Bool {
         isWord(index, "and then plus also") || isMark(index, ",;.")
     }
 
-    /// The place before a phrase where a joint may stand: "tomorrow at 9:05 *and* another one at 9:15".
+    /// Returns the position before a phrase, skipping "another one": "tomorrow at 9:05 *and* another one at 9:15".
     func placeBefore(_ index: Int) -> Int {
         let place = number(index - 1) == 1 ? index - 2 : index - 1
         return word(place) == "another" ? place - 1 : index - 1
@@ -202,14 +202,14 @@ struct Reader: Sendable {
         }
     }
 
-    /// Whether a mark sets off another order there: ", *send it* on Friday", "; *wash the car*".
+    /// Whether another command starts after punctuation in the range: ", *send it* on Friday", "; *wash the car*".
     func beginsOrder(_ range: Range<Int>) -> Bool {
         range.contains {
             isMark($0, ",;.") && isWord($0 + 1, Verbs.all) && isWord($0 + 2, Sentence.determiners)
         }
     }
 
-    /// Whether any rule can begin there: marks do so only before an exception or a zone in brackets.
+    /// Whether any rule can start at this token. Punctuation can start only an exception or a zone in brackets.
     func mayBegin(_ index: Int) -> Bool {
         switch tokens[index].kind {
         case .channel, .email, .link: false
@@ -218,21 +218,21 @@ struct Reader: Sendable {
         }
     }
 
-    /// The prompt's own words at those places, for messages.
+    /// Returns the normalised words of the range, for use in messages.
     func quote(_ range: Range<Int>) -> String {
         range.clamped(to: 0..<tokens.count).map { tokens[$0].text }.joined(separator: " ")
     }
 }
 
 extension ClosedRange<Int> {
-    /// The values from one to another, going on at the start behind the end: Friday to Monday, November to March.
+    /// Returns the values from `from` through `to`, wrapping around at the end: Friday to Monday, November to March.
     func wrapping(from: Int, to: Int) -> Set<Int> {
         Set(filter { from <= to ? from <= $0 && $0 <= to : $0 >= from || $0 <= to })
     }
 }
 
 extension Optional {
-    /// The value, or else what another rule reads: `??` that keeps the type of the error.
+    /// Works like `??`, but keeps the type of the thrown error.
     func or(_ other: @autoclosure () throws(Refusal) -> Wrapped?) throws(Refusal) -> Wrapped? {
         if let self { return self }
         return try other()

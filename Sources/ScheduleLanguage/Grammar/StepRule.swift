@@ -2,8 +2,8 @@
 ///
 /// Documented: schedule-language 5, point 3.
 extension Reader {
-    /// What "every" and its like introduce, when it is an interval or a part of the day; day names, days of the month
-    /// and dates behind "every" have their own rules.
+    /// Parses an interval or a part of the day after "every" or a similar word. Weekdays, days of the month and dates
+    /// after "every" have their own rules.
     func step(_ start: Int) throws(Refusal) -> KindsFound? {
         if let found = try frequencyWord(start) { return found }
         if let found = try perUnit(start) { return found }
@@ -80,7 +80,7 @@ extension Reader {
         return isWord(index, "month quarter year") && isWord(index + 1, "end start")
     }
 
-    /// One interval of several parts: "every 1 hour and 30 minutes".
+    /// Adds up an interval of several parts: "every 1 hour and 30 minutes".
     func total(_ amounts: [Amount]) throws(Refusal) -> Amount {
         if amounts.count == 1 {
             guard amounts[0].count > 0 else { throw .emptyInterval }
@@ -94,7 +94,7 @@ extension Reader {
         return seconds % 60 == 0 ? Amount(count: seconds / 60, unit: .minute) : Amount(count: seconds, unit: .second)
     }
 
-    /// "other day", "2nd month", "third hour", "alternate week" behind "every".
+    /// "other day", "2nd month", "third hour", "alternate week" after "every".
     private func repeated(_ index: Int) throws(Refusal) -> KindsFound? {
         let place = index + 1
         let isUnit = word(index) == "second" && unit(place) == nil && weekday(place) == nil
@@ -146,7 +146,7 @@ extension Reader {
         return ([.step(try total(found.amounts))], found.next + 1)
     }
 
-    // MARK: So many times
+    // MARK: Runs per period
 
     /// "all days", "seven days a week", "five days a week"
     private func daysPerWeek(_ start: Int) throws(Refusal) -> KindsFound? {
@@ -178,7 +178,7 @@ extension Reader {
             let place = skipping(skipping(index + 1, "a an every each"), "single")
             if let unit = unit(place) { return ([.perUnit(count: count, unit: unit)], place + 1) }
             if dayGroup(place) != nil || dayNames(place) != nil { return ([.perUnit(count: count, unit: .day)], index) }
-            // "3 times every 5 minutes": in all, or each time?
+            // "3 times every 5 minutes" may mean three runs in all or three in each interval.
             if word(index) == "every", amount(place) != nil { throw .unread(self, start..<index) }
             return nil
         }

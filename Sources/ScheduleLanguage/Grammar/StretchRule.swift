@@ -45,8 +45,8 @@ extension Reader {
         return bounds(first.day, last.day, last.next)
     }
 
-    /// The place behind an event whose dates follow: "the code freeze, *16 to 27 March*", "the fair, which runs *from* …",
-    /// "the exam on *the 27th*".
+    /// Returns the position after an event whose dates follow: "the code freeze, *16 to 27 March*", "the fair, which
+    /// runs *from* …", "the exam on *the 27th*".
     func behindEvent(_ start: Int) -> Int? {
         guard isWord(start, "the my our his her their your") else { return nil }
         var index = start + 1
@@ -62,7 +62,7 @@ extension Reader {
         return skipping(index, "on")
     }
 
-    /// "from Feb 1 to 10", "between the 1st and 10th of February": one month, told once.
+    /// Parses a date range that names its month only once: "from Feb 1 to 10", "between the 1st and 10th of February".
     private func datesOfMonth(_ start: Int) throws(Refusal) -> KindsFound? {
         guard let found = try dateItem(skipping(start, "the")), let first = found.days.first,
             let last = found.days.last, found.days.count > 1, first.month == last.month, first.day < last.day,

@@ -2,7 +2,7 @@ internal import CivilTime
 
 /// Time phrases in the task's modifiers and conditions: "tickets *stale for 14 days*", "*if it failed last week*".
 extension TaskPhrases {
-    /// Reads what stands between punctuation on either side of the schedule.
+    /// Examines each clause before and after the schedule. Clauses are separated by punctuation.
     mutating func readClauses() {
         for side in [0..<schedule.range.lowerBound, schedule.range.upperBound..<reader.count] {
             for part in side.split(whereSeparator: { reader.isMark($0, ",;.!?") && fragment(at: $0) == nil }) {
@@ -15,8 +15,8 @@ extension TaskPhrases {
 
     // MARK: Conditions
 
-    /// "unless the build passed in the last hour" is checked when the job runs; "unless it is Sunday" would change when
-    /// it runs, so it stays visible and the response asks.
+    /// Hides a condition that the job checks when it runs: "unless the build passed in the last hour". "Unless it is
+    /// Sunday" would change when it runs, so it stays visible and leads to a request for clarification.
     private mutating func readCondition(_ rest: Range<Int>) {
         let opener = rest.lowerBound
         let clause = opener..<(rest.dropFirst().first { resumesSchedule($0, isFirst: false) } ?? rest.upperBound)
@@ -84,7 +84,8 @@ extension TaskPhrases {
         return !isOneDay && !cannotLimit(phrase)
     }
 
-    /// Whether the phrase looks back, compares, measures the activity or names what the object is for.
+    /// Whether the phrase cannot limit the schedule, because it is in the past or gives an age, the length of the
+    /// activity or a date of the task's object.
     private func cannotLimit(_ phrase: Range<Int>) -> Bool {
         let start = phrase.lowerBound
         if reader.isPast(phrase, today: today) { return true }
@@ -157,7 +158,7 @@ extension TaskPhrases {
 
     // MARK: Words
 
-    /// Whether the schedule, or another one, continues here. `isFirst`: the time phrase begins here.
+    /// Whether this or another schedule continues at `index`. `isFirst` is true at the first word of the time phrase.
     private func resumesSchedule(_ index: Int, isFirst: Bool) -> Bool {
         if reader.word(index) == "at", reader.isClockToken(index + 1) {
             let isOfNoun = isFirst ? isNoun(index - 1) : isSingleDay(index - 1)

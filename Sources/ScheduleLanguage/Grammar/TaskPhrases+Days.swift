@@ -18,7 +18,8 @@ extension TaskPhrases {
         return WordRole.of(max(followsAdjective ? before - 1 : before, 0), in: reader) == .article
     }
 
-    /// A day or a second time in the task, beside a schedule that has its own.
+    /// Handles a day or a second time in the task, when the schedule has days of its own. The phrase is hidden if it
+    /// clearly belongs to the task. If it is ambiguous, the prompt needs clarification.
     mutating func readDay(from start: Int) {
         guard hasDays, let phrase = dayPhrase(from: start) else { return }
         let words = phrase.words
@@ -65,7 +66,7 @@ extension TaskPhrases {
 
     private var hasDays: Bool { schedule.contains { $0.kind.isNamedDay || $0.kind.span?.unit ?? .year <= .day } }
 
-    /// The word that introduces the nouns before that place: "prices *for* the trip in June".
+    /// The word that introduces the nouns before this position: "prices *for* the trip in June".
     private func link(before start: Int) -> Int {
         (0..<start).last { !isNoun($0) && !reader.isWord($0, "the a an my our") } ?? 0
     }

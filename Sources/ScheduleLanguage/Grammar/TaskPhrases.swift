@@ -7,10 +7,10 @@ internal import CivilTime
 struct TaskPhrases {
     /// The words to read as plain words of the task.
     var ranges: [Range<Int>] = []
-    /// Set when a phrase could as well limit the schedule.
+    /// A request for clarification, set if a phrase could either describe the task or limit the schedule.
     private(set) var question: Refusal?
     let reader: Reader
-    /// The current date, if known: a phrase that names an earlier month or year is no limit.
+    /// The current date, if known. A phrase that names an earlier month or year cannot limit the schedule.
     let today: CivilDate?
     let fragments: [Fragment]
     private(set) var schedule: ArraySlice<Fragment> = []
@@ -42,7 +42,7 @@ struct TaskPhrases {
         let stated = fragments.filter {
             !reader.isAttributive($0.kind, $0.range) || reader.month($0.range.upperBound - 1) != nil
         }
-        // "*daily* close tickets …": with no other schedule, a word of frequency in front is one.
+        // A leading frequency is the schedule if the prompt has no other: "*daily* close tickets …".
         let hasOther = stated.contains { $0.kind.repeats && !reader.word($0.range.lowerBound - 1).hasSuffix("ed") }
         guard !hasOther, reader.isWord(1, Verbs.all) || reader.isPlural(2) else { return stated }
         return fragments.filter { $0.range == 0..<1 && !stated.contains($0) } + stated
@@ -103,7 +103,8 @@ struct TaskPhrases {
     var hasTime: Bool { schedule.contains(where: \.kind.isTime) }
     var isDaily: Bool { schedule.contains(where: \.kind.isDay) }
 
-    /// Over before a second run: "swim *for 20 minutes* every Friday", "every Friday send the menu *for next week*".
+    /// Whether a duration would end before the second run, and so must describe the task: "swim *for 20 minutes* every
+    /// Friday", "every Friday send the menu *for next week*".
     func isTooShort(_ kind: Fragment.Kind) -> Bool {
         guard let length = kind.span, !kind.repeats,
             let interval = schedule.filter(\.kind.repeats).compactMap(\.kind.span?.seconds).min()

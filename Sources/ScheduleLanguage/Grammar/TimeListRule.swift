@@ -40,7 +40,7 @@ extension Reader {
             } == true
     }
 
-    /// "tomorrow 9", "Mondays 8, Fridays 10": a bare hour right behind a day.
+    /// "tomorrow 9", "Mondays 8, Fridays 10": a bare hour directly after a day.
     private func followsDay(_ index: Int) -> Bool {
         // "Friday ten thirty"
         if weekday(index - 1) != nil, number(index) != nil, let minutes = number(index + 1),
@@ -76,13 +76,15 @@ extension Reader {
         return isBehindWeekday || isWord(index - 1, "today tomorrow tonight daily everyday")
     }
 
-    /// "tomorrow morning 7", "daily evening 6", as it is said in India; "morning 2, evening 1" are pills.
+    /// Whether the number is an hour in that part of the day, as in Indian English: "tomorrow morning 7", "daily
+    /// evening 6". In "morning 2, evening 1" the numbers are doses.
     func isHour(_ index: Int, of part: DayPart?) -> Bool {
         part != nil && endsPhrase(index + 1)
             && number(index).map { (part == .afternoon ? 1...6 : 5...12).contains($0) } ?? false
     }
 
-    /// "Fridays 16.30", "alarm 6.40 every day": a number in the form of a time is the time where there is no other.
+    /// Whether a decimal should be read as a time, because the prompt has no other: "Fridays 16.30", "alarm 6.40 every
+    /// day".
     private func isOnlyTime(_ index: Int) -> Bool {
         guard case .decimal? = kind(index), bareHourMayEnd(index + 1), !isMark(index - 1, "$") else { return false }
         return !isWord(index - 1, Self.measured)
@@ -116,7 +118,7 @@ extension Reader {
         return dayPartSuffix(index + 1) != nil || isWord(index + 1, "every each") && partOfDay(index + 2) != nil
     }
 
-    /// Things that have numbers.
+    /// Nouns that are often followed by a number, as in "room 6".
     static let numbered = WordSet(
         """
         room rooms bed gate flat apartment page chapter unit floor table dock line bus track building number warehouse house \
@@ -151,7 +153,8 @@ extension Reader {
         }
         // "every day at 2am and also at 2pm on Mondays"
         if word(separated) == "also", word(found.next) == "on", dayNames(found.next + 1) != nil { return nil }
-        // "at 9am and 2 pills", "9am +2": a bare number in a list must end there.
+        // A bare number continues the list only if it ends the phrase and is not an offset. That rules out "at 9am and
+        // 2 pills" and "9am +2".
         let isBare = found.clock.reading == .face && found.next == place + 1
         let isOffset = isMark(place - 1, "+") && !tokens[place].isSpaced && isBehindClock(index)
         if isBare, !isSpelledAt, !endsPhrase(found.next) || isOffset { return nil }
@@ -161,7 +164,7 @@ extension Reader {
         return found
     }
 
-    /// `0700`, as the army and hospitals write it.
+    /// Whether the token is a four-digit military time, such as `0700`.
     func isHourOfDay(_ index: Int) -> Bool {
         number(index).map { tokens[index].text.utf8.count == 4 && $0 < 2400 && $0 % 100 < 60 } ?? false
     }

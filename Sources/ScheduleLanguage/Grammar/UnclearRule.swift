@@ -1,12 +1,13 @@
 internal import CivilTime
 
-/// Words that forbid guessing: past, dependent on an event, impossible.
+/// Phrases that cannot be scheduled because they are vague, past, impossible or dependent on an event.
 ///
 /// Documented: schedule-language 3 and 4, point 11.
 extension Reader {
     typealias RefusalFound = (refusal: Refusal, next: Int)
 
-    /// The refusal that the words at that place call for, should they say when; with the place behind them.
+    /// Returns the error to report if the phrase at `index` turns out to be part of the schedule, and the next
+    /// position.
     func unclear(_ index: Int) -> RefusalFound? {
         // "and bank holidays"
         if isWord(index, "on and"), let refusal = unknownDays(index + 1),
@@ -15,7 +16,7 @@ extension Reader {
         {
             return (refusal, index + 2)
         }
-        // "on match days": other rules have read the days that have a name.
+        // Earlier rules have consumed all known day names, so these days are unknown: "on match days".
         if word(index) == "on", !word(index + 1).isEmpty, !isWord(index + 1, "every each"),
             let last = (index + 2...index + 3).first(where: {
                 isWord($0, "day days night nights evenings mornings weeks weekends")
@@ -45,7 +46,7 @@ extension Reader {
         return vague(index) ?? pastTime(index) ?? weekNumber(index) ?? eventTime(index)
     }
 
-    /// "in week 12", "of even weeks": no cron counts the weeks of a year.
+    /// Cron has no field for the week of the year, so it cannot express "in week 12" or "of even weeks".
     private func weekNumber(_ start: Int) -> RefusalFound? {
         let index = skipping(skipping(start, "in during of on"), "calendar iso")
         let parity = parity(index)
@@ -61,7 +62,7 @@ extension Reader {
         if word(index) == "yesterday" {
             return isWord(index - 1, "from of") && index > 1 || isMark(index - 1, "-") ? nil : (.past, index + 1)
         }
-        // "the last week of the month" counts within a month; "last week" is over.
+        // "the last week of the month" counts within a month, but "last week" is in the past.
         guard isWord(index, "last past previous"), !Verbs.isPast(word(index - 1)),
             !isWord(index - 1, "the my our your from of for this every each and or"),
             isWord(index + 1, "night week month year morning evening")
@@ -117,7 +118,7 @@ extension Reader {
         case "when" where isWord(index - 1, "that's") || isMark(index + 1, ":"): return nil
         case "when":
             return index > 0 || isWord(index + 1, "the a an my i it we someone our") ? index + 1 : nil
-        // "each month that has five Fridays"; "every Monday that rent is due" says what for.
+        // "each month that has five Fridays" is a condition, but "every Monday that rent is due" gives the subject.
         case "that", "which":
             let isNarrowing = isWord(index + 1, "has have is are falls fall isn't aren't contains contain")
             return isNarrowing && (unit(index - 1) ?? .second >= .day || weekday(index - 1) != nil) ? index + 1 : nil
@@ -156,7 +157,7 @@ extension Reader {
         if isWord(index, Self.vagueWords) { return isWord(index - 1, "for until too") ? nil : (.vague, index + 1) }
         if after(index, "very early|very late") != nil, partOfDay(index + 2) != nil { return (.vague, index + 3) }
         if word(index) == "at", ordinal(index + 1) == 1, word(index + 2) == "light" { return (.vague, index + 3) }
-        // "in summer": other months in other countries
+        // The months of a season ("in summer") depend on the country.
         if isWord(index, "in next this every each during"), isWord(index + 1, "summer winter spring autumn"),
             endsPhrase(index + 2)
         {

@@ -1,4 +1,4 @@
-/// Stretches of the day: "between 9 and 5", "from 9am to 5pm", "during business hours", "after 6pm".
+/// Time windows within a day: "between 9 and 5", "from 9am to 5pm", "during business hours", "after 6pm".
 ///
 /// Documented: schedule-language 5, point 7.
 extension Reader {
@@ -19,7 +19,7 @@ extension Reader {
             found?.window.isBetween = isBetween
             return found
         }
-        // "at 8pm-9pm" is a stretch as well.
+        // "at 8pm-9pm" is also a window.
         if word(index) == "at", let found = try clockRange(index + 1, separators: "", isIntroduced: true) {
             return found
         }
@@ -42,7 +42,7 @@ extension Reader {
         return (Window(from: WrittenClock(hour: 9), to: WrittenClock(hour: 17), isBusinessHours: true), during + 2)
     }
 
-    /// Two clocks joined as a range. Without "from" or "between" one of them must look like a time.
+    /// Parses a range of two times. Without "from" or "between", one of them must look like a time.
     private func clockRange(_ start: Int, separators: StaticString, isIntroduced: Bool) throws(Refusal) -> WindowFound?
     {
         // "from 16 to 27 March"
@@ -60,12 +60,12 @@ extension Reader {
         else { return nil }
         if !isIntroduced, from.clock.reading == .face, to.clock.reading == .face, !followsDays(start) { return nil }
         var last = to.clock
-        // "past every hour from 8 through 18": with the whole of the last hour.
+        // "past every hour from 8 through 18" includes the whole of the last hour.
         if word(from.next) == "through", isWord(start - 2, "hour hours"), last.minute == 0 { last.minute = 59 }
         return (Window(from: from.clock, to: last, includesEnd: word(from.next) == "through"), to.next)
     }
 
-    /// "Mon-Fri 9-5": bare hours count right behind days or in front of them.
+    /// "Mon-Fri 9-5": bare hours count directly after days or in front of them.
     private func followsDays(_ start: Int) -> Bool {
         let before = isMark(start - 1, ",") ? start - 2 : start - 1
         let behind = isMark(start + 3, ",") ? start + 4 : start + 3
@@ -86,7 +86,7 @@ extension Reader {
         let isSpelled = isSpelled(index)
         let isHour =
             if isIntroduced {
-                // "between 9 and 5": not "10 to 12" as a time of its own.
+                // After "between" or "from" the number is an hour ("between 9 and 5"), so "10 to 12" is not 11:50.
                 (digits.count <= 2 || isSpelled) && (isDashed || isWord(index + 1, "to until through and"))
             } else if isDashed {
                 number(index + 2) != nil || isClockToken(index + 2)
@@ -100,7 +100,7 @@ extension Reader {
         return (WrittenClock(hour: value, reading: isExact ? .exact : .face), index + 1)
     }
 
-    /// "after 6pm", "before noon", "until 5pm" as ends of the daily stretch, and "from 9am" as its beginning.
+    /// Parses a window with one open end: "after 6pm", "before noon". `bound` parses "until 5pm" and "from 9am".
     func openWindow(_ start: Int) throws(Refusal) -> WindowFound? {
         let index = skipping(start, "only")
         guard isWord(index, "after past before"), let found = try clock(index + 1, allowsBareHour: true) else {

@@ -1,17 +1,17 @@
-/// What a word that no rule has read does in its sentence.
+/// The grammatical role of a word that no rule has read.
 enum WordRole {
     /// A word of the task.
     case task
-    /// Opens what the task says itself: "that", "about".
+    /// Introduces a clause that belongs to the task: "that", "about".
     case opener
-    /// Joins words and belongs to neither: "of", "and", "please".
+    /// A connecting word that belongs to neither the task nor the schedule: "of", "and", "please".
     case joint
     case article
     /// A cardinal number.
     case number
     /// Names a time: "week", "last", "3rd", "evening".
     case name
-    /// Sets what follows against the schedule: "until", "except", "during".
+    /// Introduces a restriction on the schedule: "until", "except", "during".
     case condition
 
     static func of(_ index: Int, in reader: Reader) -> WordRole {
@@ -86,7 +86,7 @@ enum WordRole {
         return isNamed ? .name : .task
     }
 
-    /// What has a level, and what people do to it.
+    /// After these verbs and nouns, "to" and a number give a level rather than a time.
     private static let measured: StaticString =
         "scale resize turn preheat heat warm cool dim lower raise thermostat heating oven temperature volume brightness"
     private static let conditions = WordSet(

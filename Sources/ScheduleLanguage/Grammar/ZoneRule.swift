@@ -6,7 +6,7 @@ internal import CivilTime
 extension Reader {
     typealias ZoneFound = (identifier: String, next: Int)
 
-    /// A zone at that place. `followsTime`: a time stands right before it, so that a mere place name means its clock.
+    /// Parses a time zone. `followsTime` is true directly after a time, where a bare place name counts as a zone.
     func zone(_ start: Int, followsTime: Bool) throws(Refusal) -> ZoneFound? {
         let isBracketed = isMark(start, "(")
         let place = skipping(isBracketed ? start + 1 : start, "in on")
@@ -30,7 +30,7 @@ extension Reader {
         return nil
     }
 
-    /// "time", "standard time", "daylight time", "timezone" behind a zone.
+    /// "time", "standard time", "daylight time", "timezone" after a zone.
     private func afterZoneNoun(_ start: Int) -> Int {
         let index = skipping(start, "standard daylight local summer winter mean city us")
         return isWord(index, "time timezone tz zone") ? skipping(index + 1, "zone") : start
@@ -65,7 +65,7 @@ extension Reader {
 
     // MARK: Abbreviations
 
-    /// `isExpected`: a time or a preposition stands before it.
+    /// `isExpected` is true after a time or a preposition.
     private func abbreviation(_ index: Int, isExpected: Bool) -> ZoneFound? {
         guard let identifier = ZoneNames.abbreviations[word(index)] else { return nil }
         if isZoneNoun(index + 1) { return (identifier, afterZoneNoun(index + 1)) }
@@ -82,7 +82,8 @@ extension Reader {
         return !endsPhrase(index + 1) && !isWord(index + 1, Verbs.all)
     }
 
-    /// "est" and "ct" are words too, and "HST remittance" is a tax.
+    /// Whether an abbreviation is a zone without other context. "est" and "ct" have other meanings, and "HST
+    /// remittance" is a tax.
     private func standsAlone(_ index: Int) -> Bool {
         guard index > 0, tokens[index].isCapitalised, word(index).utf8.count <= 4 else { return false }
         return isClockToken(index - 1) || endsPhrase(index + 1)
@@ -90,7 +91,7 @@ extension Reader {
 
     // MARK: Places
 
-    /// "London time", "New York time"; a place alone only right behind a time: "9am Tokyo", "9am in Tokyo".
+    /// "London time", "New York time"; a place alone only directly after a time: "9am Tokyo", "9am in Tokyo".
     private func place(_ index: Int, followsTime: Bool) -> ZoneFound? {
         for end in (index + 1...index + 3).reversed() where end <= count {
             let isAlone = followsTime && endsPhrase(end) && isWrittenAsPlace(index..<end)
@@ -101,14 +102,15 @@ extension Reader {
         return nil
     }
 
-    /// Not "at 9am india call", "at 6pm in German".
+    /// Whether the words are written as a place name, unlike those in "at 9am india call" and "at 6pm in German".
     private func isWrittenAsPlace(_ words: Range<Int>) -> Bool {
         let (isCapitalised, followsIn) = (tokens[words.lowerBound].isCapitalised, word(words.lowerBound - 1) == "in")
         if isWord(words.lowerBound, "irish german indian") { return isCapitalised && !followsIn }
         return isCapitalised || followsIn || words.upperBound == count
     }
 
-    /// The place behind "Sydney*, Australia time*" or "Perth *(Western Australia time)*". Not "London, Canada time".
+    /// Returns the position after "Sydney*, Australia time*" or "Perth *(Western Australia time)*". Not "London, Canada
+    /// time".
     private func afterRegion(of found: ZoneFound) -> Int {
         guard isMark(found.next, ",(-"), isWord(found.next + 1) else { return found.next }
         let region = isWord(found.next + 1, "western south") ? found.next + 2 : found.next + 1

@@ -1,4 +1,4 @@
-/// What a prompt was taken for, as the real service's classifier answers.
+/// The classification of a prompt, in the form that the real service's classifier returns.
 ///
 /// Documented: schedule-language 2.
 public struct Classification: Hashable, Sendable {
@@ -13,15 +13,15 @@ public struct Classification: Hashable, Sendable {
     }
 }
 
-/// Tells whether an English prompt asks for something to be scheduled.
+/// Decides whether an English prompt asks for something to be scheduled.
 ///
-/// Pure and total: every text has an answer, the same one each time. Only the first 4096 bytes are read; the service's own
-/// limit for prompts is 160.
+/// The function is pure and never fails. It reads only the first 4096 bytes; the service's own limit for prompts is
+/// 160.
 public func classify(_ text: String) -> Classification {
     Classification(text: text, reason: ReadPrompt(text).reason)
 }
 
-/// Classifies a prompt, and answers it when it is allowed, as the real service does; it is read once for both.
+/// Classifies a prompt and, if it is allowed, schedules it, as the real service does. The prompt is parsed only once.
 public func classifyAndSchedule(_ request: ScheduleRequest) -> (Classification, ScheduleAnswer?) {
     let prompt = ReadPrompt(request.prompt, today: request.today)
     let classification = Classification(text: request.prompt, reason: prompt.reason)

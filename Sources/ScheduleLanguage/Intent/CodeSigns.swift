@@ -1,4 +1,4 @@
-/// Tells program text from sentences.
+/// Detects prompts that are source code or shell commands.
 enum CodeSigns {
     static func found(in reader: Reader) -> Bool {
         let tokens = reader.tokens

@@ -1,6 +1,7 @@
-/// Why a prompt is allowed, asked back or rejected: the eight rows of the decision table, in the order they are tried.
+/// Why a prompt is allowed, needs clarification or is rejected. The cases are the eight rows of the decision table, in
+/// the order they are tried.
 ///
-/// Documented: schedule-language 2. The raw value is the word on the wire.
+/// Documented: schedule-language 2. The raw value is the string in the response.
 public enum ClassificationReason: String, Hashable, Sendable, CaseIterable {
     /// "What is the capital of France?"
     case informationalQuestion = "informational_question_not_schedule_request"
@@ -19,7 +20,6 @@ public enum ClassificationReason: String, Hashable, Sendable, CaseIterable {
     /// "I like pizza"
     case notAScheduleRequest = "not_a_schedule_request"
 
-    /// What the reason leads to; every reason has one decision.
     public var decision: Decision {
         switch self {
         case .informationalQuestion, .informationalRequest, .declarative, .notAScheduleRequest: .reject
@@ -28,8 +28,8 @@ public enum ClassificationReason: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// The first row that holds. It reads the prompt by the grammar's own fragments, so that what the table takes for a time
-    /// is one for the schedule too.
+    /// Returns the first row that applies. It uses the grammar's fragments, so that the classifier and the generator
+    /// agree on what is a time.
     static func of(_ reader: Reader, _ fragments: [Fragment]) -> ClassificationReason {
         guard !CodeSigns.found(in: reader) else { return .notAScheduleRequest }
         let signal = TemporalSignal(reader: reader, fragments: fragments)

@@ -1,7 +1,7 @@
-/// Negations: something is not to be done, or not any more.
+/// Detects sentences that forbid or cancel something.
 ///
-/// Documented: schedule-language 2: "don't forget", "don't let me miss" and "never mind, …" are none; stop, cancel, skip,
-/// pause and hold off are.
+/// Documented: schedule-language 2. "Stop", "cancel", "skip", "pause" and "hold off" are negations. "Don't forget",
+/// "don't let me miss" and "never mind, …" are not.
 extension Sentence {
     var isNegated: Bool {
         if isQuestion || asksForInformation { return false }
@@ -16,10 +16,10 @@ extension Sentence {
         return !isRequest(opening) && negatesAsStatement
     }
 
-    /// Negations that ask for the task, or mean nothing.
+    /// Whether a phrase only looks like a negation, as "don't forget" and "no worries" do.
     private func isHarmless(_ index: Int) -> Bool { Self.harmless.end(in: reader, at: index) != nil }
 
-    /// Whether an order with that first word forbids or ends something.
+    /// Whether a command that starts at `index` forbids or ends something.
     private func negates(_ index: Int) -> Bool {
         guard range.contains(index), !isHarmless(index) else { return false }
         if reader.isWord(index, Self.negators) {
@@ -39,7 +39,7 @@ extension Sentence {
             reader.isWord(index, "delete remove disable drop clear kill end forget")
                 || reader.after(index, "turn off") != nil
         else { return false }
-        // "kill the stuck print jobs every hour" cleans up
+        // "kill the stuck print jobs every hour" is a clean-up task, not a cancellation.
         let object = (index + 1...index + 5).prefix {
             !reader.isWord($0, "stuck old stale failed expired finished hung")
         }
@@ -64,7 +64,8 @@ extension Sentence {
                 || Lexicon.weekday(reader.word(index + 1))?.isPlural == true)
     }
 
-    /// "We don't ship on Fridays", "the office isn't open", "I no longer need it": in the main clause of a statement.
+    /// Whether the main clause of a statement is negated: "We don't ship on Fridays", "the office isn't open", "I no
+    /// longer need it".
     private var negatesAsStatement: Bool {
         // "I can't be trusted with keys, so remind me"
         if clauses.contains(where: { reader.word($0 - 1) == "so" && isRequest($0) }) { return false }

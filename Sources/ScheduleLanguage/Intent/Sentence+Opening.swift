@@ -1,6 +1,6 @@
-/// Where a sentence really begins: behind greetings, names called, courtesies and times said in front.
+/// Finds where a sentence's main clause starts, after greetings, names, polite words and leading time phrases.
 extension Sentence {
-    /// The place behind what stands there, if that is said in front of the sentence.
+    /// Returns the position after the introductory word or phrase at `index`, or nil if there is none.
     func skipped(_ index: Int) -> Int? {
         if signal.covers(index) { return frontedTimeEnd(index) }
         if reader.isMark(index) || reader.tokens[index].kind == .opaque && index == range.lowerBound {
@@ -11,7 +11,8 @@ extension Sentence {
         return reader.isWord(index, Self.courtesies) ? index + 1 : addressedEnd(index)
     }
 
-    /// "Every Monday at 9, send …" skips the time; "Monday meeting is moved" and "Weekly report" do not, it is an attribute.
+    /// Skips a leading time phrase ("Every Monday at 9, send …"), unless it describes a noun ("Monday meeting is
+    /// moved", "Weekly report").
     private func frontedTimeEnd(_ start: Int) -> Int? {
         let end = (start..<range.upperBound).first { !signal.covers($0) } ?? range.upperBound
         let isAdverb = reader.isWord(start, Self.timeOpeners) || reader.number(start) != nil || end > start + 2
@@ -20,12 +21,13 @@ extension Sentence {
             || [Verbs.pure, Verbs.finite, Verbs.finiteOrPlural, Self.pronouns, Self.courtesies]
                 .contains { reader.isWord(end, $0) }
             || reader.isWord(end + 1, Self.determiners)
-            // "daily *close tickets* stale for 14 days": two signs of an order
+            // Two of these three signs of a command are enough: "daily *close tickets* stale for 14 days".
             || [reader.isWord(end, Verbs.all), reader.isPlural(end + 1), hasTaskPhrase].count(where: \.self) > 1
         return isAdverb || isFollowed ? end : nil
     }
 
-    /// "Bob, send …": one or two words set off by a comma or colon that are no order themselves.
+    /// Skips the person addressed, as in "Bob, send …". That is one or two words before a comma or colon that are not a
+    /// command.
     private func addressedEnd(_ index: Int) -> Int? {
         guard
             let end = (index + 1...index + 2).first(where: {
@@ -39,7 +41,7 @@ extension Sentence {
         return isName ? end + 1 : nil
     }
 
-    /// Never called by name.
+    /// Words that are never the name of the person addressed.
     private static let speaking: StaticString =
         "reminder don't never stop what who when where why how which not no"
 

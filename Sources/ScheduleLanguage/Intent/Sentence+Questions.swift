@@ -1,6 +1,6 @@
 /// Questions and requests for information.
 extension Sentence {
-    /// A wh-question; "what about" and proposals with a time are none.
+    /// Whether the sentence is a wh-question. "What about" and proposals with a time do not count.
     var isQuestion: Bool {
         let word = reader.word(opening)
         let base = word.split(separator: "'").first.map(String.init) ?? word
@@ -9,11 +9,11 @@ extension Sentence {
         if proposalEnd(opening) != nil, signal.isFound { return false }
         guard base == "when" || base == "where" else { return true }
         if word != base || reader.isWord(opening + 1, Self.auxiliaries) { return true }
-        // "When the build finishes, …" and "where possible" only say when.
+        // "When the build finishes, …" and "where possible" are conditions, not questions.
         return endsWithQuestionMark && !(opening..<range.upperBound).contains { reader.isMark($0, ",") }
     }
 
-    /// "why don't we", "why not", "how about we", "what if we": the place behind it.
+    /// Returns the position after the start of a proposal: "why don't we", "why not", "how about we", "what if we".
     func proposalEnd(_ index: Int) -> Int? { Self.proposals.end(in: reader, at: index) }
 
     /// A question that yes or no answers: "Is the call at 3?", "Do you like jazz?"
@@ -39,13 +39,15 @@ extension Sentence {
         return reader.isWord(index, "tell show list teach telling showing listing teaching") && asksToTell(index)
     }
 
-    /// "do you know", "walk me through"; "let me know" only with what: "let me know when it is done" asks for a message.
+    /// Whether the phrase asks for information: "do you know", "walk me through". "Let me know" counts only before a
+    /// question word and without a schedule, because it can also ask for a message.
     private func isCurious(_ index: Int) -> Bool {
         guard let next = Self.curiosities.end(in: reader, at: index) else { return false }
         return reader.word(index) != "let" || isWhClause(next) && !isScheduled
     }
 
-    /// "tell me why" asks; "tell Bob at 9", "tell me to drink" and "show me the numbers every Monday" schedule.
+    /// Whether "tell" or "show" asks for information, as in "tell me why". "Tell Bob at 9", "tell me to drink" and
+    /// "show me the numbers every Monday" ask for a schedule.
     private func asksToTell(_ index: Int) -> Bool {
         let object = reader.skipping(index + 1, "me us")
         // "once a day, at 6pm, tell me how many …"
@@ -64,7 +66,7 @@ extension Sentence {
         return reader.isWord(place, Self.questionWords) || reader.isWord(place, "if whether")
     }
 
-    /// Whether "every", "each" or an adverb of frequency ends the order, outside of relative clauses.
+    /// Whether the command has "every", "each" or an adverb of frequency before any relative clause.
     private var repeats: Bool {
         (opening..<range.upperBound).prefix { !reader.isWord($0, "that which who scheduled how") }.contains { index in
             signal.covers(index)

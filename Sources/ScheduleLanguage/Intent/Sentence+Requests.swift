@@ -1,4 +1,4 @@
-/// Requests: orders, polite forms, wishes for reminders.
+/// Detects requests: commands, polite forms and wishes such as "I need a reminder".
 extension Sentence {
     func isRequest(_ index: Int) -> Bool {
         guard range.contains(index) else { return false }
@@ -19,9 +19,9 @@ extension Sentence {
 
     // MARK: Polite forms
 
-    /// The place behind "can you", "I want you to", "would you mind" and their like.
+    /// Returns the position after "can you", "I want you to", "would you mind" and their like.
     func politeEnd(_ index: Int) -> Int? {
-        // Not in `asking`, because the subject of the job keeps them.
+        // These phrases are not in `asking`, because they must stay in the job's subject.
         let kept: StaticString = "make sure that|make sure|let me know|could we have"
         guard var next = Self.asking.end(in: reader, at: index) ?? reader.after(index, kept) else { return nil }
         while reader.isWord(next, "please kindly possibly maybe just also perhaps") {
@@ -30,7 +30,7 @@ extension Sentence {
         return next
     }
 
-    /// Said before the verb of a request.
+    /// Polite phrases that precede the verb of a request.
     static let asking = PhraseTable(
         """
         can/could/would/will/can't/won't/couldn't you|can/could u/we/someone/somebody|shall/may we|would/do you mind
@@ -53,7 +53,8 @@ extension Sentence {
     private func wantsSomething(_ index: Int) -> Bool {
         guard let next = Self.wishes.end(in: reader, at: index) else { return false }
         if reader.word(next) == "to" { return Self.wishedActions.end(in: reader, at: next) != nil }
-        // A thing with a verb and a time, or anything again and again: "I need the probe to run at 7", "I want bills paid monthly".
+        // A wish is a request if it has a verb and a time, or if it recurs: "I need the probe to run at 7", "I want
+        // bills paid monthly".
         let times = (next..<range.upperBound).filter(signal.covers)
         let hasVerb = times.contains {
             Verbs.isPast(reader.word($0 - 1)) || reader.mentions("to down", in: $0 - 4..<$0)
@@ -64,7 +65,7 @@ extension Sentence {
         return (next..<min(next + 6, range.upperBound)).contains { reader.isWord($0, Self.wanted) }
     }
 
-    /// What comes before an order that somebody else gives, or without its "to".
+    /// Phrases that introduce a reported command ("told me to"), or one that lacks its "to" ("want you").
     private static let told = PhraseTable(
         "said to|says to|told me to|told us to|asked me to|asked us to|wants me to|wants us to|want you|need you")
 
@@ -93,7 +94,7 @@ extension Sentence {
         to have a reminder|to make an appointment|to make a reservation
         """)
 
-    // MARK: Orders
+    // MARK: Commands
 
     /// An imperative: a verb without a subject.
     private func isOrder(_ index: Int) -> Bool {
@@ -103,8 +104,8 @@ extension Sentence {
         if reader.isWord(index, "talk speak chat"), reader.isWord(next, "to with"), reader.word(next + 1) == "you" {
             return false
         }
-        // "Translate this", "write a poem": the answer is wanted, nothing to be scheduled, unless a time is said, if only by
-        // words too vague to schedule by: "do the backup periodically".
+        // "Translate this" and "write a poem" ask for an immediate reply. Such verbs ask for a schedule only with a
+        // time, even a vague one: "do the backup periodically".
         if reader.isWord(index, Self.answering),
             !range.contains(where: { signal.covers($0) || reader.vague($0) != nil })
         {
@@ -112,7 +113,8 @@ extension Sentence {
         }
         let isProse = reader.mentions("poem story essay song code function haiku joke script", in: next..<next + 3)
         if reader.word(index) == "write", isProse, !signal.isFound { return false }
-        // "Schedule meeting tomorrow", "plan day", "run job" are orders; "book club", "call center", "test drive" things.
+        // "Schedule meeting tomorrow", "plan day" and "run job" are commands. "Book club", "call center" and "test
+        // drive" are compound nouns.
         if reader.isWord(next, Self.compoundHeads), !reader.isWord(index, Verbs.pure) || reader.word(index) == "book" {
             return !reader.isWord(index, "book call report test play release") && reader.word(next) != "of"
                 && !isVerbForm(next + 1) && reader.after(index, "run club") == nil
@@ -121,7 +123,8 @@ extension Sentence {
         return !isVerbForm(next) || reader.isWord(index, "remind go send get put take bring give")
     }
 
-    /// "*anonymise* the records every night": only a verb stands before an article where no other verb follows.
+    /// An unknown first word counts as a verb if an article follows it and the sentence has no other verb: "*anonymise*
+    /// the records every night".
     private var isUnknownVerb: Bool {
         signal.isFound && reader.isWord(opening + 1, "the my our all") && !signal.covers(opening + 1)
             && opensWithoutSubject
@@ -129,19 +132,20 @@ extension Sentence {
             && !reader.isWord(opening, Verbs.finite)
     }
 
-    /// Ask for an answer at once, not for a schedule.
+    /// Verbs that usually ask for an immediate reply rather than a schedule.
     private static let answering = WordSet(
         """
         translate summarize summarise define sing draw solve compute convert spell recommend suggest compare imagine guess say believe \
         think calculate find search look wait thank congratulate wish greet be relax smile use do have see count
         """)
 
-    /// The second word of compounds that begin like an order: "book club", "call center".
+    /// The second word of compounds that begin like a command: "book club", "call center".
     private static let compoundHeads = WordSet(
         "club fair signing center centre card date group drive number job meeting session party day days night class practice window schedule of plan team room time"
     )
 
-    /// "have" and "do" order only with somebody or something: "have Anna call me", "do the dishes", but "have a nice day".
+    /// Whether "have", "do" or "be" lacks the object that would make it a command. "Have Anna call me" and "do the
+    /// dishes" are commands, but "have a nice day" is not.
     private func isBareAuxiliary(_ index: Int) -> Bool {
         let next = index + 1
         switch reader.word(index) {
@@ -158,7 +162,8 @@ extension Sentence {
         }
     }
 
-    /// What follows a word that is a verb and a noun: an object makes it an order, a preposition or a verb a noun.
+    /// Whether an object starts at `index`, after a word that can be a verb or a noun. An object makes that word a
+    /// command, while a preposition or a verb makes it a noun.
     private func takesObject(_ index: Int) -> Bool {
         if reader.isWord(index, Self.determiners) { return true }
         if reader.isWord(index, "to off up down out back over") { return !isVerbForm(index + 1) }
@@ -174,8 +179,8 @@ extension Sentence {
             (Lexicon.frequency(reader.word(index)) != nil || reader.word(index).hasSuffix("'s"))
             && reader.isWord(index + 1) && !signal.covers(index + 1) && !reader.endsPhrase(index + 1)
         if isTime && !isAttribute || reader.isWord(index, Self.nounFollowers) { return false }
-        // "call grandpa on Sundays, he loves that": up to the time
-        // and "reassign tickets nobody answered" up to the clause about them
+        // The search for a finite verb stops at a time ("call grandpa on Sundays, he loves that") or at a pronoun that
+        // starts another clause ("reassign tickets nobody answered").
         let clause = (index..<min(index + 8, range.upperBound)).prefix {
             $0 == index || !signal.covers($0) && !reader.isWord($0, Self.pronouns)
         }
@@ -185,9 +190,10 @@ extension Sentence {
     private static let nounFollowers: StaticString =
         "at on in for with from of by about and or is was every each as than after before until between"
 
-    // MARK: Orders elsewhere
+    // MARK: Commands later in a sentence
 
-    /// "Alexa remind me", "when I get home remind me", "Monday remind us": the verb can only be an order.
+    /// Whether a command comes later in the sentence: "Alexa remind me", "when I get home remind me", "Monday remind
+    /// us".
     var hasOrderToAssistant: Bool {
         (opening..<range.upperBound).contains { index in
             guard reader.isWord(index, "remind notify ping email text wake alert message send call nudge tell"),
@@ -205,7 +211,8 @@ extension Sentence {
     static let subordinators = WordSet(
         "when whenever if once after before as unless until while upon because since although though")
 
-    /// "Reminder to call Bob at 5", "daily reminder at 8": a wish for one; "reminder that we are closed" states.
+    /// Whether a leading "reminder" asks for one: "Reminder to call Bob at 5", "daily reminder at 8". "Reminder that we
+    /// are closed" is a statement.
     var startsWithReminder: Bool {
         let index =
             (opening..<opening + 3).first {

@@ -1,13 +1,13 @@
-/// Statements: a subject of their own and its verb.
+/// Detects statements, which have a subject and a finite verb.
 extension Sentence {
-    /// "The meeting is …", "We ship …", "Will called …". A time alone is no subject: "tomorrow works".
+    /// "The meeting is …", "We ship …", "Will called …". A time alone is not a subject: "tomorrow works".
     var isStatement: Bool {
         if reader.isWord(opening, Self.subordinators) { return hasStatementBehindComma }
         if reader.isWord(opening, Self.pronouns) { return opening + 1 < range.upperBound }
         return hasFiniteVerb || isAboutTime
     }
 
-    /// "Tomorrow is Friday" states; "Tomorrow is fine" and "Friday works" answer a proposal.
+    /// "Tomorrow is Friday" is a statement, but "Tomorrow is fine" and "Friday works" only accept a proposal.
     private var isAboutTime: Bool {
         guard hasTimeInFront || signal.covers(opening),
             let verb = (opening..<range.upperBound).first(where: { !signal.covers($0) }),
@@ -27,7 +27,7 @@ extension Sentence {
         }
     }
 
-    /// A verb with something other than times before it, outside of relative clauses.
+    /// Whether the main clause has a finite verb whose subject is not just a time.
     var hasFiniteVerb: Bool {
         var hasSubject = false
         for index in opening..<range.upperBound {
@@ -79,12 +79,13 @@ extension Sentence {
         return Verbs.plain.contains(word) && isBehindPlural(index)
     }
 
-    /// Verbs whose third person is no plural either: "Amazon delivers on Sundays".
+    /// Verbs whose -s form cannot be a plural noun: "Amazon delivers on Sundays".
     private static let onlyVerbs = WordSet(
         "remind send create execute generate deliver publish submit arrange organize verify announce buy bring keep remove begin attend join meditate calculate eat"
     )
 
-    /// "the scheduled report", "a list of closed tickets": before a noun or behind a word that takes one.
+    /// Whether an -ed word is a participle rather than a past tense: "the scheduled report", "a list of closed
+    /// tickets".
     private func isParticiple(_ index: Int) -> Bool {
         // "archive completed", "flush expired sessions"
         if index == opening + 1, reader.isWord(opening, Verbs.all) {
@@ -98,10 +99,12 @@ extension Sentence {
             || reader.isWord(index - 1, "the a an my our all any of and be to every each for with about")
     }
 
-    /// Notes leave out the articles: "floors mopped daily", "thank-you emails to new donors"; "*the* shop closed every day".
+    /// Whether the sentence is written as a note, without a leading article: "floors mopped daily", "thank-you emails
+    /// to new donors", but not "*the* shop closed every day".
     private var isNote: Bool { !reader.isWord(opening, Self.determiners) && !reader.isWord(opening, Self.pronouns) }
 
-    /// "list printed every weekday", "kids fetched from school daily": nobody tells the past like that.
+    /// Whether a recurring time follows, which makes a past tense unlikely: "list printed every weekday", "kids fetched
+    /// from school daily".
     private func comesAgain(behind index: Int) -> Bool {
         guard let time = (index + 1..<range.upperBound).first(where: signal.covers),
             time == index + 1 || reader.isWord(index + 1, "to from for by in with")
@@ -110,13 +113,14 @@ extension Sentence {
             || reader.weekday(reader.skipping(time, "on"))?.isPlural == true
     }
 
-    /// Third persons that are plurals too are verbs when a determiner, a preposition or a time follows a subject.
+    /// A word that may be a plural noun is a verb if a subject precedes it and a determiner, a preposition or a time
+    /// follows.
     private func isVerbByNeighbours(_ index: Int) -> Bool {
         guard index > range.lowerBound, !reader.isWord(index - 1, Self.determiners),
             !reader.isWord(index - 1, "to of and for or weekly daily monthly all"),
             reader.number(index - 1) == nil, !signal.covers(index - 1)
         else { return false }
-        // "reminder texts to patients every Monday": what is sent, and to whom
+        // In "reminder texts to patients every Monday", "texts" is a noun.
         let sent: StaticString = "emails mails texts messages calls notes posts notices invites alerts"
         if isNote, reader.word(index + 1) == "to", reader.isWord(index, sent) { return false }
         if reader.isWord(index + 1, "the a an my our your his her me us him them it to up out off down") { return true }
@@ -135,7 +139,7 @@ extension Sentence {
                 && !reader.isWord(index - 2, "that which if when what how")
     }
 
-    /// Whether a verb that has a subject, or a plain verb, stands there.
+    /// Whether the word is a finite verb, or a base form after a pronoun or "not".
     func isVerbForm(_ index: Int) -> Bool {
         !signal.covers(index)
             && (isFinite(index) || reader.isWord(index, Verbs.all) && reader.isWord(index - 1, "we you i not"))

@@ -1,4 +1,4 @@
-/// One sentence of a prompt: where it begins, where its clauses begin, what it does.
+/// One sentence of a prompt, with the starts of its clauses and its mood.
 struct Sentence {
     /// What a sentence does.
     enum Mood {
@@ -8,18 +8,19 @@ struct Sentence {
         case informationRequest
         /// "Send …", "please …", "can you …", "let's …"
         case request
-        /// "The meeting is …": a subject with its verb; also a question that only yes or no answers.
+        /// A subject with its verb ("The meeting is …"), or a yes/no question.
         case statement
-        /// No verb that counts: "every Monday", "lunch with Bob"
+        /// A phrase without a main verb: "every Monday", "lunch with Bob".
         case fragment
     }
 
     let reader: Reader
     let signal: TemporalSignal
     let range: Range<Int>
-    /// The first word that is neither a courtesy, a name called, nor a time said in front: "Hey Bob, tomorrow at 9 *send* …".
+    /// The position of the first word after any polite words, name and leading time phrase: "Hey Bob, tomorrow at 9
+    /// *send* …".
     private(set) var opening: Int
-    /// The other places where a clause begins.
+    /// The other positions where a clause begins.
     private(set) var clauses: [Int] = []
 
     init(reader: Reader, signal: TemporalSignal, range: Range<Int>) {
@@ -54,7 +55,8 @@ struct Sentence {
         return isYesNoQuestion || isStatement ? .statement : .fragment
     }
 
-    /// "*revoke* tokens unused for 90 days daily": with no subject, what precedes the words that `TaskPhrases` hid is a verb.
+    /// A sentence with no subject and a phrase that `TaskPhrases` hid is a command, even if its verb is unknown:
+    /// "*revoke* tokens unused for 90 days daily".
     var isRecurringTask: Bool { hasTaskPhrase && opensWithoutSubject }
     var hasTaskPhrase: Bool { range.contains { reader.tokens[$0].text.isEmpty } }
 
@@ -62,7 +64,7 @@ struct Sentence {
         range.contains(opening) && WordRole.of(opening, in: reader) == .task && !isStatement && !isYesNoQuestion
     }
 
-    /// "please" asks, unless it introduces a statement: "Please note that …".
+    /// "Please" makes a request, unless it introduces a statement: "Please note that …".
     private var asksPlainly: Bool {
         range.contains { index in
             reader.word(index) == "please" && reader.word(index - 1) != "yes"
@@ -73,7 +75,7 @@ struct Sentence {
 
     var endsWithQuestionMark: Bool { reader.isMark(range.upperBound - 1, "?") }
 
-    /// Words before a noun; behind a verb they show that it is one.
+    /// Determiners and object pronouns. They suggest that the word before them is a verb.
     static let determiners = WordSet(
         "the a an my our your his her its their this that these those me us him them it all some any each everyone everybody someone"
     )

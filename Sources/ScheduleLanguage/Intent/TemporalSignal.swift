@@ -3,14 +3,15 @@
 /// Documented: schedule-language 2: a time or a duration, "every" or "each" with a day or unit, adverbs of frequency. What
 /// only sounds like it ("second floor", "May the force", "last minute") does not count.
 struct TemporalSignal {
-    /// For each token whether it belongs to a phrase of time, its preposition included.
+    /// For each token whether it belongs to a time phrase, its preposition included.
     private var covered: [Bool]
     var isFound: Bool { covered.contains(true) }
 
     init(reader: Reader, fragments: [Fragment]) {
         covered = Array(repeating: false, count: reader.count)
         for fragment in fragments where Self.saysWhen(fragment, reader) {
-            // "not on Monday" alone denies something, "the movie starts at 8" has a verb: the first word is none of time.
+            // The first word is not part of the time if it is a negation ("not on Monday") or a verb ("the movie starts
+            // at 8").
             let isException = fragment.kind.isException && fragment.range.lowerBound == 0
             let isBare = isException || reader.isWord(fragment.range.lowerBound, "starts begins ends stops")
             cover(isBare ? fragment.range.dropFirst() : fragment.range, reader)
@@ -18,7 +19,7 @@ struct TemporalSignal {
         for index in 0..<reader.count where !covered[index] {
             if let next = reader.lengthOfTime(index) ?? reader.ownTime(index) { cover(index..<next, reader) }
         }
-        // What stands between two phrases of time belongs to them: "Monday and Friday", "9 to 5".
+        // A connecting word between two time phrases is part of them: "Monday and Friday", "9 to 5".
         for index in covered.indices.dropFirst().dropLast()
         where !covered[index] && covered[index - 1] && covered[index + 1] {
             covered[index] =
@@ -29,7 +30,7 @@ struct TemporalSignal {
     func covers(_ index: Int) -> Bool { covered.indices.contains(index) && covered[index] }
 
     private static func saysWhen(_ fragment: Fragment, _ reader: Reader) -> Bool {
-        // "5 times" says how often at most, no time.
+        // "5 times" limits the number of runs but gives no time.
         if case .runs = fragment.kind { return false }
         // "soon" and "when it is done" name no time; "after lunch" does.
         guard case .refusal(let refusal) = fragment.kind, refusal == .vague || refusal == .eventRelative else {
@@ -39,7 +40,7 @@ struct TemporalSignal {
             fragment.range.upperBound - 1, "lunch lunchtime work school dinner breakfast asap immediately")
     }
 
-    /// Covers a phrase of time with the preposition before it.
+    /// Covers a time phrase with the preposition before it.
     private mutating func cover(_ range: Range<Int>, _ reader: Reader) {
         let before = reader.word(range.lowerBound - 1) == "the" ? range.lowerBound - 2 : range.lowerBound - 1
         let start = reader.isWord(before, Self.prepositions) ? before : range.lowerBound
@@ -54,7 +55,7 @@ struct TemporalSignal {
 }
 
 extension Reader {
-    /// The place behind a length of time: "30 minutes", "half an hour", "a week"; not "a second chance".
+    /// Returns the position after a length of time: "30 minutes", "half an hour", "a week"; not "a second chance".
     func lengthOfTime(_ index: Int) -> Int? {
         guard let found = amount(index) else {
             return number(index) == nil

@@ -1,7 +1,7 @@
 /// What sort of sentence a prompt is: what it asks for, and of whom.
 struct Utterance {
     enum Verb {
-        /// No verb: a bare schedule, perhaps with the name of a thing.
+        /// The prompt has no verb. It is a bare schedule, perhaps with a noun for the task.
         case none
         case job, reminder, other
     }
@@ -9,7 +9,7 @@ struct Utterance {
     let reader: Reader
     /// Which tokens belong to the schedule.
     private(set) var taken: [Bool]
-    /// The place of the verb.
+    /// The position of the verb.
     private(set) var verbIndex: Int?
 
     init(reader: Reader, fragments: [Fragment]) {
@@ -49,13 +49,13 @@ struct Utterance {
                     "reminder reminders alarm alert forget reminded miss remember", in: index..<index + 5)
     }
 
-    /// "book the room", "schedule a meeting": what takes its time.
+    /// Whether the verb books a time slot: "book the room", "schedule a meeting".
     var isBooking: Bool { verbIndex.map { reader.isWord($0, "book block reserve schedule plan meet have") } ?? false }
 
     /// "wake me at 6", "alarm 6.40"
     var isAlarm: Bool { reader.mentions("wake alarm") }
 
-    /// Whether it is about something that people do or are told by day; not "clear /tmp on srv3".
+    /// Whether the task is a daytime activity or message for people, unlike "clear /tmp on srv3".
     var isOfPeople: Bool {
         let isTechnical = reader.tokens.contains { token in
             token.kind == .link
@@ -68,14 +68,14 @@ struct Utterance {
     /// Whether words are left that belong to no schedule.
     var hasObject: Bool { !significant.isEmpty }
 
-    /// Whether they say enough to be something that is done once: "bloods for bed 4 at 1400"; "tom at 4pm", "swimming sat
-    /// 10-11" may name days.
+    /// Whether the task is specific enough to be a one-off errand, like "bloods for bed 4 at 1400". "tom at 4pm" and
+    /// "swimming sat 10-11" are not, because "tom" and "sat" may be days.
     var isErrand: Bool {
         (significant.count > 1 || significant.contains { reader.isWord($0, Self.events) })
             && !significant.contains { Lexicon.weekday(reader.word($0)) != nil }
     }
 
-    /// The words that are left and carry something by themselves.
+    /// The positions of the words outside the schedule, other than function words.
     private var significant: [Int] {
         (0..<reader.count).filter { !taken[$0] && !reader.isMark($0) && !reader.isWord($0, Self.glue) }
     }
@@ -89,8 +89,8 @@ struct Utterance {
 
     // MARK: The verb of the request
 
-    /// The verb a request begins with: "remind", "run"; behind greetings, the schedule itself, "can you", "I need you to",
-    /// "don't forget to".
+    /// The position of the request's verb ("remind", "run"), after any greeting, the schedule, and phrases such as "can
+    /// you", "I need you to" and "don't forget to".
     private var openingVerb: Int? {
         var index = 0
         while index < reader.count {
@@ -109,7 +109,8 @@ struct Utterance {
         return nil
     }
 
-    /// Not "first", "great" or "right", which may begin the name of the task: "first aid course".
+    /// Phrases to skip before the verb. "First", "great" and "right" are left out, because they may start the task:
+    /// "first aid course".
     private static let openers = PhraseTable(
         """
         dont forget to|never forget to|make sure that you|i need|i want|i'd like|i would like|we need|we want|we'd like|we would like

@@ -1,6 +1,6 @@
-/// Verbs, by what they do in a sentence. English only; each set is one rule.
+/// English verbs, grouped by their role in a prompt.
 enum Verbs {
-    /// Ask for a job to run.
+    /// Verbs that ask for an automated job.
     static let job = WordSet(
         """
         run execute pull trigger launch invoke fire deploy restart backup sync synchronize rebuild refresh purge \
@@ -8,19 +8,19 @@ enum Verbs {
         ingest import export build reload rerun renew snapshot start retrain recompute flush warm invalidate expire
         """)
 
-    /// Ask for somebody to be told.
+    /// Verbs that ask to notify somebody.
     static let reminder = WordSet(
         "remind reminder nudge wake alert ping call text message notify tell buzz prompt warn phone whatsapp dm poke ring"
     )
 
-    /// Ask for something to be sent or made.
+    /// Verbs that ask to send or produce something.
     static let send = WordSet(
         """
         send email mail post publish share forward deliver generate compile submit report broadcast dispatch \
         produce issue fax upload tweet announce circulate distribute sms slack brief
         """)
 
-    /// Begin an order whatever follows: no noun looks like them.
+    /// Verbs that are not taken for nouns, and so can start a command without an object.
     static let pure = WordSet(
         """
         remind notify send create schedule email ping follow move add make set book execute generate deliver publish upload submit arrange \
@@ -30,7 +30,7 @@ enum Verbs {
         fetch pull compile purge prune launch trigger invoke turn switch retry back ask
         """)
 
-    /// Everything else that people order.
+    /// The remaining verbs that can start a command.
     private static let other = WordSet(
         """
         activate aggregate analyse analyze apply approve assign attach audit avoid bake be bill block boot breathe \
@@ -49,12 +49,12 @@ enum Verbs {
         wipe wish write pack unpack sew knit dye hang fold wrap peel boil hoover vacuum scrub rinse mend repair paint tune trim rake chase
         """)
 
-    /// All that can begin an order, also once more: "resend", "recheck", "reassign".
+    /// Every verb that can start a command, with its "re" form: "resend", "recheck", "reassign".
     static let all = plainOrders.union(plainOrders.map { "re" + $0 }).subtracting(WordSet("whatsapp resort"))
     private static let plainOrders = job.union(reminder).union(send).union(pure).union(other)
 
-    /// Verbs that are nouns as well: what follows tells which. Not those that people order bare: "Run every 4 minutes",
-    /// "Study every evening".
+    /// Verbs that may be nouns, depending on what follows. Those that make a command without an object are left out:
+    /// "Run every 4 minutes", "Study every evening".
     static let alsoNouns = all.subtracting(pure).subtracting(
         WordSet(
             """
@@ -75,7 +75,7 @@ enum Verbs {
         arrived crashed departed died ended enjoyed failed happened missed rained received remembered snowed worked
         """)
 
-    /// Those that are plurals of nouns as well: "the runs", "two starts".
+    /// Finite verbs that are also plural nouns: "the runs", "two starts".
     static let finiteOrPlural = WordSet(
         "runs starts ends works plays visits costs releases needs looks falls breaks stops stands meets sells launches takes goes comes"
     )

@@ -1,8 +1,10 @@
 internal import CivilTime
 
-/// Days that no cron says, as dates, and the fewest crons with bounds that give exactly them.
+/// Lists the dates of a pattern that cron cannot express, and covers exactly those dates with a few cron expressions
+/// that each have a start and an end.
 enum DateList {
-    /// The dates of a pattern from a day on, at most so many; bounded in years.
+    /// Returns up to `limit` dates of the pattern, starting at `first`. The search ends after 60 years, or 120 for
+    /// yearly dates.
     static func dates(_ days: DayPattern, from first: CivilDate, through last: CivilDate?, limit: Int) -> [CivilDate] {
         var result: [CivilDate] = []
         let lastYear = min(last?.year ?? .max, first.year + (days.dates.isEmpty ? 60 : 120))
@@ -20,7 +22,7 @@ enum DateList {
         return Set(found).filter { months.contains($0.month) && days.weekdays?.contains($0.weekday) != false }.sorted()
     }
 
-    /// A cron's day of the month and months, with the dates between which it is exact.
+    /// The day and month fields of a cron expression, and the date range in which it matches only wanted dates.
     struct Stretch: Hashable {
         var day: Int
         var months: Set<Int>
@@ -28,7 +30,8 @@ enum DateList {
         var last: CivilDate
     }
 
-    /// Puts dates that share a day of the month into one cron as long as that runs on no other date in between.
+    /// Groups dates with the same day of the month into one cron expression, as long as it matches no unwanted date
+    /// between them.
     static func stretches(_ dates: [CivilDate]) -> [Stretch] {
         let wanted = Set(dates)
         var open: [Int: Stretch] = [:]

@@ -1,4 +1,4 @@
-/// On which days a schedule runs. What is nil or empty does not restrict.
+/// The days on which a schedule runs. A field that is nil or empty does not restrict them.
 public struct DayPattern: Hashable, Sendable {
     /// 0 for Sunday to 6 for Saturday.
     public var weekdays: Set<Int>?
@@ -18,6 +18,6 @@ struct CronDays: Hashable, Sendable {
     var monthDays: Set<Int>?
     var months: Set<Int>?
     var weekdays: Set<Int>?
-    /// Years it is limited to, inclusive; nil is all.
+    /// The years in which the expression applies, or nil for all years.
     var years: ClosedRange<Int>?
 }

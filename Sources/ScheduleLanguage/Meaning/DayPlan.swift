@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// Turns days as meant into day fields of crons, or into single dates where no cron says them.
+/// Converts a `DayPattern` to cron day fields, or to individual dates where cron cannot express it.
 enum DayPlan {
     /// Cron day fields that together give the days exactly, and the rule for dates that have to be listed.
     struct Plan {
@@ -25,13 +25,13 @@ enum DayPlan {
         return Plan(cronDays: grouped(months.keys.sorted().map { ($0, Set(months[$0, default: []].map(\.day))) }))
     }
 
-    /// Months with the same days share a cron; nil are all days.
+    /// Groups months with the same days into one cron expression. A nil `days` means every day.
     private static func grouped(_ months: [(month: Int, days: Set<Int>?)]) -> [CronDays] {
         Dictionary(grouping: months, by: \.days).values.sorted { $0[0].month < $1[0].month }
             .map { CronDays(monthDays: $0[0].days, months: Set($0.map(\.month))) }
     }
 
-    /// All days, or days of the week, without some dates: exact where no weekday is involved.
+    /// Builds the fields for a daily or weekly pattern. Cron can exclude dates only if the pattern names no weekdays.
     private static func exceptDays(_ days: DayPattern) throws(Refusal) -> [CronDays] {
         if days.exceptDates.isEmpty, days.exceptMonthDays.isEmpty {
             return [CronDays(months: days.months, weekdays: days.weekdays)]
@@ -74,10 +74,12 @@ enum DayPlan {
         return plan
     }
 
-    /// Years for which the days counted from February's end are given; what comes later is noted in the answer.
+    /// The number of years covered for days counted from the end of February, if the schedule has other months too. The
+    /// response has a note about this limit.
     static let februaryYears = 12
 
-    /// The last day (and days before it): by the length of the months, February by its years.
+    /// Adds days counted from the end of the month. Each month length needs its own cron expression, and February needs
+    /// separate ones for leap years and the years between them.
     private static func addEnds(_ distances: Set<Int>, _ months: Set<Int>, from year: Int, to result: inout [CronDays])
     {
         func add(_ last: Int, _ months: Set<Int>, _ years: ClosedRange<Int>? = nil) {
@@ -89,7 +91,7 @@ enum DayPlan {
         add(31, months.subtracting(short).subtracting([2]))
         add(30, months.intersection(short))
         guard months.contains(2) else { return }
-        // Only leap years have a 29th, so that the last day alone needs no years of its own.
+        // Only leap years have a 29 February, so that expression needs no year range if only the last day is wanted.
         let isLastOnly = distances == [0]
         if isLastOnly { add(29, [2]) }
         var start = year

@@ -2,9 +2,9 @@ internal import CivilTime
 
 /// Holidays that fall on another date each year.
 enum FloatingHoliday: Hashable, Sendable {
-    /// So many days behind Easter Sunday.
+    /// The given number of days after Easter Sunday.
     case easter(Int)
-    /// So many days behind the nth such weekday of a month; the last one is -1.
+    /// The given number of days after the nth `weekday` of a month. An `nth` of -1 means the last.
     case behind(Int, nth: Int, weekday: Int, month: Int)
 
     func date(year: Int) -> CivilDate? {
@@ -15,7 +15,7 @@ enum FloatingHoliday: Hashable, Sendable {
         }
     }
 
-    /// The Gregorian rule for Easter, in its usual whole-number form.
+    /// Computes Easter Sunday with the usual integer algorithm for the Gregorian calendar.
     private static func fullMoonSunday(_ year: Int) -> CivilDate? {
         let golden = year % 19
         let century = year / 100
@@ -29,11 +29,11 @@ enum FloatingHoliday: Hashable, Sendable {
 }
 
 extension CalendarDay {
-    /// Its date in a year, or nil when that has none: the 29th of February.
+    /// Returns the date in `year`, or nil if it does not exist, like 29 February in a common year.
     func date(year: Int) -> CivilDate? {
         holiday?.date(year: year) ?? CivilDate(year: year, month: month, day: day)
     }
 
-    /// For messages.
+    /// The date as it appears in error messages.
     var written: String { year.map { "\($0)-\(month)-\(day)" } ?? "day \(day) of month \(month)" }
 }

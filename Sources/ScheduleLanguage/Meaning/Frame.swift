@@ -1,4 +1,4 @@
-/// All that a prompt says about one schedule, sorted by what it is about.
+/// Everything that a prompt says about one schedule, with a field for each kind of fragment.
 struct Frame: Sendable {
     /// An interval shorter than a day.
     var timeStep: Amount?
@@ -28,13 +28,14 @@ struct Frame: Sendable {
     var runs: Int?
     var exceptions: [Exception] = []
     var zone: String?
-    /// "to Berlin at 8 and to Chicago at 8 Chicago time": the zone said for another schedule is not its own.
+    /// Whether the schedule must not inherit another's zone, like the first in "to Berlin at 8 and to Chicago at 8
+    /// Chicago time".
     var isInOwnZone = false
-    /// "but at 10 on Sundays": the other schedules leave out its days.
+    /// Whether this schedule replaces the others on its days: "but at 10 on Sundays".
     var isReplacement = false
-    /// Only a comma or a bracket stands before it.
+    /// Whether only a comma or a bracket separates it from the previous schedule.
     var isListed = false
-    /// A comma stands before it, perhaps with a thing of its own.
+    /// Whether a comma follows the previous schedule. Words of a task may come after the comma.
     var isBehindComma = false
     /// One of several schedules that name a day of the week each: "Mon at 9, Wed at 10".
     var isOneOfSeveral = false
@@ -49,10 +50,10 @@ struct Frame: Sendable {
             || (perUnit.map { $0.unit < .day } ?? false)
     }
 
-    /// Whether it says when at all.
+    /// Whether the frame says nothing about when to run.
     var isEmpty: Bool { !hasDay && !hasTime && dayParts.isEmpty && windows.isEmpty && runs == nil }
 
-    /// Whether another schedule runs on its days as well, among others: "weekdays at 9, Fridays at 8".
+    /// Whether its days are a subset of another schedule's: "weekdays at 9, Fridays at 8".
     func isPart(of other: Frame) -> Bool {
         guard hasTime, other.hasTime, other.moments.isEmpty, other.dates.isEmpty, other.monthDays == nil else {
             return false

@@ -1,4 +1,4 @@
-/// What each fragment says about its schedule.
+/// Adds each kind of fragment to the current frame.
 extension FrameBuilder {
     mutating func add(_ item: Fragment, at index: Int) throws(Refusal) {
         switch item.kind {
@@ -44,7 +44,7 @@ extension FrameBuilder {
             frame.dayStep = amount
             return
         }
-        // "every day of every week": the finer one decides, unless it is "every 2 weeks".
+        // The shorter interval wins ("every day of every week"), unless the other has a count, as in "every 2 weeks".
         guard known.count == 1 || amount.count == 1, !isGapJoined(index) else { throw .twoIntervals }
         frame.dayStep = (known.count, amount.unit) > (amount.count, known.unit) ? known : amount
     }
@@ -54,7 +54,7 @@ extension FrameBuilder {
             frame.days = names
             return
         }
-        // "Band on Friday, tune the guitar on Thursday at 6pm": the time may be that of one day alone.
+        // In "Band on Friday, tune the guitar on Thursday at 6pm", the time may apply to only one of the days.
         guard !reader.beginsOrder(gap(before: index)) || known.repetition != .single || names.repetition != .single
         else {
             throw .twoDays
@@ -118,14 +118,15 @@ extension FrameBuilder {
             || frame.zone != nil && items.dropFirst(index + 1).first?.kind.isZone == true
     }
 
-    /// "9am 5pm", "on at 9am and off at 5pm"; not "at 9am (10am on weekends)", "3am, that's 4am for us".
+    /// Whether the time continues a list of times: "9am 5pm", "on at 9am and off at 5pm", but not "at 9am (10am on
+    /// weekends)" or "3am, that's 4am for us".
     private func isDirect(_ index: Int) -> Bool {
         let gap = gap(before: index)
         return gap.isEmpty || reader.mentions("and n", in: gap)
             || reader.isMark(gap.lowerBound, ",") && !reader.isWord(gap.lowerBound + 1, Sentence.pronouns)
     }
 
-    /// "from 9am ... until 5pm" comes in two parts.
+    /// Adds a window, or merges it with the previous one if each has only one end: "from 9am ... until 5pm".
     private mutating func addWindow(_ window: Window) {
         var whole = window
         if let last = frame.windows.last, last.to == nil && window.from == nil || last.from == nil && window.to == nil {

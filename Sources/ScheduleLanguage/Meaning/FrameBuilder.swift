@@ -1,4 +1,4 @@
-/// Sorts fragments into schedules: which day goes with which time.
+/// Groups fragments into frames, one for each schedule, and so decides which day goes with which time.
 ///
 /// A schedule ends where another day or time begins that cannot belong to it: "every Tuesday at 9am and every Thursday
 /// at 4pm" has two, "every Tuesday and Thursday at 9am" has one.
@@ -41,7 +41,7 @@ struct FrameBuilder {
         } else if let words = possibleExclusion(before: index) {
             throw .unread(reader, words)
         }
-        // "every 6 hours and at 1am": the time is a further run, not the start of the steps.
+        // In "every 6 hours and at 1am", the time is an extra run and not the start of the interval.
         let isFurther = item.kind.isStep || frame.timeStep != nil && frame.times.isEmpty && frame.minutes.isEmpty
         let isAdded = follows("and plus also", index) && reader.word(item.range.upperBound) != "thereafter"
         if item.kind.isTime, frame.hasTime, isFurther, isAdded { throw .intervalAndTimes }
@@ -94,7 +94,7 @@ struct FrameBuilder {
         return next(after: index, { $0.isTime }, before: { $0.isDay })
     }
 
-    /// Nil if the days do not decide it.
+    /// Whether a day fragment starts a new frame, or nil if the days alone do not decide it.
     private func dayStartsFrame(_ index: Int) -> Bool? {
         let kind = items[index].kind
         if isOtherDays(kind, index) { return true }
@@ -134,8 +134,8 @@ struct FrameBuilder {
         return isTimeFirst && next(after: index, { $0.isDay }, before: { $0.isTime })
     }
 
-    /// "every Monday and on the 1st" are two schedules where "Friday the 13th" is one; "every night, and mail me the log on
-    /// Mondays" has two actions.
+    /// Whether the days need a schedule of their own. "every Monday and on the 1st" is two schedules, but "Friday the
+    /// 13th" is one. "every night, and mail me the log on Mondays" has two actions.
     private func isOtherDays(_ kind: Fragment.Kind, _ index: Int) -> Bool {
         let gap = gap(before: index)
         let isOtherSort =
@@ -155,7 +155,7 @@ struct FrameBuilder {
         return other != zone
     }
 
-    /// Whether a fragment of one sort comes before one of another.
+    /// Whether, after `index`, a fragment that matches `wanted` comes before any that matches `other`.
     private func next(after index: Int, _ wanted: (Fragment.Kind) -> Bool, before other: (Fragment.Kind) -> Bool)
         -> Bool
     {
@@ -175,21 +175,22 @@ struct FrameBuilder {
         }
     }
 
-    /// What stands between a fragment and the one before it.
+    /// Returns the tokens between a fragment and the previous one.
     func gap(before index: Int) -> Range<Int> {
         let start = index > 0 ? items[index - 1].range.upperBound : items[index].range.lowerBound
         return start..<max(start, items[index].range.lowerBound)
     }
 
-    /// "at 7am every day and to clean up every Saturday at 11am": somewhere before it another part begins.
+    /// Whether a conjunction or a separator occurs anywhere since the previous fragment: "at 7am every day and to clean
+    /// up every Saturday at 11am".
     func isGapJoined(_ index: Int) -> Bool {
         gap(before: index).contains { reader.isJoint($0) }
     }
 
-    /// Only behind a joint another schedule begins; without one, two days contradict each other.
+    /// Another schedule can start only after a conjunction or a separator. Without one, two days contradict each other.
     func isBehindJoint(_ index: Int) -> Bool { isJoined(index) || isGapJoined(index) }
 
-    /// Whether the current schedule has room for another word on its days.
+    /// Whether the current frame can take this day fragment without a conflict.
     private func accepts(_ kind: Fragment.Kind) -> Bool {
         let isOnce = !frame.moments.isEmpty || !frame.stamps.isEmpty
         switch kind {
@@ -219,7 +220,7 @@ struct FrameBuilder {
     private func finished() throws(Refusal) -> [Frame] {
         let all = frames + [frame]
         for (before, frame) in zip(all, all.dropFirst()) where frame.isListed {
-            // "daily at 8, Sundays at 10": on Sundays at both?
+            // "daily at 8, Sundays at 10" does not say whether Sundays get both runs.
             if !frame.isReplacement, frame.isPart(of: before) {
                 throw .clarify(
                     "overlapping_days",

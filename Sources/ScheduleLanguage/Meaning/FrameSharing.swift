@@ -1,4 +1,4 @@
-/// Gives every schedule of a prompt what another one says for all: days, times, zones, bounds.
+/// Copies the days, times, zones, starts and ends that a prompt states once to all the schedules they apply to.
 enum FrameSharing {
     static func shared(_ frames: [Frame]) -> [Frame] {
         guard frames.count > 1 else { return frames }
@@ -36,7 +36,7 @@ enum FrameSharing {
                 frames[index].shareDays(of: other)
             }
             let hasTime = frames[index].hasTime || !frames[index].dayParts.isEmpty
-            // "at 11am today and tomorrow from 2 to 6pm": a stretch needs an interval, not a time.
+            // A window inherits an interval but not a time: "at 11am today and tomorrow from 2 to 6pm".
             let isStretch = !frames[index].windows.isEmpty
             if !hasTime, let other = nearest(frames, index, { isStretch ? $0.timeStep != nil : $0.hasTime }) {
                 frames[index].shareTimes(of: other)
@@ -44,8 +44,8 @@ enum FrameSharing {
         }
     }
 
-    /// "every Monday at 9am and Friday at 5pm": the first says that the second repeats. "Monday at 9am and Friday at
-    /// 3pm every week": the last says that all do.
+    /// Makes single weekdays recur if the first schedule does ("every Monday at 9am and Friday at 5pm") or the last is
+    /// weekly ("Monday at 9am and Friday at 3pm every week").
     private static func shareRepetition(_ frames: inout [Frame]) {
         let first = frames.first
         let repeatsWeekly =
@@ -69,7 +69,8 @@ enum FrameSharing {
         }
     }
 
-    /// "on the 1st at 9am and on the 15th at 5pm of every month": the last says which months, or else the first.
+    /// Takes missing months from the last schedule, or else from the first: "on the 1st at 9am and on the 15th at 5pm
+    /// of every month".
     private static func shareMonths(_ frames: inout [Frame]) {
         let ends = [frames.last, frames.first].compactMap(\.self)
         let step = ends.lazy.compactMap(\.dayStep).first { $0.unit == .month || $0.unit == .quarter }
@@ -80,7 +81,7 @@ enum FrameSharing {
         }
     }
 
-    /// "on Monday the 16th, and remind them on Friday": the Friday behind that date.
+    /// Counts a weekday from the previous schedule's date: "on Monday the 16th, and remind them on Friday".
     private static func followDates(_ frames: inout [Frame]) {
         for index in frames.indices.dropFirst() {
             guard let day = frames[index].days?.single, frames[index].moments.isEmpty, frames[index].dates.isEmpty,
@@ -100,7 +101,7 @@ enum FrameSharing {
         for index in frames.indices where !frames[index].isInOwnZone { frames[index].zone = frames[index].zone ?? zone }
     }
 
-    /// Bounds at the end of a prompt are meant for all of it.
+    /// The last schedule's start and end also apply to earlier schedules that have none.
     private static func shareBounds(_ frames: inout [Frame]) {
         guard let last = frames.last else { return }
         for index in frames.indices.dropLast()
@@ -110,7 +111,7 @@ enum FrameSharing {
         }
     }
 
-    /// The schedule before, or else the one behind, that satisfies the condition.
+    /// Returns the nearest earlier frame that satisfies the condition, or else the nearest later one.
     private static func nearest(_ frames: [Frame], _ index: Int, _ condition: (Frame) -> Bool) -> Frame? {
         frames[..<index].last(where: condition) ?? frames[(index + 1)...].first(where: condition)
     }

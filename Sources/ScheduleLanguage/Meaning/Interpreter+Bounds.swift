@@ -33,7 +33,8 @@ extension Interpreter {
         recurrence.lasting = lasting
     }
 
-    /// "every 15 minutes from 2pm to 4pm today": an interval shorter than a day, on a day that comes once.
+    /// Turns a single day into the start and end of a schedule that repeats within it: "every 15 minutes from 2pm to
+    /// 4pm today".
     mutating func boundByMoment() throws(Refusal) {
         guard frame.timeStep != nil || !frame.minutes.isEmpty else { return }
         if !frame.isYearly, frame.dayStep == nil, frame.days == nil, frame.dates.count == 1 {
@@ -56,7 +57,7 @@ extension Interpreter {
         guard let day = point.day else { return nil }
         let named = try asker.date(of: day, minute: nil)
         let date = point.isInclusive ? named : named.adding(days: 1)
-        // "in 2026" began already and has not ended.
+        // A past start is allowed if there is an end, as with "in 2026" during that year.
         guard date >= calendar.today || frame.end != nil else { throw .past }
         let clock = frame.timeStep == nil ? nil : point.clock
         return CivilDateTime(date: date, hour: clock?.hour ?? 0, minute: clock?.minute ?? 0)
@@ -72,7 +73,7 @@ extension Interpreter {
                 date = date.adding(months: 12)
             }
         } else if frame.windows.isEmpty, frame.start?.clock == nil, let clock = point.clock {
-            // "every 10 minutes until 6pm": today.
+            // "every 10 minutes until 6pm" ends today.
             guard clock.minuteOfDay > calendar.minuteOfDay || clock.minuteOfDay == 0 else { throw .past }
             if clock.minuteOfDay == 0 { date = date.adding(days: 1) }
         } else {
@@ -80,7 +81,7 @@ extension Interpreter {
         }
         guard date >= calendar.today else { throw .past }
         if let clock = point.clock { return CivilDateTime(date: date, hour: clock.hour, minute: clock.minute) }
-        // "until next month", "until 2027": the period that is named is not in.
+        // "until next month" and "until 2027" exclude the period that they name.
         let isExclusive =
             switch point.day {
             case .startOf?, .inNamedMonth(.day(1), 1, _?)?: true

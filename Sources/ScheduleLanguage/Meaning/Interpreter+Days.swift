@@ -15,8 +15,8 @@ extension Interpreter {
         return recurrence
     }
 
-    /// "every day starting tomorrow at 9am", "daily from 9am", "every day until Friday at 8": the bound's clock is the
-    /// schedule's time.
+    /// Uses the time of a start or an end as the time of every run, if there is no other: "every day starting tomorrow
+    /// at 9am", "daily from 9am", "every day until Friday at 8".
     private mutating func moveBoundClock() {
         guard frame.times.isEmpty, frame.timeStep == nil, frame.minutes.isEmpty else { return }
         if let clock = frame.start?.clock {
@@ -75,7 +75,8 @@ extension Interpreter {
         }
     }
 
-    /// One named month says where the steps begin; several also limit them: "every 2 months from March to July".
+    /// Returns every `count`th month. One named month sets where to start, and several also limit the result: "every 2
+    /// months from March to July".
     private func months(every count: Int, among named: Set<Int>?) throws(Refusal) -> Set<Int> {
         guard (1...12).contains(count), 12 % count == 0 else { throw .inexact("every \(count) months") }
         let starts = named?.filter { named?.contains(($0 + 10) % 12 + 1) == false } ?? []
@@ -85,7 +86,7 @@ extension Interpreter {
         return named?.count == 1 && count > 1 ? steps : steps.intersection(named ?? steps)
     }
 
-    /// "every 3 days", "weekly", "every 2 months" with what else was said about days.
+    /// Combines an interval ("every 3 days", "weekly", "every 2 months") with the days already in the pattern.
     private mutating func add(_ step: Amount, to days: inout DayPattern) throws(Refusal) {
         if step.unit == .year ? days.months == nil : step.unit >= .month { try checkWhichWeek(days) }
         switch step.unit {
@@ -110,7 +111,8 @@ extension Interpreter {
         if step.unit >= .month { try addDefaultDay(to: &days) }
     }
 
-    /// "monthly on Mondays": the first, the last or all of them? "every Monday of every month" are all.
+    /// Asks for clarification of "monthly on Mondays", which may mean the first, the last or all of them. "every Monday
+    /// of every month" means all.
     private func checkWhichWeek(_ days: DayPattern) throws(Refusal) {
         guard days.weekdays != nil, days.monthDays.isEmpty, frame.days?.isEvery == false else { return }
         throw .clarify(
@@ -130,7 +132,8 @@ extension Interpreter {
             if case .endOf(.month, _)? = frame.start?.day { [.fromEnd(0)] } else { [.day(start?.day ?? 1)] }
     }
 
-    /// The day that an interval counts from. "Starting tomorrow" is one only where no day of the month is said.
+    /// Returns the day that an interval counts from. A relative start ("starting tomorrow") is used only if the prompt
+    /// gives no day of the month.
     private func startDate() throws(Refusal) -> CivilDate? {
         guard let day = frame.start?.day else { return nil }
         switch day {

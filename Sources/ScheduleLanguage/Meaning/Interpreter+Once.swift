@@ -20,7 +20,7 @@ extension Interpreter {
                 "once_with_end", "An end was given for something that happens once; say how often it should happen.")
         }
         if !frame.stamps.isEmpty || !frame.elapsed.isEmpty {
-            // "every 15 minutes in an hour": an exact time leaves no room for another part of a schedule.
+            // An exact instant cannot be combined with other parts of a schedule, as in "every 15 minutes in an hour".
             var rest = frame
             (rest.stamps, rest.elapsed, rest.runs) = ([], [], nil)
             let date = frame.stamps.first.flatMap { $0.date.year.flatMap($0.date.date) }
@@ -35,7 +35,7 @@ extension Interpreter {
                 }
         }
         let references = try self.references()
-        // "wait in for the parcel tomorrow from 1 pm": then it begins.
+        // The job runs at the start time: "wait in for the parcel tomorrow from 1 pm".
         if frame.times.isEmpty, let clock = frame.start?.clock { frame.times = [clock] }
         if !frame.windows.isEmpty, frame.times.isEmpty {
             throw .clarify("time_not_said", "At what time within that stretch?")
@@ -43,7 +43,7 @@ extension Interpreter {
         return try combined(references)
     }
 
-    /// The days it is about; today or tomorrow for a bare time.
+    /// Returns the days to run on. The list is empty for a bare time, which `combined` places today or tomorrow.
     private func references() throws(Refusal) -> [DayReference] {
         if !frame.moments.isEmpty {
             // "on Saturday and Sunday this weekend"
@@ -80,14 +80,15 @@ extension Interpreter {
                 (_, (let unit, let ahead)?) where unit == .month || unit > .month && ahead > 0:
                 result.append(.inPeriod(day, unit, ahead: ahead))
             default:
-                // "Friday the 13th": the next month in which both agree.
+                // "Friday the 13th" is the next 13th that is a Friday.
                 guard let weekdays = frame.days?.days, day.number != nil else {
                     result.append(.inMonth(day))
                     continue
                 }
                 var pattern = DayPattern()
                 (pattern.monthDays, pattern.weekdays) = ([day], weekdays)
-                // "Wednesday the 12th", five months from now: one of them is a slip.
+                // The search covers two months. If "Wednesday the 12th" is five months away, one of the two is probably
+                // a mistake.
                 let dates = DateList.dates(
                     pattern, from: calendar.today, through: calendar.today.adding(months: 2), limit: 1)
                 guard let date = dates.first else { throw .otherWeekday }
@@ -97,9 +98,9 @@ extension Interpreter {
         return result
     }
 
-    /// Every day with every time.
+    /// Returns an instant for each combination of a day and a time.
     private mutating func combined(_ references: [DayReference]) throws(Refusal) -> [Instant] {
-        // The week ends when work does; a month ends with a day.
+        // "The end of the week" defaults to 17:00, when work ends. The end of a month gets the usual default time.
         let isEndOfDay = references.contains { if case .endOf(.week, _) = $0 { true } else { false } }
         let minutes = try clockMinutes(defaultMinute: isEndOfDay ? 17 * 60 : Self.defaultMinute)
         let isTonight = frame.dayParts == [.night] || frame.dayParts == [.evening]
@@ -111,7 +112,7 @@ extension Interpreter {
             }
             for reference in references {
                 var date = try asker.date(of: reference, minute: calendar.zone == asker.zone ? minute : nil)
-                // "Today at midnight", "Friday night at 1am": the end of that day.
+                // "Today at midnight" and "Friday night at 1am" fall on the next calendar day.
                 let isEnd = isTonight || reference == .today || date.month == 12 && date.day == 31
                 if minute == 0 && isEnd || minute < 300 && frame.dayParts.contains(.night) {
                     date = date.adding(days: 1)

@@ -2,17 +2,17 @@ internal import CivilTime
 
 /// The times of day of a schedule.
 extension Interpreter {
-    /// The minute of the day that stands for an unspecified time.
+    /// The default time of day, in minutes since midnight.
     ///
-    /// Documented: schedule-language 3: no time said, day grain: 09:00.
+    /// Documented: schedule-language 3. A day without a time means 09:00.
     static let defaultMinute = 9 * 60
 
-    /// The clocks of a schedule with am and pm settled, as minutes since midnight.
+    /// Returns the schedule's times as minutes since midnight, with am and pm resolved.
     mutating func clockMinutes(defaultMinute: Int = Interpreter.defaultMinute) throws(Refusal) -> [Int] {
         if frame.times.isEmpty { return try dayPartMinutes(defaultMinute: defaultMinute) }
         if frame.times.contains(where: { $0.second != 0 }) { notes.append("approximate: the seconds are left out") }
         if let part = frame.dayParts.first {
-            // "morning and evening at 8 and 9": one clock for each part.
+            // Each part of the day is paired with one time: "morning and evening at 8 and 9".
             let isShared = frame.times.count == 1 && frame.times[0].reading != .exact
             let clocks = isShared ? frame.dayParts.map { _ in frame.times[0] } : frame.times
             let parts = frame.dayParts.count == 1 ? clocks.map { _ in part } : frame.dayParts
@@ -24,10 +24,11 @@ extension Interpreter {
         return try frame.times.map { clock throws(Refusal) in try settled(clock).minuteOfDay }
     }
 
-    /// The half of the day where neither am nor pm was said.
+    /// Chooses am or pm for a time that has neither.
     ///
-    /// Documented: schedule-language 3: from 1 to 6 either reading, or a question. What people are told or do between 1 and
-    /// 6 they are told or do in the afternoon; jobs run at any hour, and `5:00` is as it stands for them.
+    /// Documented: schedule-language 3 allows either reading of the hours 1 to 6, or a request for clarification. For
+    /// reminders and other tasks of people, 1 to 5 are taken as the afternoon. Automated jobs run at any hour, so for
+    /// them `5:00` is taken literally.
     private mutating func settled(_ clock: WrittenClock) throws(Refusal) -> WrittenClock {
         guard clock.reading != .exact, (1...6).contains(clock.hour) else { return try ClockReading.alone(clock) }
         let morning = ClockReading.applying(isAfternoon: false, to: clock)
@@ -51,7 +52,7 @@ extension Interpreter {
         }
         notes.append("no hour was said for that part of the day")
         return frame.dayParts.map { part in
-            // Jobs run at night at midnight; people are reminded before they go to bed.
+            // For an automated job, "at night" means midnight. People are reminded before they go to bed.
             let isAnyNight = frame.days.map(\.isGroup) ?? (frame.monthDays == nil && frame.dates.isEmpty)
             if part == .night, frame.moments.isEmpty, isAnyNight, isOfJob {
                 return 0
@@ -84,14 +85,14 @@ extension Interpreter {
             return try within(MinutesOfDay(frame.times.flatMap { hour in frame.minutes.map { hour.hour * 60 + $0 } }))
         }
         let clocks = try clockMinutes()
-        // "every day between 9 and 5": nobody said when in between.
+        // "every day between 9 and 5" does not say when or how often to run in the window.
         if frame.times.isEmpty, !frame.windows.isEmpty {
             throw .clarify("interval_not_said", "How often in that time? Say for example 'every 30 minutes'.")
         }
         return try within(MinutesOfDay(clocks))
     }
 
-    /// "every 12 hours at 6am and 6pm", "every 8 hours at 7am": the times say where the steps begin.
+    /// Aligns an interval to the given times: "every 12 hours at 6am and 6pm", "every 8 hours at 7am".
     private mutating func phased(_ step: Amount) throws(Refusal) -> MinutesOfDay {
         let clocks = try clockMinutes()
         if clocks.count == 1, frame.start?.day != nil, frame.start?.clock == nil {
@@ -107,7 +108,8 @@ extension Interpreter {
         return try within(MinutesOfDay(stride(from: first % length, to: 1440, by: length)))
     }
 
-    /// Every N minutes, aligned to the clock; what divides the day but not the hour is still exact as several crons.
+    /// Returns every Nth minute, aligned to the clock. An interval that divides the day but not the hour is still
+    /// exact, and becomes several cron expressions.
     private func stepped(_ step: Amount) throws(Refusal) -> MinutesOfDay {
         let minutes = step.seconds / 60
         if minutes % 60 == 0 { return try hourly(minutes / 60) }
@@ -126,7 +128,7 @@ extension Interpreter {
         return MinutesOfDay(stride(from: first % minutes, to: 1440, by: minutes))
     }
 
-    /// Every N hours, at the minutes said or on the hour; from the hour said.
+    /// Returns every Nth hour, counted from the start time or from midnight. By default the runs are on the hour.
     private func hourly(_ hours: Int) throws(Refusal) -> MinutesOfDay {
         guard hours > 0, hours <= 24, 24 % hours == 0 || (hours < 24 && windowStart != nil) else {
             throw .inexact("every \(hours) hours")
@@ -134,7 +136,7 @@ extension Interpreter {
         let start = windowStart ?? WrittenClock(hour: 0)
         let minutes = frame.minutes.isEmpty ? [start.minute] : frame.minutes
         let first = hours == 1 ? 0 : start.hour
-        // Without an end the steps go round the clock where they fit into a day, and else on to midnight.
+        // Without an end, an interval that divides 24 hours wraps around the clock. Any other stops at midnight.
         let isDated = frame.start?.day != nil && frame.windows.isEmpty
         let length = hours == 1 || isDated ? 24 : windowLength ?? (24 % hours == 0 ? 24 : 24 - first)
         // "every 5 hours from 20:00": midnight comes before the second run.
@@ -145,7 +147,7 @@ extension Interpreter {
 
     private var windowStart: WrittenClock? { frame.windows.first?.from ?? frame.start?.clock }
 
-    /// Hours around which steps from a window's start may run.
+    /// The number of hourly steps that fit in the first window, counting both ends.
     private var windowLength: Int? {
         guard let window = frame.windows.first, let from = window.from, let to = window.to else { return nil }
         return min(24, (to.minuteOfDay - from.minuteOfDay + 1440) % 1440 / 60 + 1)

@@ -1,11 +1,11 @@
 internal import CivilTime
 
-/// What windows and exceptions leave of the minutes of a day.
+/// Applies time windows and exceptions to the minutes of a day.
 extension Interpreter {
-    /// Keeps what lies in the windows.
+    /// Keeps the minutes that are inside the windows.
     ///
-    /// Documented: schedule-language 3: steps below the hour end before the window's end; the last hour of an hourly
-    /// schedule counts.
+    /// Documented: schedule-language 3. A window's end is exclusive for intervals under an hour, and inclusive for
+    /// hourly ones.
     func within(_ minutes: MinutesOfDay) throws(Refusal) -> MinutesOfDay {
         var windows = frame.windows
         if windows.isEmpty, let start = frame.start?.clock, let step = frame.timeStep, frame.start?.day == nil,
@@ -30,7 +30,7 @@ extension Interpreter {
         frame.end = nil
     }
 
-    /// Settles am and pm of the windows: by a part of the day that was said, or else by their two ends.
+    /// Resolves am and pm in each window, from a named part of the day or else from the window's two ends.
     mutating func settleWindows() throws(Refusal) {
         for index in frame.windows.indices {
             frame.windows[index] = try settled(frame.windows[index], part: frame.dayParts.first)
@@ -41,7 +41,7 @@ extension Interpreter {
         }
     }
 
-    /// "Yoga on Mondays from 6 to 7pm": an event begins where its time begins.
+    /// Treats a short window as the length of an event, and runs at its start: "Yoga on Mondays from 6 to 7pm".
     mutating func startEvent() {
         guard utterance.verb == .none && utterance.hasObject || utterance.isBooking, frame.times.isEmpty,
             frame.timeStep == nil, frame.minutes.isEmpty, frame.perUnit == nil, frame.windows.count == 1,

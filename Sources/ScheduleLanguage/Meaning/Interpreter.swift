@@ -1,11 +1,11 @@
 internal import CivilTime
 
-/// Gives one schedule of a prompt its meaning: once or repeating, at which times, on which days.
+/// Interprets one frame. It decides whether the schedule recurs, and at which times and on which days it runs.
 struct Interpreter {
     var frame: Frame
     let utterance: Utterance
     let calendar: MomentCalendar
-    /// The calendar of the person who asks: "tomorrow" is theirs, whatever zone the time is told in.
+    /// The calendar in the request's zone. "Tomorrow" is resolved here even if the time is given in another zone.
     let asker: MomentCalendar
     var notes: [String] = []
     var isDayAssumed = false
@@ -23,7 +23,7 @@ struct Interpreter {
         return Schedule(meaning: meaning, zone: calendar.zone, notes: notes, isDayAssumed: isDayAssumed)
     }
 
-    /// "4 times an hour" and "at 20 past" are intervals, and have the bounds and checks of one.
+    /// Converts "4 times an hour" and "at 20 past" to intervals, so that the same bounds and checks apply to them.
     private mutating func makeStep() throws(Refusal) {
         if let (count, unit) = frame.perUnit, unit < .day, frame.minutes.count != count {
             guard unit == .hour, count > 0, 60 % count == 0 else {
@@ -38,7 +38,8 @@ struct Interpreter {
         }
     }
 
-    /// "in two weeks, Friday", "the 5th in 2 months", "Easter in two years": the amount names the period of that day.
+    /// Converts an offset to the week, month or year that contains the named day: "in two weeks, Friday", "the 5th in 2
+    /// months", "Easter in two years".
     private mutating func makePeriod() {
         guard frame.moments.count == 1, case .shifted(.today, let amount) = frame.moments[0], frame.period == nil,
             amount.unit == .week && frame.days?.repetition == .single
@@ -85,7 +86,7 @@ struct Interpreter {
         if let period = frame.period, frame.dayStep == nil, frame.monthDays == nil, frame.dates.isEmpty,
             frame.moments.isEmpty, frame.days.map({ $0.repetition == .single }) ?? true
         {
-            // "Monday next week" is a day; "next week" alone is none.
+            // "Monday next week" names a day, but "next week" alone does not.
             guard let days = frame.days, period.unit == .week else {
                 throw .clarify("day_not_said", "On which day of that \(period.unit.word)?")
             }
@@ -99,7 +100,7 @@ struct Interpreter {
             }
             return false
         }
-        // "January 20 to 22, daily": those days, once.
+        // "January 20 to 22, daily" runs once on each of those days.
         if !frame.dates.isEmpty, frame.dayStep == .day, !frame.isYearly {
             guard frame.dates.count > 1 else { throw .onceOrRepeating }
             return false
@@ -109,7 +110,7 @@ struct Interpreter {
         if let days = frame.days, days.repetition != .single { return true }
         if let days = frame.monthDays, try monthDaysRecur(days) { return true }
         if let months = frame.months, months.isRecurring {
-            // "worm the sheep in March and June": not on each of their days
+            // "worm the sheep in March and June" does not mean every day of those months.
             guard frame.hasTime || months.isEvery || frame.days != nil || frame.monthDays != nil
             else { throw .noMonthDay }
             return true
@@ -129,7 +130,8 @@ struct Interpreter {
         return true
     }
 
-    /// What a job does comes again where people would be told once.
+    /// Whether the task is an automated job or has no verb. Such a task recurs in cases where a reminder would run
+    /// once.
     var isOfJob: Bool { utterance.verb == .none || utterance.verb == .job }
 
     private func monthDaysRecur(_ days: MonthDays) throws(Refusal) -> Bool {
@@ -171,7 +173,8 @@ struct Interpreter {
         throw .ambiguousDays
     }
 
-    /// A bare clock is the next such time for what is asked for, and daily where nothing is: "at 9".
+    /// Whether a time without a day means every day. A bare "at 9" does, but with a task it usually means the next
+    /// 9:00.
     private func timesRecur() throws(Refusal) -> Bool {
         guard !frame.times.isEmpty || !frame.dayParts.isEmpty else { throw .noTime }
         // "at 3pm for 90 minutes" is the length of one run.
@@ -181,7 +184,7 @@ struct Interpreter {
             if !utterance.hasObject || isBounded { return true }
             guard utterance.isErrand, frame.times.count == 1 else { throw .onceOrEveryDay }
             return false
-        // "rotate the logs at midnight": what jobs do while people sleep, they do each night.
+        // An automated job before 6am is assumed to run every night: "rotate the logs at midnight".
         case .job where frame.times.contains { $0.hour < 6 }: return true
         case .job, .reminder, .other: return frame.start != nil || isBounded
         }

@@ -1,4 +1,4 @@
-/// A set of minutes of the day: any schedule within a day, exactly.
+/// A set of minutes of the day, which can represent any schedule within one day.
 public struct MinutesOfDay: Hashable, Sendable {
     private var isSet = [Bool](repeating: false, count: 1440)
 
@@ -6,7 +6,7 @@ public struct MinutesOfDay: Hashable, Sendable {
 
     init(_ minutes: some Sequence<Int>) { for minute in minutes { insert(minute) } }
 
-    /// Inserts a minute since midnight; others are left out.
+    /// Inserts a minute since midnight. A value outside 0 to 1439 is ignored.
     public mutating func insert(_ minute: Int) {
         if isSet.indices.contains(minute) { isSet[minute] = true }
     }
@@ -22,13 +22,13 @@ public struct MinutesOfDay: Hashable, Sendable {
     /// Minutes since midnight, ascending.
     public var minutes: [Int] { isSet.indices.filter { isSet[$0] } }
 
-    /// The hours that share a set of minutes, by their first hour: one cron each says all of it.
+    /// Groups the hours that have the same minutes, ordered by first hour. Each group becomes one cron expression.
     var groups: [(minutes: [Int], hours: [Int])] {
         let hours = Dictionary(grouping: 0..<24) { hour in (0..<60).filter { isSet[hour * 60 + $0] } }
         return hours.filter { !$0.key.isEmpty }.map { ($0.key, $0.value) }.sorted { $0.hours[0] < $1.hours[0] }
     }
 
-    /// From the first minute up to but without the last; wraps past midnight.
+    /// Returns the minutes from `from` up to but excluding `to`, wrapping past midnight.
     static func range(from: Int, to: Int) -> MinutesOfDay {
         MinutesOfDay((0..<(to - from + 1440) % 1440).lazy.map { (from + $0) % 1440 })
     }

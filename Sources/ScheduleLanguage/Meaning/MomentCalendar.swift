@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// Finds the dates that people mean, seen from a certain now in a certain zone.
+/// Resolves day references to dates, relative to a given current time and zone.
 struct MomentCalendar {
     let now: Instant
     let zone: Zone
@@ -18,7 +18,7 @@ struct MomentCalendar {
 
     // MARK: Instants
 
-    /// The instant of a local time; refused where the clocks skip it.
+    /// Returns the instant of a local time. Throws if a daylight-saving change skips that time.
     func instant(_ date: CivilDate, minute: Int) throws(Refusal) -> Instant {
         guard let local = CivilDateTime(date: date, hour: minute / 60, minute: minute % 60) else {
             throw .impossibleTime("\(minute / 60):\(minute % 60)")
@@ -34,7 +34,7 @@ struct MomentCalendar {
 
     // MARK: Dates
 
-    /// The date of a day; `minute` is the time it is meant for, which decides whether today still counts.
+    /// Resolves a day to a date. `minute` is the time of the run, which decides whether today still counts.
     func date(of day: DayReference, minute: Int?) throws(Refusal) -> CivilDate {
         switch day {
         case .daysAhead(let days): return today.adding(days: days)
@@ -60,7 +60,7 @@ struct MomentCalendar {
         case .endOf(.week, let ahead): return start(of: .week, ahead: ahead).adding(days: 4)
         case .endOf(let unit, let ahead): return start(of: unit, ahead: ahead + 1).adding(days: -1)
         case .shifted(let base, let amount):
-            // When the day before a date has passed, it is the day before that date next time.
+            // If the shifted day has already passed, the next occurrence of the base date is used.
             let later: Int64 = if case .inMonth = base { 28 } else { 365 }
             return try moved(base, seenIn: [-14, 0, later]) { date throws(Refusal) in try adding(amount, to: date) }
         case .counted(let count, let weekdays, let base):
@@ -71,8 +71,9 @@ struct MomentCalendar {
         }
     }
 
-    /// A day counted from another. A base that comes every month or year is looked for from each of the `offsets`, in days
-    /// from now, until the result is to come: on 26 December, "the Monday after Christmas" is less than a week away.
+    /// Resolves a day that is counted from `base`. If the base occurs every month or year, it is resolved as of each of
+    /// the `offsets`, in days from now, until the result is not in the past. So on 26 December, "the Monday after
+    /// Christmas" is less than a week away.
     private func moved(_ base: DayReference, seenIn offsets: [Int64], by move: (CivilDate) throws(Refusal) -> CivilDate)
         throws(Refusal) -> CivilDate
     {
@@ -87,7 +88,7 @@ struct MomentCalendar {
         date < today || date == today && minute.map { $0 <= minuteOfDay } == true
     }
 
-    /// The date in the year that was said, or else the next one to come.
+    /// Returns the date in `year`, or its next occurrence if `year` is nil.
     private func date(named name: String, in year: Int?, _ minute: Int?, _ date: (Int) -> CivilDate?) throws(Refusal)
         -> CivilDate
     {

@@ -6,7 +6,7 @@ extension MonthDay {
 
     var weekday: Int? { if case .nth(_, let weekdays) = self, weekdays.count == 1 { weekdays.first } else { nil } }
 
-    /// The place among such days of the month: 1 is the first, -1 the last.
+    /// The day's position among the matching days of the month. 1 is the first and -1 the last.
     var rank: Int? {
         switch self {
         case .fromEnd(let distance): -distance - 1

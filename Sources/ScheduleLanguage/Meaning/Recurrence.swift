@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// A schedule that repeats, as it was meant, before it becomes crons.
+/// A recurring schedule, before it is converted to cron expressions.
 public struct Recurrence: Hashable, Sendable {
     public var minutes: MinutesOfDay
     public var days: DayPattern
@@ -9,7 +9,8 @@ public struct Recurrence: Hashable, Sendable {
     /// In the zone's local time; inclusive.
     var end: CivilDateTime?
     var runs: Int?
-    /// From the first run on, its end excluded.
+    /// How long the schedule lasts. Days and longer units count from the first run and exclude their end. Hours and
+    /// minutes count from now.
     var lasting: Amount?
     /// The unit that the prompt named ("weekly"), for the recurrence field.
     var unit: TimeUnit?
@@ -21,7 +22,7 @@ enum Meaning: Hashable, Sendable {
     case once([Instant])
 }
 
-/// A meaning with its zone and what had to be assumed.
+/// An interpreted schedule with its zone, and notes on the assumptions that were made.
 struct Schedule: Hashable, Sendable {
     var meaning: Meaning
     var zone: Zone

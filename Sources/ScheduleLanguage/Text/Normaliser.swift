@@ -2,7 +2,7 @@
 ///
 /// Documented: schedule-language 5, point 1. Works scalar by scalar in one pass; combining marks are dropped.
 enum Normaliser {
-    /// Longer text is cut: no rule needs more, and every step after this one is linear in it.
+    /// Text beyond this length is cut off. No rule needs more, and the cost of every later step grows with the length.
     static let maximumBytes = 4096
 
     static func letters(of text: String) -> [Letter] {
@@ -21,7 +21,8 @@ enum Normaliser {
         return letters
     }
 
-    /// ASCII of the same meaning.
+    /// Returns the ASCII equivalent of a scalar. Without one, a letter becomes `Letter.foreign` and anything else a
+    /// space.
     private static func plain(_ scalar: Unicode.Scalar) -> String {
         let value = scalar.value
         let known: String? =
@@ -40,7 +41,7 @@ enum Normaliser {
             case 0x2010...0x2015, 0x2212, 0xFE58, 0xFE63: "-"
             case 0x2018...0x201B, 0x2032, 0x02BC, 0x00B4: "'"
             case 0x201C...0x201F, 0x2033, 0x00AB, 0x00BB: "\""
-            // Joins, marks and selectors that change how a character looks but not what it says.
+            // Joiners, combining marks and variation selectors change only how a character looks, so they are dropped.
             case 0x0300...0x036F, 0x200B...0x200F, 0x2060...0x2064, 0xFEFF, 0x00AD, 0xFE00...0xFE0F, 0x20E3: ""
             default: single[value]
             }

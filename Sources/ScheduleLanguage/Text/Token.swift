@@ -1,4 +1,4 @@
-/// A word, number, time, date or mark of a prompt.
+/// A word, number, time, date or punctuation mark of a prompt.
 struct Token: Hashable, Sendable {
     enum Kind: Hashable, Sendable {
         /// A word, in `text`.
@@ -11,19 +11,19 @@ struct Token: Hashable, Sendable {
         case ordinal(Int)
         /// `9:30`, `9am`, `17h30`: certainly a time of day, perhaps an impossible one.
         case clock(WrittenClock)
-        /// `2026-02-20`, `3 Mar 2026` is not one: the months rule reads that.
+        /// A date without spaces, such as `2026-02-20`. `3 Mar 2026` is three tokens, which the date rule parses.
         case date(year: Int, month: Int, day: Int)
         /// `2026-02-20T06:30:00Z`. Indirect, to keep tokens small.
         indirect case timestamp(WrittenTimestamp)
-        /// `3/4`, `3/4/2026`: day and month in an order still to be told.
+        /// A date such as `3/4` or `3/4/2026`. The date rule decides which number is the month.
         case slashed(Int, Int, year: Int?)
-        /// `1h30m`, `15min`: an amount of time written together.
+        /// A duration written without spaces: `1h30m`, `15min`.
         case amount([Amount])
         /// `:15`: a minute of any hour.
         case minuteMark(Int)
         /// A name of the IANA database, in `text` as it is spelled there.
         case zoneName
-        /// `+02:00`, `-0500` behind a time: the offset from UTC.
+        /// A UTC offset after a time: `+02:00`, `-0500`.
         case offset(minutes: Int)
         /// `#general`
         case channel
@@ -42,17 +42,17 @@ struct Token: Hashable, Sendable {
     var text: String
     /// The range of the prompt's UTF-8 bytes.
     var source: Range<Int>
-    /// Whether white space stands before it.
+    /// Whether the token follows white space or starts the prompt.
     var isSpaced: Bool
     /// Whether its first letter was a capital.
     var isCapitalised: Bool = false
-    /// What was written, where a spelling slip was repaired.
+    /// The original word, if a typo in it was corrected.
     var repairedFrom: String?
 
     var isClock: Bool { if case .clock = kind { true } else { false } }
     var isNumber: Bool { if case .number = kind { true } else { false } }
 
-    /// Whether it joins the words around it.
+    /// Whether this is a hyphen attached to the previous token, as opposed to a dash after a space.
     var isHyphen: Bool { kind == .mark && text == "-" && !isSpaced }
 }
 
@@ -76,11 +76,11 @@ struct Amount: Hashable, Sendable {
 /// A time of day as written, before it is known whether a morning or an evening is meant.
 struct WrittenClock: Hashable, Sendable {
     enum Reading: Hashable, Sendable {
-        /// With am or pm, in 24 hour form, or a word such as noon.
+        /// The hour is unambiguous: it has am or pm, is in 24-hour form, or is a word such as "noon".
         case exact
-        /// `3:15`: as it stands unless something else says afternoon.
+        /// A time such as `3:15`, which is taken literally unless the context implies the afternoon.
         case asWritten
-        /// `at 5`: needs am or pm.
+        /// An hour on a 12-hour clock face, as in `at 5`, which could be am or pm.
         case face
     }
 
@@ -107,9 +107,9 @@ struct WrittenTimestamp: Hashable, Sendable {
 enum TimeUnit: Comparable, Sendable {
     case second, minute, hour, day, week, month, quarter, year
 
-    /// Months, or nil for what is shorter than one.
+    /// The length in months, or nil for a unit shorter than a month.
     var months: Int? { [.month: 1, .quarter: 3, .year: 12][self] }
 
-    /// The English word for one.
+    /// The unit's English name, in the singular.
     var word: String { "\(self)" }
 }

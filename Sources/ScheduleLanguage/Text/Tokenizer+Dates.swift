@@ -3,7 +3,8 @@ internal import CivilTime
 /// Dates in figures: `2026-02-20`, `3/15/2026`, `15.03.2026`, `4-Mar-2026`, `Oct-31-2026`, `20260220`, and those with a time.
 extension Tokenizer {
     mutating func readDate() -> Bool {
-        // One letter for each part: a month's name, one or two digits, a year, or a whole date.
+        // `order` gets one letter for each part: "m" for a month's name, "d" for one or two digits, "y" for a
+        // four-digit year and "w" for a whole date of eight digits.
         var (order, parts): (String, [Digits]) = ("", [])
         var index = at
         while parts.count < 3, let part = digits(index) ?? monthName(index) {
@@ -38,7 +39,7 @@ extension Tokenizer {
             "dd" where isSlashed:
             kind = .slashed(first.value, middle, year: parts.count == 3 ? last.year : nil)
         case "dd" where isDotted: return readDottedDay(first, last)
-        // Of `4-Mar` and `April14` only the first part is taken; the rule for dates reads on.
+        // In `4-Mar` and `April14`, only the first part is consumed here. The date rule combines the parts later.
         case "dm", "dmd",
             "md" where isAlone || first.end > at + 4:
             guard isBoundary(last.end) else { return false }
@@ -81,7 +82,7 @@ extension Tokenizer {
         return true
     }
 
-    /// `:15`, `:15.123`, or nothing.
+    /// Reads optional seconds, such as `:15` or `:15.123`. The fraction is discarded.
     func seconds(after index: Int) -> (value: Int, end: Int) {
         guard let second = pair(after: index) else { return (0, index) }
         return (second.value, has(".", at: second.end) ? digits(second.end + 1)?.end ?? second.end : second.end)

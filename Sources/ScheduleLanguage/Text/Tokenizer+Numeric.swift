@@ -1,4 +1,4 @@
-/// Everything that starts with a digit but dates: clocks, amounts, ordinals, plain numbers.
+/// Reads the tokens that start with a digit, other than dates: times, durations, ordinals and plain numbers.
 extension Tokenizer {
     /// Tries the forms from the longest to the shortest.
     mutating func readNumeric() {
@@ -11,7 +11,7 @@ extension Tokenizer {
         if !readOpaqueNumber() { readPlainNumber() }
     }
 
-    /// Digits that stand together.
+    /// A run of consecutive digits.
     struct Digits {
         var value: Int
         var end: Int
@@ -21,7 +21,7 @@ extension Tokenizer {
         var year: Int { count == 4 ? value : 2000 + value }
     }
 
-    /// Digits from `index` on; more than 9 are no number.
+    /// Reads the digits that start at `index`. Returns nil if there are none or more than nine.
     func digits(_ index: Int) -> Digits? {
         let stop = end(from: index, while: \.isDigit)
         guard (1...9).contains(stop - index) else { return nil }
@@ -31,7 +31,8 @@ extension Tokenizer {
 
     // MARK: Clocks
 
-    /// `9:30`, `09:30:15`, `9:30pm`, `25:00` (a clock, but no time of day); `5.30pm`; `17h30`.
+    /// Reads a time such as `9:30`, `09:30:15`, `9:30pm`, `5.30pm` or `17h30`. An impossible one, such as `25:00`, is
+    /// rejected later.
     private mutating func readClock(_ hour: Digits) -> Bool {
         guard hour.count <= 2, let minute = digits(hour.end + 1), minute.count == 2 else { return false }
         var clock = WrittenClock(hour: hour.value, minute: minute.value, reading: .asWritten)
@@ -48,25 +49,25 @@ extension Tokenizer {
                 // Without am or pm the rules decide what `5.30` is.
                 return false
             }
-        // `1h30` is left to the rules as an amount.
+        // `1h30` may also be a duration, so the grammar rules decide what it means.
         case "h" where minute.value < 60 && isBoundary(stop):
             if hour.count == 2 { clock.reading = .exact }
         default: return false
         }
         addClock(clock, to: stop)
-        // `14:30:00 -0500`; `09:00-1200` is a range.
+        // An offset is read only after seconds, as in `14:30:00 -0500`, because `09:00-1200` is a range.
         if stop > minute.end + 1 { readOffset() }
         return true
     }
 
-    /// An offset from UTC behind a time: `+02:00`, `-0500`.
+    /// Reads a UTC offset after a time: `+02:00`, `-0500`.
     mutating func readOffset() {
         let sign = has(" ", at: at) ? at + 1 : at
         guard let found = offset(at: sign), has("+", at: sign) || found.end - sign == "-0500".count else { return }
         add(.offset(minutes: found.seconds / 60), sign..<found.end)
     }
 
-    /// `9am`, `9p`, `9a.m.`, `930pm`; `0900Z`: a time in UTC, as pilots write it.
+    /// Reads a time without a separator: `9am`, `9p`, `9a.m.`, `930pm`, or aviation's `0900Z` for UTC.
     private mutating func readBareClock(_ number: Digits) -> Bool {
         let (hour, minute) = number.count > 2 ? (number.value / 100, number.value % 100) : (number.value, 0)
         if has("z", at: number.end), isBoundary(number.end + 1), number.count == 4 || number.count == 2 && hour < 24 {
@@ -86,12 +87,12 @@ extension Tokenizer {
         if has(".", at: index + 1), has("m", at: index + 2), isBoundary(index + 3) {
             return (isAfternoon, has(".", at: index + 3) ? index + 4 : index + 3)
         }
-        // "at 7 30 a m", as telephones write what was said
+        // Speech-to-text separates the letters: "at 7 30 a m".
         if has(" ", at: index + 1), has("m", at: index + 2), isBoundary(index + 3) { return (isAfternoon, index + 3) }
         return byte(index - 1).isDigit && isBoundary(index + 1) ? (isAfternoon, index + 1) : nil
     }
 
-    /// Adds a clock, together with an am or pm right behind it.
+    /// Adds a time token, including an am or pm that directly follows it.
     private mutating func addClock(_ clock: WrittenClock, to stop: Int) {
         guard let found = meridiem(at: stop) else { return add(.clock(clock), at..<stop) }
         add(.clock(ClockReading.applying(isAfternoon: found.isAfternoon, to: clock)), at..<found.end)
@@ -127,7 +128,7 @@ extension Tokenizer {
     /// Phone numbers, prices, percentages, product names (`3x`, `5G`), thousands: never part of a schedule.
     private mutating func readOpaqueNumber() -> Bool {
         let stop = end(from: at, while: \.isDigit)
-        // A talk of two is no time of day.
+        // "1:1" is a one-to-one meeting, not a time.
         if text(at..<min(at + 3, letters.count)) == "1:1", isBoundary(at + 3) {
             add(.opaque, at..<at + 3)
             return true
@@ -154,7 +155,7 @@ extension Tokenizer {
     private var startsHourRange: Bool {
         guard let from = digits(at), let to = digits(from.end + 1), from.count == 4, to.count == 4, isBoundary(to.end)
         else { return false }
-        // "2024-2025" are years: times of day in such a form are round.
+        // The numbers must be multiples of five, so that the years "2024-2025" are not read as times.
         return [from.value, to.value].allSatisfy { $0 <= 2400 && $0 % 100 < 60 && $0 % 5 == 0 } && from.value < to.value
     }
 
@@ -162,7 +163,7 @@ extension Tokenizer {
         let whole = digits(at)
         let start = whole?.end ?? at
         if has(".", at: start), let fraction = digits(start + 1), fraction.count <= 3 {
-            // A version
+            // A second dot makes it a version number.
             if has(".", at: fraction.end), byte(fraction.end + 1).isDigit {
                 return add(.opaque, at..<end(from: at) { $0.isDigit || $0 == UInt8(ascii: ".") })
             }

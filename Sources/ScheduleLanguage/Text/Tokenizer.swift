@@ -9,7 +9,7 @@ struct Tokenizer {
         tokens.reserveCapacity(letters.count / 4 + 4)
     }
 
-    /// A prompt that stands in quotes as a whole is meant as it is.
+    /// Removes quotes that enclose the whole prompt, which would otherwise become one opaque token.
     private static func unquoted(_ letters: [Letter]) -> [Letter] {
         let quotes = letters.indices.filter { letters[$0].byte == UInt8(ascii: "\"") }
         guard quotes.count == 2,
@@ -42,11 +42,11 @@ struct Tokenizer {
         }
     }
 
-    // MARK: Looking
+    // MARK: Helpers
 
     func byte(_ index: Int) -> UInt8 { letters.indices.contains(index) ? letters[index].byte : 0 }
 
-    /// Whether one of these marks or letters stands there.
+    /// Whether the byte at `index` is one of `bytes`.
     func has(_ bytes: StaticString, at index: Int) -> Bool { bytes.withUTF8Buffer { $0.contains(byte(index)) } }
 
     /// Where the run of bytes that satisfy the condition ends.
@@ -69,7 +69,7 @@ struct Tokenizer {
 
     func isSpaced(_ index: Int) -> Bool { index == 0 || letters[index - 1].byte == .space }
 
-    /// Whether a word, number or mark can end before that place.
+    /// Whether a token can end before `index`, because no letter or digit is there.
     func isBoundary(_ index: Int) -> Bool { !byte(index).isWordPart }
 
     // MARK: Words
@@ -111,13 +111,14 @@ struct Tokenizer {
         add(.word, start..<stop)
     }
 
-    /// `mon.tue` is a list with a slip; `order.created` is a name.
+    /// Whether the word names a weekday or a month. `mon.tue` is a mistyped list, while `order.created` is an
+    /// identifier.
     private func isAbbreviation(_ range: Range<Int>) -> Bool {
         let word = text(range)
         return Lexicon.weekday(word) != nil || Lexicon.month(word) != nil
     }
 
-    /// `Monday.com` is a site.
+    /// Whether a top-level domain starts here, as in `Monday.com`.
     private func startsDomain(_ start: Int) -> Bool {
         ["com", "org", "net", "io", "co", "ai", "app", "dev"].contains(
             text(start..<end(from: start, while: \.isWordLetter)))
@@ -164,7 +165,7 @@ struct Tokenizer {
             add(.word, at..<at + 1, text: "in")
         case "+" where isSpaced(at) && offset(at: at) != nil && followsTime: readOffset()
         case "&": add(.word, at..<at + 1, text: "and")
-        // A chat's command: "/remind me".
+        // Skips the slash of a chat command: "/remind me".
         case "/" where at == 0 && has(" ", at: end(from: 1, while: \.isWordLetter)): at += 1
         case "$", "/", "~", "<":
             let stop = end(from: at + 1) { $0.isWordPart || ".,/_-?=&".utf8.contains($0) }
@@ -176,13 +177,13 @@ struct Tokenizer {
 
     private var followsTime: Bool { tokens.last.map { $0.isClock || ["am", "pm"].contains($0.text) } ?? false }
 
-    /// `@daily`, `@noon`: the sign adds nothing to the word.
+    /// Whether the `@` precedes a time word, as in `@daily` or `@noon`, and can be skipped.
     private var isMacro: Bool {
         let word = text(at + 1..<end(from: at + 1, while: \.isWordLetter))
         return Lexicon.frequency(word) != nil || Lexicon.clockWord(word) != nil || word == "midnite"
     }
 
-    /// Quoted text means nothing here; a quote that never closes is a slip and is left out.
+    /// Reads quoted text as one opaque token. A quote that is never closed is skipped as a typo.
     private mutating func readQuoted(_ quote: UInt8) {
         let stop = letters.indices[(at + 1)...].first { place in
             letters[place].byte == quote && (quote == UInt8(ascii: "\"") || isBoundary(place + 1))

@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// What single words mean in a schedule. Every table is one rule; add a word where its family stands.
+/// The meanings of single words in a schedule. To add a synonym, put it in the table of its kind.
 enum Lexicon {
     /// 0 for Sunday to 6 for Saturday, and whether the word is a plural ("Mondays").
     static func weekday(_ word: String) -> (day: Int, isPlural: Bool)? {
@@ -60,7 +60,7 @@ enum Lexicon {
     ])
 }
 
-/// A stretch of the day that people name instead of an hour. The raw value is the hour assumed when none is said.
+/// A part of the day that people name instead of an hour. The raw value is its default hour.
 ///
 /// Documented: schedule-language 3 for the morning (the default time, 09:00); the rest is common usage.
 enum DayPart: Int, Sendable {

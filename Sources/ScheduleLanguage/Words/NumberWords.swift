@@ -33,7 +33,7 @@ enum NumberWords {
         }
         guard let value = Lexicon.numbers[first] else { return nil }
         if value >= 20, value % 10 == 0 {
-            // The "five" of "twenty five", also behind a hyphen.
+            // Reads the "five" of "twenty five" or "twenty-five".
             let next = index + 1 < tokens.count && tokens[index + 1].isHyphen ? index + 2 : index + 1
             let last = word(next)
             if let units = Lexicon.numbers[last], (1...9).contains(units) { return (.number(value + units), next + 1) }

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Repairs slips in the words that schedules are made of, and in no others.
+/// Corrects typos in the vocabulary of schedules, and leaves other words alone.
 ///
 /// Documented: schedule-language 5, point 1. A word is replaced only when it is not a known word itself, starts with
 /// the same letter (or has its first two swapped) and is close enough for its length.
@@ -36,18 +36,19 @@ enum SpellingRepair {
         return result
     }
 
-    /// "remind me tomorrow 2 buy milk"
+    /// After these words, "2" may mean "to": "remind me tomorrow 2 buy milk".
     private static let beforeTo = WordSet("me us am pm tomorrow today tonight morning afternoon evening")
-    /// "open the till": a thing.
+    /// After these words, "till" is a noun and does not mean "until": "open the till".
     private static let articles = WordSet("the a my our their")
 
-    /// "ever day" lacks a letter; "ever since" does not.
+    /// Whether the token shows that a preceding "ever" is a typo for "every", as in "ever day" but not "ever since".
     private static func beginsInterval(_ token: Token?) -> Bool {
         if case .ordinal? = token?.kind { return true }
         return token.map { $0.isNumber || Lexicon.units[$0.text] != nil || Lexicon.weekday($0.text) != nil } ?? false
     }
 
-    /// "every month's first Monday", "month's end": the unit is meant; "this month's report" is a thing.
+    /// Drops the possessive from a unit that is part of the schedule: "every month's first Monday", "month's end".
+    /// Returns nil for "this month's report", which describes the task.
     private static func possessiveUnit(_ word: String, _ before: String, _ next: String) -> String? {
         let isEdge = ["month's", "quarter's"].contains(word) && ["end", "start", "first", "last"].contains(next)
         let isRepeated =
@@ -55,7 +56,7 @@ enum SpellingRepair {
         return isEdge || isRepeated ? String(word.dropLast(2)) : nil
     }
 
-    /// Behind a number or "every" a unit is expected, so that more may be repaired.
+    /// Corrects a word in context. After a number or "every" a unit is likely, so units are matched more loosely.
     private static func repair(_ word: String, behind token: Token?) -> String? {
         if let repaired = repair(word) { return repaired }
         guard let token,
@@ -69,7 +70,8 @@ enum SpellingRepair {
         closest(to: word, lengths: 4...14, among: vocabulary, allowance: allowance)
     }
 
-    /// The candidate with the fewest slips; of equals the one that ends alike: "monthy" is "monthly".
+    /// Returns the candidate with the smallest edit distance. A tie goes to the one with the same last letter, so
+    /// "monthy" becomes "monthly".
     private static func closest(
         to word: String, lengths: ClosedRange<Int>, among candidates: [[UInt8]], allowance: ([UInt8], [UInt8]) -> Int
     ) -> String? {
@@ -96,21 +98,22 @@ enum SpellingRepair {
             || Lexicon.ordinal(word) != nil || Lexicon.dayParts[word] != nil || Lexicon.frequency(word) != nil
     }
 
-    /// How many slips a word of that length may have; none when the lengths differ too much.
+    /// The edit distance allowed for a word of this length. It is 0 if the two lengths differ too much.
     private static func allowance(typed: [UInt8], candidate: [UInt8]) -> Int {
         let difference = abs(typed.count - candidate.count)
         let hasSameLetters = difference == 0 && typed.sorted() == candidate.sorted()
         switch typed.count {
-        // Four letters: only one left out or two swapped; a changed letter makes too many other words.
+        // A four-letter word may lack a letter or have two swapped. Allowing a wrong letter would match too many real
+        // words.
         case ...4: return candidate.count == 5 || hasSameLetters ? 1 : 0
         case 5: return difference <= 1 ? 1 : 0
         case 6: return difference <= 2 ? (candidate.count >= 8 || hasSameLetters ? 2 : 1) : 0
-        // Other long words are too close to real ones ("staging", "starting").
+        // Only the `generous` words get two edits. Others are too close to real words ("staging", "starting").
         default: return difference <= 2 ? (generous.contains(candidate) ? 2 : 1) : 0
         }
     }
 
-    /// What people write short on purpose.
+    /// Common abbreviations and informal spellings, with the words they stand for.
     private static let shorthands = [String: String](names: [
         "tmrw|tmr|tmro|tmw|tomo|2moro|2morrow": "tomorrow", "tonite|2nite|2night": "tonight",
         "evry|evr|ev|evrey": "every", "thru": "through", "till|til": "until", "oclock|uhr": "o'clock",
@@ -140,14 +143,14 @@ enum SpellingRepair {
 
     private static func letters(_ words: String) -> [[UInt8]] { words.utf8.split(separator: .space).map(Array.init) }
 
-    /// Names of days and months and a few more that resemble no other word.
+    /// Words that resemble no other word and so tolerate two edits. Most are names of days and months.
     private static let generous = Set(
         vocabulary.filter { word in
             ["day", "days", "ber", "ary"].contains { word.reversed().starts(with: $0.utf8.reversed()) }
         }
             + letters("tomorrow weekend weekends afternoon quarterly annually christmas fifteenth twentieth"))
 
-    /// Words that would be taken for slips but mean what they say; a new word of the vocabulary may need more of them.
+    /// Real words that would otherwise be corrected as typos. An addition to `vocabulary` may need more of them.
     private static let lookalikes = WordSet(
         """
         actually easter dairy ever excerpt expect forth horse house lasts least minus money mount mouth mouths

@@ -1,13 +1,13 @@
-/// A set of words written as one text.
+/// A set of words that can be written as one string literal.
 typealias WordSet = Set<String>
 
 extension Set<String> {
-    /// Words between spaces or line breaks.
+    /// Splits the string at spaces and line breaks.
     init(_ text: StaticString) { self.init(text.parts { $0 == .space || $0 == .lineBreak }) }
 }
 
 extension Dictionary where Key == String {
-    /// Each value under all of its names, which are separated by "|".
+    /// Stores each value under all of its names, which are separated by "|".
     init(names: KeyValuePairs<StaticString, Value>) {
         self.init(
             uniqueKeysWithValues: names.flatMap { names, value in
@@ -16,9 +16,9 @@ extension Dictionary where Key == String {
     }
 }
 
-/// Phrases of several words; the longest that stands at a place counts.
+/// A set of phrases to match against a prompt. The longest match wins.
 struct PhraseTable: Sendable {
-    /// The words that may stand at each place of a phrase, by its first word.
+    /// The phrases, keyed by their first word. Each phrase lists the alternatives for each of its words.
     private var phrases: [String: [[[String]]]] = [:]
 
     /// One phrase a line or separated by "|"; "can/could you" stands for "can you" and "could you".
@@ -29,7 +29,7 @@ struct PhraseTable: Sendable {
         }
     }
 
-    /// The place behind the longest phrase that stands at that place.
+    /// Returns the position after the longest phrase that starts at `index`.
     func end(in reader: Reader, at index: Int) -> Int? {
         phrases[reader.word(index)]?.filter { phrase in
             phrase.indices.allSatisfy { phrase[$0].contains(reader.word(index + $0)) }

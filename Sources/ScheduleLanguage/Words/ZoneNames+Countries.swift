@@ -5,7 +5,7 @@ extension ZoneNames {
             || ["ian", "can", "ese", "ish"].contains(where: word.hasSuffix)
     }
 
-    /// Those of one word that are neither in `parts` nor known places.
+    /// One-word names that are in neither `parts` nor `places`.
     private static let countries = WordSet(
         """
         afghanistan albania algeria angola armenia austria azerbaijan bahamas bangladesh belarus belgium benin bhutan \
@@ -20,7 +20,7 @@ extension ZoneNames {
         turkmenistan uae uganda ukraine uruguay usa uzbekistan venezuela vietnam wales yemen zambia zimbabwe
         """)
 
-    /// Of the United States and Canada.
+    /// States of the US and provinces of Canada.
     private static let states = WordSet(
         """
         alabama alberta arkansas colorado connecticut delaware florida idaho illinois iowa kansas louisiana maine \

@@ -2,20 +2,21 @@ internal import CivilTime
 
 /// Which zone people mean by a city, an abbreviation or an IANA name.
 enum ZoneNames {
-    /// The IANA name of an area and a place that a text in lower case spells; nil when it spells none.
+    /// Returns the IANA spelling of a lower-case "area/place" name, or nil if there is no such zone.
     static func identifier(spelledLike text: String) -> String? {
         var name = text
         while let last = name.last, "-+_/".contains(last) { name.removeLast() }
         return name.contains("/") ? identifiers[name] : nil
     }
 
-    /// A place whose name means its time: "london", "new york".
+    /// Returns the zone of a place such as "london" or "new york".
     static func place(_ words: String) -> String? { places[words] ?? cities[words.replacing(" ", with: "_")] }
 
     /// The areas, countries and cities that the names of zones are made of: "europe", "brazil", "edmonton".
     static let parts = Set(identifiers.keys.flatMap { $0.split(separator: "/").map(String.init) })
 
-    /// Whether a zone whose name has that part, such as "canada", keeps the same time in January and July.
+    /// Whether some zone with `part` in its name, such as "canada", has the same UTC offsets as `identifier` in January
+    /// and July.
     static func region(_ part: String, has identifier: String) -> Bool {
         func offsets(_ identifier: String) -> [Int]? {
             Zone(identifier: identifier).map { zone in januaryAndJuly.map { zone.offsetSeconds(at: $0) } }
@@ -28,11 +29,11 @@ enum ZoneNames {
         Instant(rfc3339: $0)
     }
 
-    /// The zone that is always so far ahead of UTC, where the IANA database has one.
+    /// Returns an IANA zone that has this UTC offset all year, if one is known.
     static func fixed(offsetMinutes: Int) -> String? {
         if offsetMinutes == 0 { return "UTC" }
         guard offsetMinutes % 60 == 0, (-12...14).contains(offsetMinutes / 60) else { return fractional[offsetMinutes] }
-        // The names of this area have the sign of POSIX: Etc/GMT-2 is two hours ahead.
+        // The Etc zones use the POSIX sign convention, so Etc/GMT-2 is two hours ahead of UTC.
         return "Etc/GMT\(offsetMinutes > 0 ? "-" : "+")\(abs(offsetMinutes / 60))"
     }
 

@@ -1,20 +1,21 @@
-/// Finds words of time that say when although no rule has read them: a schedule made without them would be a wrong one.
+/// Finds time words that no grammar rule has read. Ignoring them would produce a wrong schedule.
 ///
-/// A sentence says what and says when. What the grammar reads says when. Another word of time belongs to the task when it
-/// touches a word of it: "room 12", "pizza night", "the last March invoices". Where it does not, at the edge of the schedule
-/// ("every Friday *in week 12*") or with no task at all ("*2nd to* the last Friday"), it says when as well.
-struct Edges {
+/// A prompt has a task and a schedule. An unread time word belongs to the task if it is next to one of the task's
+/// words: "room 12", "pizza night", "the last March invoices". Otherwise it is taken to modify the schedule, and the
+/// prompt needs clarification. That happens at the edge of the schedule ("every Friday *in week 12*") and where there
+/// is no task ("*2nd to* the last Friday").
+struct UnreadTimeWords {
     let reader: Reader
     private let roles: [WordRole?]
-    /// Where the last time of day is read.
+    /// The position of the schedule's last time of day, or 0 if it has none.
     private let lastTime: Int
 
-    /// `fragments`: all that was read, also in passing.
+    /// `fragments` must include the weak ones. Tokens of the other fragments get a nil role.
     init(reader: Reader, fragments: [Fragment]) {
         self.reader = reader
         var roles: [WordRole?] = (0..<reader.count).map { WordRole.of($0, in: reader) }
         for fragment in fragments {
-            // "and alert me *if* it's not 200" opens what the second action says.
+            // A weak condition starts a clause of the second action: "and alert me *if* it's not 200".
             let role: WordRole? = !fragment.isWeak ? nil : fragment.kind.isRefusal ? .opener : .task
             // "roses on 7 February *for* Valentine's Day"
             let isJoined = role == .task && reader.isWord(fragment.range.lowerBound, "for of by on")
@@ -24,7 +25,7 @@ struct Edges {
         lastTime = fragments.last { $0.kind.isTime && !$0.isWeak }?.range.lowerBound ?? 0
     }
 
-    /// The refusal that names the first such words.
+    /// Returns a request for clarification that quotes the first unread time words, or nil if there are none.
     func refusal() -> Refusal? {
         for gap in roles.indices.split(whereSeparator: { roles[$0] == nil }) where !reader.isCorrection(gap) {
             if let place = unread(gap) { return .unread(reader, place..<min(place + 3, gap.upperBound)) }
@@ -40,7 +41,7 @@ struct Edges {
         }
     }
 
-    /// The first word that says when, in a stretch that no rule has read.
+    /// Returns the first word that may affect the schedule, in a run of tokens that no rule has read.
     private func unread(_ gap: Range<Int>) -> Int? {
         // "every day at noon: no more than 3 coffees"
         guard !reader.isMark(gap.lowerBound, ":") || gap.lowerBound == 0 else { return nil }
@@ -52,7 +53,7 @@ struct Edges {
         if gap.lowerBound > 0, gap.count > 1, reader.word(gap.lowerBound) == "of", !reader.mentions("remind reminder") {
             return gap.lowerBound
         }
-        // What stands between commas is judged by itself; behind "that" and "about" all belongs to the task.
+        // Each part between commas is checked separately. Everything after "that" or "about" belongs to the task.
         var start = gap.lowerBound
         for end in gap.lowerBound...gap.upperBound where end == gap.upperBound || reader.isMark(end, ",;") {
             if let place = untouched(start..<end, isFirst: start <= gap.lowerBound + 1) { return place }
@@ -62,7 +63,7 @@ struct Edges {
         return nil
     }
 
-    /// The first word of time that touches no task.
+    /// Returns the first time word that is not attached to a word of the task.
     private func untouched(_ part: Range<Int>, isFirst: Bool) -> Int? {
         guard let first = part.first(where: { isTaskWord($0) }), let last = part.last(where: { isTaskWord($0) }) else {
             // "guitar practice, 20 minutes, every day"
@@ -116,7 +117,8 @@ struct Edges {
             }
     }
 
-    /// A word right before a time that sets it in a relation no rule knows: "closest *to* the 10th", "rather *than* at 9".
+    /// Finds a word that directly precedes a time phrase and modifies it in a way that no rule supports: "closest *to*
+    /// the 10th", "rather *than* at 9".
     private func relation(before gap: Range<Int>) -> Int? {
         let last = gap.upperBound - 1
         // "on patch Tuesday", "on a rainy Sunday", "remind me on cup final Saturday"; not "work on tax returns Saturday"
@@ -165,7 +167,8 @@ struct Edges {
         return !reader.isWord(start - 1, Verbs.all) && !reader.isWord(start - 1, "with to at from in of and the my our")
     }
 
-    /// A word behind a time that opens neither a task nor an action, where the task has been said: "at 9 *in term time*".
+    /// Finds a word after a time phrase that starts neither a task nor another action, when the task came earlier: "at
+    /// 9 *in term time*".
     private func unexpectedWord(after gap: Range<Int>) -> Int? {
         guard gap.lowerBound > 0, let first = gap.first(where: { roles[$0] != .joint }),
             reader.isWord(first) || roles[first] != .task, roles[first] != .opener,
@@ -187,14 +190,15 @@ struct Edges {
             })
                 // "on weekdays in term time wake me"
                 || roles[first] == .name && reader.isWord(first - 1, "in on at")
-                // "remind me on the Friday closest to the 10th to pay": the task begins behind "to".
+                // "remind me on the Friday closest to the 10th to pay": the task begins after "to".
                 || reader.mentions("remind reminder", in: 0..<gap.lowerBound)
                     && reader.mentions("to that about", in: gap)
         else { return nil }
         return first
     }
 
-    /// "alarm at 5:50am, *early shift at the cafe*": set off, and without a word of time.
+    /// Whether the gap is a closing remark that follows punctuation and has no time word: "alarm at 5:50am, *early
+    /// shift at the cafe*".
     private func isComment(_ gap: Range<Int>) -> Bool {
         reader.isMark(gap.lowerBound) && gap.upperBound == roles.count
             && gap.allSatisfy { roles[$0] != .name && roles[$0] != .condition && roles[$0] != .number }
@@ -211,7 +215,7 @@ struct Edges {
         roles[index] == .article || roles[index] == .number || roles[index] == .name
     }
 
-    /// Whether a word behind a task belongs to it: "room 12", "a table for 4", "plan the week"; not "call at 12".
+    /// Whether a word after a task belongs to it: "room 12", "a table for 4", "plan the week"; not "call at 12".
     private func follows(_ index: Int) -> Bool {
         switch roles[index] {
         case .number: true
