@@ -1,15 +1,15 @@
-/// Who is to act.
+/// The person who is expected to act on a suggestion.
 struct ActorResolution: Hashable, Sendable {
     enum Actor: Hashable, Sendable {
-        /// Someone in the roster.
+        /// An index into the roster.
         case person(Int)
-        /// Someone, but nobody knows who.
+        /// Someone must act, but the message does not say who.
         case unresolved
         /// Nobody in particular: the matter concerns all.
         case nobody
     }
 
-    /// How it was found out, as the answer explains it.
+    /// How the actor was determined. The raw value is `actor_resolution` in the response.
     enum Method: String, Hashable, Sendable {
         case speaker
         case namedParticipant = "named_participant"
@@ -34,9 +34,9 @@ struct ActorResolver: Sendable {
     }
 
     private let roster: Roster
-    /// By the words of a whole name, or of its first part alone.
+    /// The participants, keyed by full name and, if it is unique, by first name.
     private let names: [String: Name]
-    /// By the first word of a name: how many words such names have, the most first.
+    /// The word counts of the names that start with each word, longest first.
     private let lengths: [String: [Int]]
 
     /// Longer names than this are not looked for in a text.
@@ -89,7 +89,7 @@ struct ActorResolver: Sendable {
         return nil
     }
 
-    /// "Will you send it?" asks nobody called Will.
+    /// Whether a possible name is an auxiliary verb here, as in "Will you send it?".
     private func isGrammar(at index: Int, in message: MessageText) -> Bool {
         guard EnglishWords.auxiliaries.contains(message.words[index].text), index + 1 < message.words.count else {
             return false
@@ -116,8 +116,8 @@ struct ActorResolver: Sendable {
         return ActorResolution(actor: .unresolved, method: .unresolved, requester: speaker)
     }
 
-    /// The participant whom the text names: the first in the sentence of the request, else the first at all. The
-    /// speaker's own name is a signature; a name after "to" or "for" says for whom it is.
+    /// Returns the participant who is addressed: the first one named in the request's sentence, or else in the message.
+    /// The speaker's own name is skipped as a signature, and a name after "to" or "for" as a recipient.
     private func addressee(
         _ speaker: Int, _ trigger: Range<Int>, _ mentions: [(words: Range<Int>, place: Int)], in message: MessageText
     ) -> Int? {

@@ -1,7 +1,7 @@
 internal import CivilTime
 internal import WireJSON
 
-/// Writes an analysis as the real server does, every key in its order.
+/// Serialises an analysis with the real server's keys, in the same order.
 ///
 /// Documented: server-behaviour 10.4, "Response 200".
 struct AnalysisWriter {

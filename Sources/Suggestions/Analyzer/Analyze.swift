@@ -1,18 +1,17 @@
 public import CivilTime
 public import WireJSON
 
-/// Reads a conversation and suggests what to keep in mind: commitments, requests, reminders, deadlines, and what waits.
+/// Finds the commitments, requests, reminders, deadlines and pending items in a conversation.
 ///
-/// A pure function of its arguments: the same conversation at the same time with the same number gives the same answer.
-/// Takes time linear in the text.
+/// The function is pure, so the same arguments give the same result. It takes time linear in the length of the text.
 ///
 /// Documented: server-behaviour 10.4 (`POST /ai/suggestions/analyze`).
 ///
 /// - Parameters:
 ///   - body: the request as it was sent.
-///   - now: what the answer gives as `analyzed_at`; the analysis itself goes by the times of the messages.
-///   - requestNumber: makes `request_id`; other numbers (below 2^48) give other ids.
-/// - Returns: the `data` of the answer, or what is wrong with the request.
+///   - now: the response's `analyzed_at`. The analysis itself uses the timestamps of the messages.
+///   - requestNumber: determines `request_id`. Different numbers below 2^48 give different IDs.
+/// - Returns: the `data` of the response, or what is wrong with the request.
 public func analyze(_ body: JSON, now: Instant, requestNumber: UInt64) -> Result<JSON, AnalyzerProblem> {
     do {
         let request = try AnalyzerRequest(body)
@@ -24,8 +23,8 @@ public func analyze(_ body: JSON, now: Instant, requestNumber: UInt64) -> Result
     }
 }
 
-/// `req_` and 12 hexadecimal digits that look like chance: each step maps the 48 bit numbers one to one, so that no two
-/// requests share an id.
+/// Returns `req_` and 12 hexadecimal digits that look random. Each step is a bijection on 48-bit numbers, so no two
+/// requests share an ID.
 func analysisRequestID(_ number: UInt64) -> String {
     let mask: UInt64 = (1 << 48) - 1
     var mixed = number & mask
@@ -39,7 +38,7 @@ func analysisRequestID(_ number: UInt64) -> String {
     return "req_" + String(repeating: "0", count: 12 - hex.count) + hex
 }
 
-/// `001`; more digits where there are more.
+/// Pads a number to at least three digits: `001`.
 func zeroPadded(_ number: Int) -> String {
     let digits = String(number)
     return String(repeating: "0", count: max(0, 3 - digits.count)) + digits

@@ -1,4 +1,4 @@
-/// How much one analysis takes; the real server states no limits, this one refuses what would keep others waiting.
+/// Size limits for one analysis. The real server states none, but the mock rejects a request that would delay others.
 enum AnalyzerLimits {
     static let messages = 5_000
     static let participants = 100

@@ -1,17 +1,16 @@
 /// Why a conversation was not analyzed.
 ///
-/// Documented: server-behaviour 10.4 for `noMessages` and `unsupportedLocale`; the rest is what the real server answers
-/// with a fault of its analyzer or of JSON decoding, said here so that the person can mend it.
+/// Documented: server-behaviour 10.4 for `noMessages` and `unsupportedLocale`. The other cases stand for the real
+/// server's analyzer and JSON decoding errors. Their messages are the mock's own, and say what to correct.
 public enum AnalyzerProblem: Error, Hashable, Sendable {
-    /// There is no message at all.
     case noMessages
-    /// `options.locale` is another language than English.
+    /// `options.locale` is not an English locale.
     case unsupportedLocale(String)
-    /// A field has another type: the way to it, what it must be, what it is.
+    /// A field has the wrong JSON type. `field` is its path.
     case wrongType(field: String, expected: String, found: String)
-    /// A field that every message needs is not there.
+    /// A required field of a message or a participant is missing.
     case missingField(String)
-    /// A time that is no ISO 8601 date-time.
+    /// A timestamp is not an ISO 8601 date-time.
     case invalidTimestamp(field: String, text: String)
     /// A zone that is not in the IANA database.
     case unknownTimeZone(field: String, name: String)
@@ -19,10 +18,10 @@ public enum AnalyzerProblem: Error, Hashable, Sendable {
     case invalidTimeOfDay(field: String, text: String)
     /// A confidence outside 0 to 1.
     case confidenceOutOfRange(Double)
-    /// More than this server takes at once.
+    /// The request exceeds one of the mock's size limits.
     case limitExceeded(field: String, limit: Int, unit: String)
 
-    /// Where the real server would have found it, which decides the status.
+    /// The stage at which the real server would detect the problem, which decides the HTTP status.
     public enum Stage: Hashable, Sendable {
         /// Decoding of the JSON text (422).
         case decoding
@@ -40,7 +39,7 @@ public enum AnalyzerProblem: Error, Hashable, Sendable {
         }
     }
 
-    /// A word for programs. Only `UNSUPPORTED_LOCALE` is on the real server's wire.
+    /// A machine-readable code. The real server sends only `UNSUPPORTED_LOCALE`.
     public var code: String {
         switch self {
         case .noMessages: "NO_MESSAGES"

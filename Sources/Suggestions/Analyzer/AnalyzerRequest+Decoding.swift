@@ -2,10 +2,10 @@ internal import CivilTime
 internal import WireJSON
 
 extension AnalyzerRequest {
-    /// Reads a request.
+    /// Decodes and validates a request.
     ///
-    /// Documented (10.4): types first, then that there are messages, then the locale, then what the analyzer itself
-    /// asks of them.
+    /// Documented (10.4): the checks run in this order: field types, at least one message, the locale, and the
+    /// analyzer's own requirements.
     init(_ body: JSON) throws(AnalyzerProblem) {
         let raw: RawConversation
         do { raw = try RawConversation(body) } catch { throw AnalyzerProblem(error) }
@@ -41,9 +41,9 @@ extension AnalyzerRequest {
     }
 }
 
-/// A message that is right in itself, not yet in its place.
+/// A validated message, before the messages are sorted and their speakers are added to the roster.
 private struct CheckedMessage {
-    /// Its place in the request.
+    /// Its position in the request.
     let index: Int
     let id: String
     let speaker: Participant
@@ -63,7 +63,7 @@ extension AnalyzerOptions {
         if let text = raw.deadlineTime { deadlineTime = try Self.time(text, "options.default_deadline_time") }
         if let confidence = raw.minimumConfidence {
             guard (0...1).contains(confidence) else { throw .confidenceOutOfRange(confidence) }
-            // Confidences have two decimals; a hair is taken off so that 0.55 does not become 56.
+            // Confidences are in hundredths. The epsilon stops floating-point error from rounding 0.55 up to 56.
             minimumConfidence = Int((confidence * 100 - 1e-9).rounded(.up))
         }
         includesLowConfidence = raw.includesLowConfidence

@@ -1,12 +1,12 @@
-/// What is to be done, as a clause says it.
+/// The verb of a clause.
 struct Action: Hashable, Sendable {
     /// The dictionary form: "send".
     let lemma: String
     /// As it was written: "send over".
     let surface: String
-    /// What belongs to the verb: "over", "back", "you know".
+    /// The words that complete the verb: "over", "back", or the "you know" of "let you know".
     let particle: String?
-    /// The place of the verb among the words.
+    /// The position of the verb's last word, including its particle.
     let index: Int
 
     /// "sending over".
@@ -16,23 +16,23 @@ struct Action: Hashable, Sendable {
     var infinitive: String { [lemma, particle].compactMap(\.self).joined(separator: " ") }
 }
 
-/// What it is to be done to.
+/// The object of an action.
 struct Thing: Hashable, Sendable {
     /// As it was written, without its article: "quarterly report".
     let text: String
-    /// The article it takes in a sentence of ours: "the", "a", or none for a person or a name.
+    /// The article to use in the generated `reason`: "the", "a", or nil for a person or a name.
     let article: String?
     /// The preposition between the verb and it: "about".
     let preposition: String?
-    /// A pronoun that leaves open what is meant: "it".
+    /// Whether the object is a pronoun such as "it", which does not say what is meant.
     let isAmbiguous: Bool
-    /// The place after its last word.
+    /// The position after the object's last word.
     let end: Int
 
     /// " the quarterly report", to follow a verb.
     var phrase: String { " " + [article, text].compactMap(\.self).joined(separator: " ") }
 
-    /// Its words as they are compared: lower case, no plural s, no small words.
+    /// The words used to compare two objects. They are in lower case, without a plural s and without stop words.
     var comparedWords: Set<String> {
         guard !isAmbiguous else { return [] }
         var words: Set<String> = []

@@ -1,4 +1,4 @@
-/// What a match is about.
+/// The verb and the object of a matched clause.
 struct ClauseContent: Hashable, Sendable {
     var action: Action?
     var thing: Thing?
@@ -19,13 +19,13 @@ extension ClauseReader {
         }
     }
 
-    /// The verb after a marker and the object after the verb.
+    /// Reads the verb after a trigger phrase, and the object after the verb.
     private func following(_ index: Int, in sentence: Range<Int>, skipping: Set<String> = []) -> ClauseContent {
         guard let action = action(from: index, in: sentence, skipping: skipping) else { return ClauseContent() }
         return ClauseContent(action: action, thing: thing(from: action.index + 1, in: sentence))
     }
 
-    /// "Can you send the report", and with the "please" behind: "send the report, please".
+    /// Reads "Can you send the report", and also a request that ends with its trigger: "send the report, please".
     private func request(_ trigger: Range<Int>, in sentence: Range<Int>) -> ClauseContent {
         let content = following(trigger.upperBound, in: sentence, skipping: ["all", "both"])
         if content.action != nil { return content }
@@ -71,7 +71,7 @@ extension ClauseReader {
         return ClauseContent(action: action, thing: thing(from: noun + 1, in: sentence))
     }
 
-    /// "Once legal approves the contract": the contract; "once the contract is approved": the contract too.
+    /// The object is "the contract" in both "once legal approves the contract" and "once the contract is approved".
     private func dependency(_ trigger: Range<Int>, in sentence: Range<Int>) -> ClauseContent {
         let rest = trigger.upperBound..<min(sentence.upperBound, trigger.upperBound + RuleMatcher.dependencyReach)
         guard let verb = rest.first(where: { RuleMatcher.isDependencyVerb(text($0)) }) else {

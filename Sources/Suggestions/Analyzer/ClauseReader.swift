@@ -1,13 +1,14 @@
-/// Finds the verb and the object of a clause. A reader of word classes, not of grammar: it knows the closed classes and
-/// takes any other word after a marker for a verb, and any words after a verb for its object.
+/// Finds the verb and the object of a clause without parsing its grammar. It knows only function words, such as
+/// articles and prepositions. It takes any other word after a trigger phrase as the verb, and the words after the verb
+/// as its object.
 struct ClauseReader {
     let message: MessageText
-    /// For each word whether it says when and so is neither verb nor object.
+    /// For each word, whether it is part of a time phrase and so neither a verb nor an object.
     let isTemporal: [Bool]
     /// For each word whether it is the name of a participant.
     let isName: [Bool]
 
-    /// How far the verb may stand from its marker, and the longest object.
+    /// The maximum distance from a trigger phrase to its verb, and the maximum length of an object, in words.
     private static let reach = 12
     private static let longestThing = 8
 
@@ -19,7 +20,7 @@ struct ClauseReader {
 
     // MARK: Verbs
 
-    /// The verb of the clause that goes on at `index`, adverbs, names and "be able to" left aside.
+    /// Finds the first verb from `index` on, skipping adverbs, names and phrases such as "be able to".
     func action(from index: Int, in sentence: Range<Int>, skipping passed: Set<String> = []) -> Action? {
         var index = index
         let end = min(sentence.upperBound, index + Self.reach)
@@ -38,7 +39,7 @@ struct ClauseReader {
         return nil
     }
 
-    /// Whether the word at `index` may stand between a marker and its verb.
+    /// Whether the word at `index` may come between a trigger phrase and its verb.
     private func isPassedOver(_ index: Int) -> Bool {
         let word = text(index)
         if isTemporal[index] || isName[index] || isAdverb(word) { return true }
@@ -49,7 +50,7 @@ struct ClauseReader {
         return ["to", "not", "never", "guys", "folks", "team"].contains(word)
     }
 
-    /// The verb at `index` with what belongs to it.
+    /// Reads the verb at `index` together with its particle.
     func action(at index: Int) -> Action {
         let word = text(index)
         let lemma = VerbForms.lemma(word)
@@ -69,7 +70,8 @@ struct ClauseReader {
         return Action(lemma: lemma, surface: message.written(index..<(last + 1)), particle: particle, index: last)
     }
 
-    /// The place after words that only lead to the verb: "be able to", "try to", "make sure to", "go ahead and".
+    /// Returns the position after words that only lead to the verb: "be able to", "try to", "make sure to", "go ahead
+    /// and".
     private func placeAfterLeadIn(_ index: Int) -> Int? {
         let word = text(index)
         if word == "go", text(index + 1) == "ahead" { return text(index + 2) == "and" ? index + 3 : index + 2 }
@@ -105,7 +107,7 @@ struct ClauseReader {
 
     // MARK: Objects
 
-    /// The object that follows at `index`, a person it goes to left aside: "send Anna the report".
+    /// Reads the direct object from `index` on, skipping an indirect one: "send Anna the report".
     func thing(from index: Int, in sentence: Range<Int>) -> Thing? {
         var index = index
         while index < sentence.upperBound, isTemporal[index] || isAdverb(text(index)) { index += 1 }
@@ -119,7 +121,7 @@ struct ClauseReader {
         return phrase(at: index, in: sentence, preposition: nil)
     }
 
-    /// Whether a person stands here before a thing with an article or a number: "me the", "Anna 3".
+    /// Whether the word is an indirect object, which is a person before an article or a number: "me the", "Anna 3".
     private func isRecipient(_ index: Int) -> Bool {
         let isPerson = EnglishWords.personalPronouns.contains(text(index)) || isName[index]
         guard isPerson, index + 1 < message.words.count, !message.words[index + 1].followsBreak else { return false }
@@ -131,7 +133,7 @@ struct ClauseReader {
     /// The noun phrase at `index`: article, then words up to a preposition, conjunction, time or mark.
     func phrase(at index: Int, in sentence: Range<Int>, preposition: String?) -> Thing? {
         var start = index
-        // "The", also where none was written; but "check with legal" stays as it is.
+        // The article defaults to "the", except after a preposition, as in "check with legal".
         var article: String? = preposition == nil ? "the" : nil
         while start < sentence.upperBound, isDeterminer(start, in: sentence) {
             article = ["a", "an"].contains(text(start)) ? text(start) : "the"
@@ -143,7 +145,7 @@ struct ClauseReader {
         while end < sentence.upperBound, end - start < Self.longestThing, isPartOfThing(end, first: start) { end += 1 }
         if text(end - 1) == "of" { end -= 1 }
         guard end > start else { return nil }
-        // A capital at the beginning of a sentence names nothing.
+        // A capital at the start of a sentence does not indicate a proper name.
         let hasCapital = message.words[start].isCapitalised && start > message.sentence(ofWord: start).words.lowerBound
         let isNumber = message.words[start].isNumeric && end == start + 1
         let isProper = start == index && (isName[start] || hasCapital || isNumber)

@@ -1,4 +1,4 @@
-/// What speaks for and against a suggestion.
+/// The factors that raise or lower a suggestion's confidence.
 ///
 /// Documented: server-behaviour 10.4, "confidence" and "confidence_factors".
 struct ConfidenceFactors: Hashable, Sendable {
@@ -27,7 +27,7 @@ struct ConfidenceFactors: Hashable, Sendable {
         return min(max(sum, 0), 100)
     }
 
-    /// The factors by their names in the answer, in its order.
+    /// The factors, with the names and in the order of the response.
     var named: [(name: String, applies: Bool)] {
         [
             ("explicit_actor", hasActor), ("explicit_action", hasAction), ("explicit_object", hasObject),

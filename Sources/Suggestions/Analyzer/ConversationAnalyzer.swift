@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// What an analysis found out.
+/// The result of analyzing a conversation.
 struct Analysis: Sendable {
     /// The contract also names `SPACY_PARSE_FAILED`, for a parser of the real server that has no counterpart here.
     struct Warning: Hashable, Sendable {
@@ -15,7 +15,7 @@ struct Analysis: Sendable {
         let reason: String?
     }
 
-    /// In the order of discovery, the ended ones too.
+    /// The suggestions in the order they were found, including completed and cancelled ones.
     var suggestions: [Suggestion]
     var warnings: [Warning]
 }
@@ -94,7 +94,7 @@ struct ConversationAnalyzer {
             hasAction: content.action != nil,
             hasObject: content.thing != nil,
             hasExplicitTime: time.inference == nil,
-            // To put something off is a word about the future too.
+            // Deferring a topic also states a future action, so it counts as a direct marker.
             hasDirectMarker: markers.isDirect || match.rule == .checkBack,
             hasAmbiguousPronoun: content.thing?.isAmbiguous ?? false,
             isUncertain: markers.isUncertain,
@@ -120,7 +120,7 @@ struct ConversationAnalyzer {
     }
 }
 
-/// A message with everything that is read out of its text once.
+/// A message with its words, names and time phrases, which are parsed once for all rules.
 private struct MessageReading {
     let message: ConversationMessage
     let text: MessageText

@@ -1,31 +1,29 @@
 internal import CivilTime
 
-/// One who takes part in a conversation.
 struct Participant: Hashable, Sendable {
     let id: String?
     let displayName: String
     let zone: Zone?
 }
 
-/// Everyone in a conversation, each once; a place in it stands for the person everywhere else.
+/// The distinct people in a conversation. Other types refer to a person by their index here, called a place.
 struct Roster: Sendable {
     private(set) var people: [Participant] = []
-    /// The participants are the first so many people; those after them only speak.
+    /// The first `participantCount` people are the participants. The rest are speakers who were not listed.
     private(set) var participantCount = 0
     private var placesByID: [String: Int] = [:]
     private var placesByName: [String: Int] = [:]
 
     var participants: ArraySlice<Participant> { people.prefix(participantCount) }
 
-    /// The place of a person already known: the one of the same id, or where one of the two has none, of the same name
-    /// (upper and lower case alike).
+    /// Returns the index of a known person. People match by ID or, if either has none, by case-insensitive name.
     func place(of person: Participant) -> Int? {
         if let id = person.id, let place = placesByID[id] { return place }
         guard let place = placesByName[person.displayName.lowercased()] else { return nil }
         return person.id == nil || people[place].id == nil ? place : nil
     }
 
-    /// The place of a person, added at the end if new.
+    /// Returns the person's index, adding them at the end if they are new.
     mutating func add(_ person: Participant) -> Int {
         if let place = place(of: person) { return place }
         people.append(person)

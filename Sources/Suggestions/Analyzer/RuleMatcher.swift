@@ -5,22 +5,22 @@ struct RuleMatch: Hashable, Sendable {
     let trigger: Range<Int>
 }
 
-/// Finds the one rule that a message is read by.
+/// Chooses the single rule that applies to a message.
 enum RuleMatcher {
-    /// The match of the highest score; one in a quotation or an example only if there is no other.
+    /// Returns the match with the highest score. One in a quotation or an example is chosen only if there is no other.
     static func bestMatch(in message: MessageText) -> RuleMatch? {
         var matches: [RuleMatch] = []
         for found in SuggestionRule.triggers.matches(in: message)
         where isTrigger(found.meaning, found.words, in: message) {
             matches.append(RuleMatch(rule: found.meaning, trigger: found.words))
         }
-        // A deadline is only looked at when nothing else was said.
+        // The deadline rule applies only if no other rule matches.
         if matches.contains(where: { $0.rule != .deadline }) { matches.removeAll { $0.rule == .deadline } }
         let asides = Suppression.exampleSentences(in: message)
         return matches.map { (match: $0, rank: rank($0, asides, in: message)) }.min { $0.rank < $1.rank }?.match
     }
 
-    /// Whether a phrase, where it stands, says what the rule is about.
+    /// Whether the phrase has the rule's meaning in this context.
     private static func isTrigger(_ rule: SuggestionRule, _ trigger: Range<Int>, in message: MessageText) -> Bool {
         let sentence = message.sentence(ofWord: trigger.lowerBound).words
         let first = message.words[trigger.lowerBound].text
@@ -28,7 +28,7 @@ enum RuleMatcher {
         let after = trigger.upperBound < sentence.upperBound ? message.words[trigger.upperBound].text : ""
         switch rule {
         case .commitment:
-            // "Let me know" asks; "as soon as I can" and "what I can" promise nothing.
+            // "Let me know" is a request, and "as soon as I can" and "what I can" are not promises.
             if first == "let", after == "know" || before == "not" { return false }
             if message.words[trigger.upperBound - 1].text == "can", openers.contains(before) { return false }
             return !Negation.isNegated(trigger, in: message)
@@ -43,13 +43,13 @@ enum RuleMatcher {
         }
     }
 
-    /// Whether it is a form of a verb whose end something can wait for.
+    /// Whether the word is a form of a verb that names something to wait for, such as "approve".
     static func isDependencyVerb(_ word: String) -> Bool {
         guard ["approv", "finish", "complet", "review"].contains(where: word.hasPrefix) else { return false }
         return ["approve", "finish", "complete", "review"].contains(VerbForms.lemma(word))
     }
 
-    /// How many words after "once" or "when" the verb may stand.
+    /// How many words after "once" or "when" the verb may come.
     static let dependencyReach = 30
 
     private static let openers: Set<String> = [
@@ -66,9 +66,9 @@ enum RuleMatcher {
     }
 }
 
-/// Whether something is said not to happen.
+/// Detects a negation near a phrase.
 enum Negation {
-    /// Whether "not", "never" or "no longer" stands in the three words before the phrase, in the same clause, or right
+    /// Whether "not", "never" or "no longer" is in the three words before the phrase, in the same clause, or right
     /// after it.
     static func isNegated(_ phrase: Range<Int>, in message: MessageText) -> Bool {
         isNegatedBefore(phrase, in: message) || isNegatedAfter(phrase, verb: nil, in: message)
@@ -84,7 +84,7 @@ enum Negation {
         return false
     }
 
-    /// Whether a negation stands between the phrase and its verb, or right after the phrase when it has none.
+    /// Whether a negation is between the phrase and its verb, or right after the phrase when it has none.
     static func isNegatedAfter(_ phrase: Range<Int>, verb: Int?, in message: MessageText) -> Bool {
         let sentence = message.sentence(ofWord: phrase.lowerBound).words
         var index = phrase.upperBound
@@ -98,7 +98,7 @@ enum Negation {
         return false
     }
 
-    /// "Do not forget to send it" and "do not hesitate" ask for the very thing.
+    /// "Do not forget to send it" and "do not hesitate" ask for the action, so they are not negations.
     private static func isNegation(at index: Int, in message: MessageText) -> Bool {
         let word = message.words[index].text
         let next = index + 1 < message.words.count ? message.words[index + 1].text : ""

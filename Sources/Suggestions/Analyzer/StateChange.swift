@@ -1,11 +1,11 @@
-/// What a message says of something agreed before: that it is done, is off, or moves.
+/// A statement that an earlier obligation is completed, cancelled or rescheduled.
 struct StateChange: Hashable, Sendable {
     enum Kind: Hashable, Sendable { case completed, cancelled, rescheduled }
 
     let kind: Kind
     /// The verb of what was done, in its dictionary form, if one was said.
     let verb: String?
-    /// The compared words of what it is about.
+    /// The `comparedWords` of the statement's object.
     let objectWords: Set<String>
 }
 
@@ -39,7 +39,7 @@ enum StateChangeReader {
         ),
     ])
 
-    /// Whether the message says that something agreed moves.
+    /// Whether the message reschedules an earlier obligation.
     static func reschedules(_ message: MessageText) -> Bool {
         phrases.matches(in: message).contains {
             $0.meaning == .rescheduled && !message.isQuoted(word: $0.words.lowerBound)
@@ -69,8 +69,8 @@ enum StateChangeReader {
             || ["once", "when", "until", "before"].contains(message.words[index].text)
     }
 
-    /// Whether one of the six words before says that it is still to come ("to be done", "will have it done"), or the
-    /// one before that it is something else ("almost done", "well done").
+    /// Whether a completion phrase does not report completion. One of the six words before it may make it a plan ("to
+    /// be done", "will have it done"), or the previous word may change its meaning ("almost done", "well done").
     private static func isPlanned(_ index: Int, in sentence: Range<Int>, _ message: MessageText) -> Bool {
         let plans: Set<String> = [
             "will", "to", "should", "must", "can", "could", "would", "get", "getting", "be", "need",

@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// A suggestion as the analysis goes on.
+/// A suggestion, whose status and time later messages can change.
 struct Suggestion: Sendable {
     enum Status: String, Hashable, Sendable {
         case open = "OPEN"
@@ -29,7 +29,7 @@ struct Suggestion: Sendable {
     /// When the message was written.
     let createdAt: ISOTimestamp
 
-    /// What makes two suggestions the same one.
+    /// The fields that are compared to detect a duplicate.
     struct Identity: Hashable {
         let type: SuggestionType
         let actor: ActorResolution.Actor

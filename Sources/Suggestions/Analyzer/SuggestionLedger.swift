@@ -1,17 +1,17 @@
 /// The suggestions of a conversation so far, and which of them are still open.
 struct SuggestionLedger: Sendable {
     private(set) var suggestions: [Suggestion] = []
-    /// Places in `suggestions`, in their order.
+    /// The indices of the open suggestions, in ascending order.
     private var open: [Int] = []
     private var comparedWords: [Set<String>] = []
     private var places: [Suggestion.Identity: Int] = [:]
 
-    /// At and above this two are about the same, in hundredths.
+    /// The minimum similarity, in hundredths, at which a message is taken to refer to a suggestion.
     private static let threshold = 75
 
     var nextNumber: Int { suggestions.count + 1 }
 
-    /// Adds a suggestion unless an open one is the same; whether it was added.
+    /// Adds a suggestion unless it duplicates an open one, and returns whether it was added.
     mutating func add(_ suggestion: Suggestion) -> Bool {
         let identity = suggestion.identity
         if let place = places[identity], suggestions[place].status == .open,
@@ -26,7 +26,7 @@ struct SuggestionLedger: Sendable {
         return true
     }
 
-    /// Ends what a message says is done or off; whether there was such a thing.
+    /// Completes or cancels the open suggestion that `change` refers to, and returns whether there was one.
     mutating func end(_ change: StateChange, by speaker: Int, as status: Suggestion.Status) -> Bool {
         let target =
             bestMatch(actor: .person(speaker), verb: change.verb, words: change.objectWords)
@@ -37,9 +37,9 @@ struct SuggestionLedger: Sendable {
         return true
     }
 
-    /// Moves what `suggestion` is about to its time; whether there was such a thing.
+    /// Moves the matching open suggestion to the time of `suggestion`, and returns whether there was one.
     ///
-    /// The only open one is meant too, unless the message names a thing of its own.
+    /// If only one is open, it also matches a message that names no object.
     mutating func reschedule(to suggestion: Suggestion) -> Bool {
         let words = suggestion.content.thing?.comparedWords ?? []
         let target =
@@ -52,9 +52,10 @@ struct SuggestionLedger: Sendable {
         return true
     }
 
-    /// The open suggestion most like what was said, the latest of equals; nil when none is like it enough.
+    /// Returns the index of the most similar open suggestion, or nil if none reaches the threshold. The latest wins a
+    /// tie.
     ///
-    /// Only the latest are looked at, so that a long conversation takes time linear in its length.
+    /// Only recent suggestions are compared, so that a long conversation takes linear time.
     private func bestMatch(actor: ActorResolution.Actor, verb: String?, words: Set<String>) -> Int? {
         var best: (place: Int, similarity: Int)?
         for place in open.suffix(AnalyzerLimits.comparedObligations).reversed() {

@@ -1,4 +1,4 @@
-/// What an analysis suggests to keep in mind.
+/// The values of a suggestion's `type` field.
 enum SuggestionType: String, Hashable, Sendable {
     case commitment = "COMMITMENT"
     case request = "REQUEST"
@@ -16,7 +16,7 @@ enum SuggestionType: String, Hashable, Sendable {
 enum SuggestionRule: Int, CaseIterable, Hashable, Sendable {
     case commitment, request, reminder, checkBack, followUp, dependency, deadline
 
-    /// The name of the rule in the answer.
+    /// The rule's name in the response.
     var id: String {
         switch self {
         case .commitment: "commitment.first_person_future"

@@ -1,4 +1,4 @@
-/// Why a match is told of as a warning and not suggested.
+/// Why a match is reported as a warning instead of a suggestion.
 ///
 /// Documented: server-behaviour 10.4, in this order.
 enum Suppression: String, Hashable, Sendable {
@@ -13,12 +13,12 @@ enum Suppression: String, Hashable, Sendable {
         Set(exampleMarkers.matches(in: message).map { message.words[$0.words.lowerBound].sentence })
     }
 
-    /// Whether the sentence hangs on a condition.
+    /// Whether the sentence contains a condition.
     static func isHypothetical(_ sentence: MessageText.Sentence, in message: MessageText) -> Bool {
         sentence.words.contains { isCondition(at: $0, in: message) }
     }
 
-    /// Whether a condition is named at this word. The "if" of "check if it works" asks and sets no condition.
+    /// Whether the word introduces a condition. The "if" of "check if it works" introduces a question instead.
     static func isCondition(at index: Int, in message: MessageText) -> Bool {
         let word = message.words[index].text
         let before = index > 0 ? message.words[index - 1].text : ""

@@ -2,13 +2,13 @@ internal import CivilTime
 
 /// When something is due, and how that was found out.
 struct TemporalReading: Hashable, Sendable {
-    /// Why a time was taken that nobody said.
+    /// The policy that chose the time, when the message gave none.
     enum Inference: String, Hashable, Sendable {
         case laterToday = "later_today"
         case nextBusinessDay = "next_business_day"
     }
 
-    /// The words that say when; nil when none do.
+    /// The time phrase as written, or nil if there is none.
     let sourceText: String?
     let due: Instant
     let zone: Zone
@@ -27,7 +27,7 @@ struct TemporalReading: Hashable, Sendable {
     var dueText: String { due.isoText(in: zone) }
 }
 
-/// What a message says of times: read once, used by every rule.
+/// The time phrases of a message, parsed once for all rules.
 struct TemporalContent {
     let mentions: [TemporalMention]
     /// For each word of the message whether it belongs to a mention.
@@ -55,9 +55,10 @@ struct TemporalResolver {
     let zone: Zone
     let options: AnalyzerOptions
 
-    /// The reading for a match, and why a time that was said could not be read.
+    /// Returns the due time for a match, and an error message if an invalid time was skipped.
     ///
-    /// The sentence of the match comes first, from the match on, then what stands before it, then the other sentences.
+    /// Time phrases are tried in this order: after the trigger in its sentence, before the trigger, and in other
+    /// sentences.
     func reading(for match: RuleMatch) -> (reading: TemporalReading, failure: String?) {
         let sentence = message.words[match.trigger.lowerBound].sentence
         let usable = content.mentions.filter { isMeant($0) }
@@ -80,8 +81,8 @@ struct TemporalResolver {
         return (nextBusinessDay, failure)
     }
 
-    /// Whether a mention says when, and not when not or since when: "not tomorrow", "instead of Friday", "my mail from
-    /// Monday", "move it from Monday to Tuesday".
+    /// Whether a phrase can be the due time, rather than an excluded or former time: "not tomorrow", "instead of
+    /// Friday", "my mail from Monday", "move it from Monday to Tuesday".
     private func isMeant(_ mention: TemporalMention) -> Bool {
         let first = mention.words.lowerBound
         guard mention.value != .past, !message.isQuoted(word: first) || message.isWhollyQuoted else {
@@ -111,7 +112,8 @@ struct TemporalResolver {
                 : reading(instant(date, options.dueTime), precision)
         case .endOfDay(let date): return reading(instant(date, options.deadlineTime), .day)
         case .clock(let moment, let precision):
-            // Read on the clocks of the message: where they show another day, it may have passed elsewhere.
+            // The date was chosen in the message's zone. If the phrase names another zone, the time may already have
+            // passed there, and then the next day is used.
             let due = place.earliestInstant(of: moment)
             return reading(place != zone && due <= sentAt ? due + .days(1) : due, precision)
         case .elapsed(let span, let precision): return reading(sentAt + span, precision)

@@ -1,4 +1,4 @@
-/// Takes contractions and chat spellings apart, so that every rule is written once, in full words.
+/// Expands contractions and chat spellings, so that rules need to match only full words.
 enum Contractions {
     /// The full words of `word` (lower case, straight apostrophe).
     static func expand(_ word: String) -> [String] {

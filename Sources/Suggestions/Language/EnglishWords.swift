@@ -1,6 +1,6 @@
 /// The small closed classes of English words that the rules ask about.
 enum EnglishWords {
-    /// Adverbs that may stand between the words of a phrase, and between a marker and its verb.
+    /// Adverbs that may come between the words of a phrase, and between a trigger phrase and its verb.
     static let adverbs: Set<String> = [
         "also", "just", "really", "still", "definitely", "probably", "then", "already", "now", "certainly", "surely",
         "maybe", "perhaps", "possibly", "likely", "quickly", "gladly", "happily", "kindly", "please", "personally",
@@ -8,7 +8,7 @@ enum EnglishWords {
         "immediately", "directly", "together", "both", "all", "next", "again", "even", "instead", "ever",
     ]
 
-    /// Words that lead to the verb that matters: "try to send" is about sending.
+    /// Words that introduce the main verb. For example, the action of "try to send" is "send".
     static let leadInVerbs: Set<String> = [
         "try", "need", "have", "want", "like", "remember", "plan", "manage", "begin", "start", "continue", "hope",
         "attempt", "able", "forget", "hesitate", "going", "happy", "sure", "be", "make", "love", "trying", "forgetting",
@@ -20,10 +20,9 @@ enum EnglishWords {
         "every", "another",
     ]
 
-    /// Pronouns for a thing, which leave open what is meant, unless a noun follows ("this report").
+    /// Pronouns that do not say which thing is meant, unless a noun follows ("this report").
     static let ambiguousPronouns: Set<String> = ["it", "this", "that", "these", "those", "them"]
 
-    /// Pronouns for a person.
     static let personalPronouns: Set<String> = [
         "me", "you", "him", "her", "us", "them", "someone", "somebody", "everyone", "everybody", "anyone", "folks",
     ]
@@ -46,7 +45,7 @@ enum EnglishWords {
         "that", "which", "who", "where", "why", "how", "what", "then", "assuming", "since", "except", "provided",
     ]
 
-    /// Verbs that are a sentence's grammar, not its action.
+    /// Auxiliary verbs, which do not name an action.
     static let auxiliaries: Set<String> = [
         "is", "are", "was", "were", "am", "been", "being", "will", "would", "can", "could", "shall", "should", "may",
         "might", "must", "do", "does", "did", "has", "had", "having",
@@ -62,13 +61,13 @@ enum EnglishWords {
         "check", "hand", "turn", "fill", "sign", "log", "weigh", "chime", "send", "bring", "call", "dial", "put",
     ]
 
-    /// Words that stand after an object and are none of it.
+    /// Words that end an object and are not part of it.
     static let objectEnds: Set<String> = [
         "please", "asap", "thanks", "thank", "too", "yet", "anymore", "anyway", "ready", "done", "later", "today",
         "sooner", "myself", "yourself", "ourselves", "themselves", "itself", "eod", "eow", "eom", "cob", "everything",
     ]
 
-    /// Words that can be no verb, so that the search for one stops there.
+    /// Words that cannot be verbs. The search for a verb stops at them.
     static let neverVerbs: Set<String> = determiners.union(ambiguousPronouns).union(subjects).union(prepositions)
         .union(conjunctions).union(negations)
         .union([

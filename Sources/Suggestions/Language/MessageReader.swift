@@ -1,4 +1,4 @@
-/// The one pass over a message that finds its words, sentences and lines.
+/// Splits a message into words, sentences and lines in one pass.
 struct MessageReader {
     let scalars: [Unicode.Scalar]
     private(set) var words: [Word] = []
@@ -75,7 +75,7 @@ struct MessageReader {
         return next.properties.isUppercase
     }
 
-    /// A line that goes on in lower case was only wrapped.
+    /// A line break before a lower-case letter is taken as wrapping and does not end the sentence.
     private func continuesOnNextLine() -> Bool {
         position < scalars.count && scalars[position].properties.isLowercase
     }
@@ -83,7 +83,7 @@ struct MessageReader {
     private mutating func endSentence(isQuestion: Bool) {
         hasBreak = false
         guard words.count > sentenceStart else {
-            // "Really?!" ends once, and is a question still.
+            // The second mark of "Really?!" starts no new sentence, and the sentence stays a question.
             if isQuestion, !sentences.isEmpty { sentences[sentences.count - 1].isQuestion = true }
             return
         }

@@ -5,7 +5,7 @@ struct MessageText: Sendable {
         var isQuestion: Bool
     }
 
-    /// The message as Unicode scalars; the unit of every position.
+    /// The message as Unicode scalars, which `Word.range` indexes.
     let scalars: [Unicode.Scalar]
     let words: [Word]
     let sentences: [Sentence]
@@ -32,10 +32,10 @@ struct MessageText: Sendable {
         return Self.string(scalars[first.range.lowerBound..<max(first.range.upperBound, last.range.upperBound)])
     }
 
-    /// The words of the sentence in which the word at `index` stands.
+    /// Returns the sentence that contains the word at `index`.
     func sentence(ofWord index: Int) -> Sentence { sentences[words[index].sentence] }
 
-    /// Whether the word at `index` stands on a line that is a quotation.
+    /// Whether the word at `index` is on a line that is a quotation.
     func isQuoted(word index: Int) -> Bool { quotedLines[words[index].line] }
 
     private static func string(_ scalars: ArraySlice<Unicode.Scalar>) -> String {

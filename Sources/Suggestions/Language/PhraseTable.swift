@@ -1,10 +1,10 @@
-/// Fixed phrases, each with a meaning, found in a message in one pass.
+/// Finds fixed phrases, each with a meaning, in one pass over a message.
 ///
-/// Between two words of a phrase one adverb may stand: "I have already sent" is "I have sent".
+/// One adverb is allowed between any two words of a phrase, so "I have already sent" matches "I have sent".
 struct PhraseTable<Meaning: Hashable & Sendable>: Sendable {
     struct Match: Hashable, Sendable {
         let meaning: Meaning
-        /// The words of the message, an adverb in between included.
+        /// The positions of the matched words, including any adverb between them.
         let words: Range<Int>
     }
 
@@ -24,11 +24,11 @@ struct PhraseTable<Meaning: Hashable & Sendable>: Sendable {
                 entries[first, default: []].append(Entry(words: words, meaning: meaning))
             }
         }
-        // The longest first, so that "waiting for" never hides "still waiting for".
+        // Longer phrases come first, so that "still waiting" never hides "still waiting for".
         entriesByFirstWord = entries.mapValues { $0.sorted { $0.words.count > $1.words.count } }
     }
 
-    /// Every phrase found, in the order of the text; at one word and for one meaning, only the longest.
+    /// Returns all matches in text order. Of those with the same start and meaning, only the longest is kept.
     func matches(in message: MessageText) -> [Match] {
         var found: [Match] = []
         for start in message.words.indices {

@@ -7,7 +7,7 @@ enum VerbForms {
         if word.hasSuffix("ing"), word.count > 4 {
             let stem = word.dropLast(3)
             let verb = restored(String(stem))
-            // "using" is a form of "use", but "thing" and "string" are no forms of anything.
+            // "using" is a form of "use", but "thing" and "string" are not -ing forms.
             if commonVerbs.contains(verb) || stem.count > 2 && stem.contains(where: "aeiouy".contains) { return verb }
         }
         if word.hasSuffix("ied"), word.count > 4 { return word.dropLast(3) + "y" }
@@ -32,7 +32,7 @@ enum VerbForms {
     /// Whether `word` is a verb this table knows in one of its forms; a guess by its ending is not enough.
     static func isKnownVerb(_ word: String) -> Bool { commonVerbs.contains(lemma(word)) }
 
-    /// The dictionary form that lost its ending: "mak" → "make", "runn" → "run", "send" → "send".
+    /// Restores the dictionary form from a stem: "mak" → "make", "runn" → "run", "send" → "send".
     private static func restored(_ stem: String) -> String {
         let letters = Array(stem)
         let withoutDouble =
@@ -56,7 +56,8 @@ enum VerbForms {
         return nil
     }
 
-    /// One vowel between consonants in a word of one syllable, or a word stressed at its end.
+    /// Whether the last letter doubles before -ing. It does in a one-syllable word that ends in one vowel and a
+    /// consonant, and in the words of `stressedAtEnd`.
     private static func doublesLastLetter(_ lemma: String) -> Bool {
         if stressedAtEnd.contains(lemma) { return true }
         let letters = Array(lemma)

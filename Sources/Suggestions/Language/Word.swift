@@ -1,15 +1,15 @@
 /// One word of a message, as it is compared and as it was written.
 struct Word: Hashable, Sendable {
-    /// Lower case, contractions taken apart: "I'll" is the two words "i" and "will".
+    /// The word in lower case. Contractions are expanded, so "I'll" becomes the two words "i" and "will".
     let text: String
-    /// Where it was written, counted in Unicode scalars of the message; the words of a contraction share one place.
+    /// The word's range in the message, in Unicode scalars. The words of a contraction share one range.
     let range: Range<Int>
     let isCapitalised: Bool
-    /// The sentence of the message it stands in, from 0.
+    /// The zero-based index of the word's sentence.
     let sentence: Int
-    /// The line of the message it stands in, from 0.
+    /// The zero-based index of the word's line.
     let line: Int
-    /// Whether punctuation stands between this word and the one before in the sentence.
+    /// Whether punctuation is between this word and the one before in the sentence.
     let followsBreak: Bool
 
     /// Whether it begins with a digit.

@@ -1,22 +1,21 @@
 internal import WireJSON
 
-/// A field of a request that has another type than it must have.
+/// A request field with the wrong JSON type.
 struct FieldMismatch: Error, Hashable, Sendable {
-    /// The way to it, such as `messages[2].timestamp`; empty for the body itself.
+    /// The field's path, such as `messages[2].timestamp`. It is empty for the body itself.
     let field: String
-    /// What would be right, with its article: "a string".
+    /// The expected type, with its article: "a string".
     let expected: String
-    /// What was there, as JSON Schema names it.
+    /// The actual type, as JSON Schema names it.
     let found: String
 }
 
-/// Reads the members of one object of a request by type, knowing the way to it.
+/// Reads typed fields from one JSON object of a request, and tracks their paths for error messages.
 ///
-/// A member that is absent and one that is null are the same: not given. Unknown members are left alone, as the real
-/// server does.
+/// A null field is treated as absent. Unknown fields are ignored, as on the real server.
 struct FieldReader {
     let object: JSONObject
-    /// The way to the object; empty for the body.
+    /// The object's path, which is empty for the body itself.
     let path: String
 
     init(_ value: JSON, path: String) throws(FieldMismatch) {
@@ -27,10 +26,10 @@ struct FieldReader {
         self.path = path
     }
 
-    /// The way to a member.
+    /// Returns the path of a field.
     func field(_ key: String) -> String { path.isEmpty ? key : "\(path).\(key)" }
 
-    /// The member unless it is absent or null.
+    /// Returns the field's value, or nil if it is absent or null.
     func value(_ key: String) -> JSON? {
         guard let value = object[key], !value.isNull else { return nil }
         return value
@@ -84,7 +83,6 @@ struct FieldReader {
         }
     }
 
-    /// The texts of the list under `key`.
     func strings(_ key: String) throws(FieldMismatch) -> [String] {
         let path = field(key)
         return try (try array(key) ?? []).enumerated().map { item throws(FieldMismatch) in

@@ -5,9 +5,9 @@ struct ISOTimestamp: Hashable, Sendable {
     let instant: Instant
     let offsetSeconds: Int
 
-    /// Reads `2026-07-17T10:00:00-04:00` and the shorter forms of ISO 8601: without seconds, without a time, with a
-    /// space for the T, offsets `Z`, `±HH`, `±HHMM` and `±HH:MM`. Without an offset it is read on the clocks of `zone`.
-    /// Nil for anything else.
+    /// Parses `2026-07-17T10:00:00-04:00` and shorter ISO 8601 forms. The seconds or the whole time may be missing, a
+    /// space may replace the T, and the offset may be `Z`, `±HH`, `±HHMM` or `±HH:MM`. Without an offset, the time is
+    /// local to `zone`. Returns nil for any other form.
     init?(_ text: String, in zone: Zone) {
         guard var reader = TextReader(text, maximumByteCount: 40), let (local, milliseconds) = reader.dateTime(),
             let offset = reader.offset()
@@ -24,7 +24,7 @@ struct ISOTimestamp: Hashable, Sendable {
         }
     }
 
-    /// As the analyzer writes times: with a numeric offset, `+00:00` in UTC.
+    /// The timestamp in the analyzer's format, which has a numeric offset even in UTC (`+00:00`).
     var text: String { instant.isoText(offsetSeconds: offsetSeconds) }
 }
 
@@ -34,7 +34,7 @@ extension TextReader {
         case absent
     }
 
-    /// What is finer than a millisecond is cut off.
+    /// Fractions of a second are truncated to milliseconds.
     fileprivate mutating func dateTime() -> (CivilDateTime, milliseconds: Int64)? {
         guard let year = number(digits: 4), take(UInt8(ascii: "-")), let month = number(digits: 2),
             take(UInt8(ascii: "-")), let day = number(digits: 2),
@@ -57,7 +57,7 @@ extension TextReader {
         return CivilDateTime(date: date, hour: hour, minute: minute, second: second).map { ($0, fraction) }
     }
 
-    /// Nil when what is left is no offset.
+    /// Returns nil if the rest of the string is neither empty nor a valid offset.
     fileprivate mutating func offset() -> Offset? {
         if isAtEnd { return .absent }
         if take(oneOf: UInt8(ascii: "Z"), UInt8(ascii: "z")) { return isAtEnd ? .written(seconds: 0) : nil }
@@ -76,8 +76,8 @@ extension TextReader {
 }
 
 extension Zone {
-    /// The instant at which the clocks show `local`; the first of two, and for a time they skip the instant of the
-    /// change.
+    /// Returns the instant of a local time. If a daylight-saving change repeats the time, this is the first occurrence.
+    /// If it skips the time, this is the instant of the change.
     func earliestInstant(of local: CivilDateTime) -> Instant {
         switch resolve(local) {
         case .unique(let instant), .overlap(let instant, _): instant

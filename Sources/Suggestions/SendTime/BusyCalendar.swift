@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// When someone is taken: intervals that begin at their first instant and end right before their last.
+/// The half-open intervals in which a person is busy.
 struct BusyCalendar {
     /// In order, not overlapping.
     private let intervals: [Range<Instant>]

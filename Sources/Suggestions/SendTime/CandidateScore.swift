@@ -1,9 +1,9 @@
 internal import CivilTime
 
-/// How good a time is, part by part, each from 0 to 1.
+/// The components of a candidate time's score, each from 0 to 1.
 ///
-/// Read in source: server-behaviour 10.5, Search, 5. Where a part looks at recipients, it is the share of them for whom it
-/// holds.
+/// Read in source: server-behaviour 10.5, Search, 5. A component about recipients is the fraction of them who meet its
+/// condition.
 struct CandidateScore {
     let workingHours: Double
     let preferredWindow: Double
@@ -12,10 +12,10 @@ struct CandidateScore {
     let priority: Double
     let delay: Double
     let day: Double
-    /// What is taken off, 0 or more.
+    /// The amount subtracted from the weighted sum. It is never negative.
     let penalties: Double
 
-    /// What each part adds: its value by its weight, under its name in `score_breakdown`.
+    /// Each component multiplied by its weight, under its name in `score_breakdown`.
     var weighted: KeyValuePairs<String, Double> {
         [
             "recipient_working_hours": 0.30 * workingHours, "preferred_recipient_window": 0.20 * preferredWindow,
@@ -24,13 +24,13 @@ struct CandidateScore {
         ]
     }
 
-    /// The whole, 0 to 100.
+    /// The total score, from 0 to 100.
     var hundredths: Int {
         let sum = weighted.reduce(0) { $0 + $1.value } - penalties
         return Int((min(max(sum, 0), 1) * 100).rounded())
     }
 
-    /// What speaks against a moment of one recipient.
+    /// Returns the penalty for sending to one recipient at this local time.
     static func penalty(_ party: SendTimeRequest.Party, _ moment: LocalMoment) -> Double {
         var sum = 0.0
         if moment.dateTime.hour == 12 { sum += 0.10 }
@@ -41,7 +41,7 @@ struct CandidateScore {
         return sum
     }
 
-    /// Weekends .2, Fridays .5, other days 1.
+    /// The day preference, which is 0.2 at weekends, 0.5 on Fridays and 1 on other days.
     static func dayShare(_ moment: LocalMoment) -> Double {
         if moment.isWeekend { return 0.2 }
         return moment.weekday == 5 ? 0.5 : 1

@@ -26,7 +26,7 @@ struct LocalMoment: Hashable, Sendable {
     /// `Monday`.
     var dayName: String { EnglishNames.weekdayNames[weekday] }
 
-    /// 0 for Sunday to 6 for Saturday, by the whole name or its first three letters, upper and lower case alike.
+    /// Returns 0 for Sunday to 6 for Saturday, given a full name or its first three letters in any case.
     static func weekday(named text: String) -> Int? {
         let name = text.lowercased()
         return EnglishNames.weekdayNames.firstIndex { $0.lowercased() == name || $0.prefix(3).lowercased() == name }

@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// Why a time is no candidate. Read in source: server-behaviour 10.5, Search, 3.
+/// Why a candidate time is rejected. Read in source: server-behaviour 10.5, Search, 3.
 enum SendTimeRejection: String, CaseIterable {
     case belowMinimumDelay = "BELOW_MINIMUM_DELAY"
     case recipientOutsideWorkingHours = "RECIPIENT_OUTSIDE_WORKING_HOURS"
@@ -12,25 +12,25 @@ enum SendTimeRejection: String, CaseIterable {
     case insufficientRecipientCoverage = "INSUFFICIENT_RECIPIENT_COVERAGE"
 }
 
-/// What one instant is worth to the people of a request.
+/// The score of one candidate time, and any reasons to reject it.
 struct SendTimeEvaluation {
     let instant: Instant
-    /// The sender's moment; nil without a sender.
+    /// The sender's local time, or nil without a sender.
     let sender: LocalMoment?
-    /// The recipients' moments, in their order.
+    /// The recipients' local times, in request order.
     let recipients: [LocalMoment]
-    /// How many recipients nothing speaks against.
+    /// The number of recipients for whom the time meets every constraint.
     let validCount: Int
-    /// Every code that applies; none when the instant is a candidate.
+    /// Every rejection code that applies. The set is empty if the time is acceptable.
     let rejections: Set<SendTimeRejection>
     let score: CandidateScore
 }
 
-/// Judges instants by the rules of a search.
+/// Checks candidate times against a search's constraints and scores them.
 struct SendTimeEvaluator {
     private let search: SendTimeSearch
     private let request: SendTimeRequest
-    /// The zones of the recipients, each once, and for each recipient its place among them.
+    /// The recipients' distinct zones, and each recipient's index into them.
     private let zones: [Zone]
     private let zonePlaces: [Int]
     private let calendars: [String: [BusyCalendar]]
@@ -89,8 +89,8 @@ struct SendTimeEvaluator {
         calendars[party.id]?.contains { $0.contains(moment.instant) } ?? false
     }
 
-    /// Whether enough recipients are left. Read in source: server-behaviour 10.5, Search, 4. Where nobody has the role
-    /// `primary`, everybody is needed.
+    /// Whether the time suits enough recipients. Read in source: server-behaviour 10.5, Search, 4. Under
+    /// `primary_recipients`, everybody is required if nobody has the role `primary`.
     private func isCovered(_ isValid: [Bool]) -> Bool {
         let share = Double(isValid.count(where: \.self)) / Double(isValid.count)
         switch request.groupPolicy.strategy {
@@ -113,7 +113,7 @@ struct SendTimeEvaluator {
         for (party, moment) in zip(request.recipients, recipients) {
             let isWorking = party.workingHours.contains(moment)
             if isWorking { working += 1 }
-            // Who names no window prefers working hours.
+            // Without preferred windows, the working hours count as preferred.
             if preferences.preferredWindows.isEmpty ? isWorking : preferences.prefers(moment) { preferred += 1 }
             penalties += CandidateScore.penalty(party, moment)
             if preferences.avoidedWindows.contains(where: { $0.contains(moment) }) { penalties += 0.10 }
@@ -121,7 +121,7 @@ struct SendTimeEvaluator {
         let count = Double(recipients.count)
         let isPressing = request.message.priority == .high || request.message.priority == .urgent
         if isPressing, instant - search.referenceTime > .hours(48) { penalties += 0.15 * count }
-        // Without a sender, or without the wish, there is nobody to be absent.
+        // The overlap gets the full score if there is no sender or the request does not ask for overlap.
         let isAlone = request.sender == nil || !preferences.prefersOverlap
         return CandidateScore(
             workingHours: working / count, preferredWindow: preferred / count,

@@ -1,17 +1,17 @@
 public import CivilTime
 public import WireJSON
 
-/// Looks for the best times to send a message to people in several zones.
+/// Finds the best times to send a message to people in several zones.
 ///
-/// A pure function of its arguments: the same request at the same reference time gives the same answer.
+/// The function is pure, so the same request and reference time give the same result.
 ///
 /// Read in source: server-behaviour 10.5 (`POST /ai/suggestions/time`).
 ///
 /// - Parameters:
 ///   - body: the request as it was sent.
 ///   - now: the reference time of a request that has none.
-///   - requestID: the `request_id` of the answer (`req_` and a ksuid).
-/// - Returns: the `data` of the answer, also where no time suits, or what is wrong with the request.
+///   - requestID: the `request_id` of the response (`req_` and a ksuid).
+/// - Returns: the `data` of the response, even if no time is suitable, or what is wrong with the request.
 public func suggestSendTimes(_ body: JSON, now: Instant, requestID: String) -> Result<JSON, SendTimeProblem> {
     let request: SendTimeRequest
     do { request = try SendTimeRequest(body) } catch { return .failure(SendTimeProblem(error)) }
@@ -24,8 +24,8 @@ public func suggestSendTimes(_ body: JSON, now: Instant, requestID: String) -> R
     }
 }
 
-/// Writes what a search found as the real server does, every key in its order. Times of the search are in UTC, those of
-/// people in their zones.
+/// Serialises a search result with the real server's keys, in the same order. The search window is in UTC, and each
+/// person's times are in their own zone.
 struct SendTimeWriter {
     private let search: SendTimeSearch
     private let request: SendTimeRequest
@@ -162,7 +162,7 @@ struct SendTimeWriter {
         ]
     }
 
-    /// Counts by code, in the order of the alphabet, as Go writes maps.
+    /// Returns the count for each rejection code, sorted by key as Go serialises maps.
     private func rejectedSummary(_ found: SendTimeSearch.Found) -> JSON {
         let counts = found.rejections.sorted { $0.key.rawValue < $1.key.rawValue }
         return .object(JSONObject(counts.map { (key: $0.key.rawValue, value: JSON.int(Int64($0.value))) }))
@@ -178,7 +178,8 @@ struct SendTimeWriter {
         ]
     }
 
-    /// Recommended for an urgent message, and from a score of .7. Read in source: server-behaviour 10.5, Answer.
+    /// Sending now is recommended for an urgent message or a score of at least 0.7. Read in source: server-behaviour
+    /// 10.5, Answer.
     private func sendNow(_ evaluation: SendTimeEvaluation) -> JSON {
         let hundredths = isUrgent ? 100 : evaluation.score.hundredths
         let isRecommended = hundredths >= 70
@@ -192,7 +193,8 @@ struct SendTimeWriter {
         ]
     }
 
-    /// One for everybody whose working hours were taken for granted, and one for holidays that nobody named.
+    /// Returns a warning for each person with default working hours, and one if holidays are to be avoided but none are
+    /// listed.
     private func warnings() -> [JSON] {
         let people = [request.sender].compactMap(\.self) + request.recipients
         var warnings: [JSON] = people.filter(\.hasDefaultHours).map { party in
@@ -212,11 +214,11 @@ struct SendTimeWriter {
     }
 }
 
-/// Two decimals.
+/// Rounds to two decimal places.
 private func decimal(_ value: Double) -> JSON { .double((value * 100).rounded() / 100) }
 
 extension SendTimeRejection {
-    /// What would let more times through.
+    /// The recommendation to give when no time is suitable and this rejection occurred.
     fileprivate var advice: String {
         switch self {
         case .belowMinimumDelay: "Lower minimum_delay_seconds."

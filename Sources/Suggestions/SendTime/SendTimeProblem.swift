@@ -1,12 +1,12 @@
 public import WireJSON
 
-/// Why no send times were looked for; every one with its words.
+/// An error response to a request for send times.
 ///
 /// Read in source: server-behaviour 10.5, Refusals, in this order.
 public struct SendTimeProblem: Error, Hashable, Sendable {
     public let status: Int
     public let message: String
-    /// The `data` of the answer.
+    /// The `data` field of the response.
     public let data: JSON
 
     private init(_ code: String, _ field: String, _ message: String) {
@@ -51,7 +51,7 @@ public struct SendTimeProblem: Error, Hashable, Sendable {
             "a maximum of 1000 busy intervals is allowed for each participant")
     }
 
-    /// This server's own rule: the real one gives a search that names its end no bound.
+    /// This limit is the mock's own. The real server does not limit a search that sets `latest_send_at`.
     static func searchTooLarge(candidates: Int64) -> Self {
         Self(
             "INVALID_SEARCH_WINDOW", "constraints.latest_send_at",
@@ -59,7 +59,7 @@ public struct SendTimeProblem: Error, Hashable, Sendable {
                 + "or raise candidate_interval_minutes")
     }
 
-    /// A member of a wrong type, found while decoding and told in the words of Go's decoder.
+    /// Reports a field of the wrong type in the wording of Go's JSON decoder.
     init(_ mismatch: FieldMismatch) {
         status = 422
         message = mismatch.goWords(structName: "SendTimeRequest")
@@ -77,7 +77,7 @@ extension FieldMismatch {
         ]
         let start = "json: cannot unmarshal \(kinds[found] ?? found) into Go"
         if field.isEmpty { return "\(start) value of type \(structName)" }
-        // Go leaves out the places in lists.
+        // Go omits array indices from the path.
         let path = field.split(separator: ".").map { $0.prefix { $0 != "[" } }.joined(separator: ".")
         return "\(start) struct field \(structName).\(path) of type \(types[expected] ?? expected)"
     }

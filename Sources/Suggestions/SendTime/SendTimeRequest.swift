@@ -1,9 +1,10 @@
 internal import CivilTime
 internal import WireJSON
 
-/// A search for send times as it was sent, every member with its default; what cannot be read counts as left out.
+/// A request for send times, with defaults filled in. A value of the right type that cannot be parsed is treated as
+/// absent.
 ///
-/// Read in source: server-behaviour 10.5, the table of the request. Members that it does not name are ignored.
+/// Read in source: server-behaviour 10.5, the table of the request. Fields that it does not name are ignored.
 struct SendTimeRequest {
     let sender: Party?
     let recipients: [Party]
@@ -36,11 +37,11 @@ struct SendTimeRequest {
         metadata = try fields.reader("metadata").map { .object($0.object) }
     }
 
-    /// The sender or a recipient: when this person works and rests.
+    /// The sender or a recipient, with their working hours and quiet hours.
     struct Party {
-        /// As given, or by the place in the request: `recipient_0`.
+        /// The ID from the request. By default it is `sender`, or numbered by position: `recipient_0`.
         let id: String
-        /// What an error calls a recipient: the id, else the name; nil without both.
+        /// The ID, or else the display name, for error messages. It is nil if the request gives neither.
         let givenName: String?
         let timezone: String
         let hasKnownZone: Bool
@@ -136,7 +137,7 @@ struct SendTimeRequest {
     }
 
     struct Options {
-        /// RFC 3339, not yet checked; echoed to the letter.
+        /// An RFC 3339 timestamp that is not yet validated. The response echoes it unchanged.
         let referenceTime: String?
         let suggestionCount: Int64
         let intervalMinutes: Int64
@@ -148,7 +149,7 @@ struct SendTimeRequest {
         let summarizesRejections: Bool
 
         init(_ fields: FieldReader) throws(FieldMismatch) {
-            // An empty text is what Go clients send for none.
+            // Go clients send an empty string for an unset field.
             referenceTime = try fields.string("reference_time").flatMap { $0.isEmpty ? nil : $0 }
             suggestionCount = try fields.integer("suggestion_count") ?? 3
             intervalMinutes = try fields.integer("candidate_interval_minutes") ?? 30
@@ -163,7 +164,7 @@ struct SendTimeRequest {
 
     struct Availability {
         let participantID: String
-        /// Readable or not.
+        /// The number of intervals in the request, including invalid ones.
         let intervalCount: Int
         let busy: BusyCalendar
 

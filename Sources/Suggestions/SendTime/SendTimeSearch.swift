@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// A search whose request has passed the rules: where it looks, and how it chooses.
+/// A validated search, which determines the search window and chooses the best times in it.
 ///
 /// Read in source: server-behaviour 10.5, Refusals and Search.
 struct SendTimeSearch {
@@ -8,10 +8,10 @@ struct SendTimeSearch {
     /// The "now" of the search.
     let referenceTime: Instant
     let windowStart: Instant
-    /// Part of the window.
+    /// The inclusive end of the window.
     let windowEnd: Instant
 
-    /// Checks the request in the order of the table; the first fault answers.
+    /// Validates the request in the order of the Refusals table cited above, and throws the first error.
     init(_ request: SendTimeRequest, now: Instant) throws(SendTimeProblem) {
         try Self.checkPeople(request)
         let options = request.options
@@ -30,7 +30,7 @@ struct SendTimeSearch {
         self.request = request
         referenceTime = reference
         windowStart = max(reference, earliest ?? reference)
-        // The 30 days bound the horizon, not a latest time.
+        // The 30-day cap applies to `search_horizon_days` but not to `latest_send_at`.
         windowEnd = latest ?? windowStart + .days(min(options.horizonDays, 30))
     }
 
@@ -45,7 +45,7 @@ struct SendTimeSearch {
         }
     }
 
-    /// Empty text is what Go clients send for nothing.
+    /// An empty string counts as absent, because Go clients send it for an unset field.
     private static func instant(
         _ text: String?, else problem: SendTimeProblem
     ) throws(SendTimeProblem) -> Instant? {
@@ -101,11 +101,12 @@ struct SendTimeSearch {
         return found
     }
 
-    /// A year of half hours for a hundred recipients: a second or two of work.
+    /// This allows a year of half-hour candidates for a hundred recipients, which takes a second or two.
     private static let mostEvaluations: Int64 = 2_000_000
 
-    /// The first of `candidates`, the best first. When they shall differ, those too near to a better one come only when
-    /// there are not enough others. An urgent message has its first suggestion already: now.
+    /// Picks the suggestions from `candidates`, which are sorted best first. With `diversify_suggestions`, one that is
+    /// too close to a better one is used only if there are not enough others. An urgent message needs one fewer,
+    /// because its first suggestion is to send now.
     private func choose(_ candidates: [Candidate]) -> [Candidate] {
         let count = Int(request.options.suggestionCount) - (request.message.priority == .urgent ? 1 : 0)
         guard request.options.diversifies else { return Array(candidates.prefix(count)) }

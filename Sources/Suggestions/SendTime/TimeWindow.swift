@@ -1,10 +1,10 @@
-/// A span of the day that comes back on some days of the week; one that ends before it begins goes on past midnight.
+/// A daily time window on certain weekdays. If its end is before its start, it continues past midnight.
 struct TimeWindow {
     /// Minutes since midnight, 0 to 1439.
     let startMinute: Int
     /// Minutes since midnight, 1 to 1440; the window ends right before it.
     let endMinute: Int
-    /// Bit n stands for weekday n, 0 for Sunday; for the day on which the window begins.
+    /// The days on which the window starts, as a bit mask. Bit 0 is Sunday.
     let weekdays: UInt8
 
     static let everyDay: UInt8 = 0b111_1111
@@ -39,15 +39,15 @@ struct TimeWindow {
         return minutesSinceStart(moment).map { length - $0 }
     }
 
-    /// Whether it is less than so many minutes to its beginning or since its end.
+    /// Whether the moment is less than `minutes` before the window's start or after its end.
     func isNearEdge(_ moment: LocalMoment, minutes: Int) -> Bool {
         let toStart = (startMinute - moment.minuteOfDay + 1440) % 1440
         let fromEnd = (moment.minuteOfDay - endMinute + 2880) % 1440
         return toStart > 0 && toStart < minutes || fromEnd < minutes
     }
 
-    /// Reads `{start, end, days?}`. Nil when there is none, or none that can be read: nothing but a wrong type is refused.
-    /// Read in source: server-behaviour 10.5, Refusals.
+    /// Parses `{start, end, days?}`. Returns nil if the window is absent or invalid, because only a wrong JSON type is
+    /// an error. Read in source: server-behaviour 10.5, Refusals.
     init?(_ fields: FieldReader?, standardDays: UInt8 = everyDay) throws(FieldMismatch) {
         guard let fields else { return nil }
         let start = TimeOfDay(try fields.string("start") ?? "")

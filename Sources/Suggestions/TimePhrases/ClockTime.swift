@@ -8,16 +8,15 @@ struct ClockTime: Hashable, Sendable {
     var precision = TemporalPrecision.hour
     /// Whether neither am nor pm was said and the hour could be either.
     var isEitherHalf = false
-    /// Midnight as people mean it, the end of the day.
+    /// True for midnight, which is taken as the end of the named day.
     var isEndOfDay = false
-    /// What is wrong with it, if no clock shows it.
+    /// The error message, if the time is invalid.
     var problem: String?
 
     static let noon = ClockTime(hour: 12, minute: 0)
     static let midnight = ClockTime(hour: 0, minute: 0, isEndOfDay: true)
 
-    /// The half of the day that a part of the day decides ("8 in the evening"); else 1 to 6 are in the afternoon and
-    /// 7 to 11 as said.
+    /// Chooses am or pm from the part of the day ("8 in the evening"). Without one, 1 to 6 are pm and 7 to 11 are am.
     func settled(by part: DayPart?) -> ClockTime {
         guard isEitherHalf else { return self }
         var time = self

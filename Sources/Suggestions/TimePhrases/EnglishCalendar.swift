@@ -29,12 +29,12 @@ enum EnglishCalendar {
         "days": .day, "week": .week, "weeks": .week, "month": .month, "months": .month, "year": .year, "years": .year,
     ]
 
-    /// Named parts of the day and the hour each stands for.
     static let dayParts: [String: DayPart] = [
         "morning": .morning, "afternoon": .afternoon, "evening": .evening, "night": .night, "lunchtime": .noon,
     ]
 
-    /// The zone that an abbreviation behind a time names. One that is a word, too, needs its capitals: "at 12 eat something".
+    /// Returns the zone for an abbreviation after a time. One that is also an English word must be capitalised, which
+    /// rules out "at 12 eat something".
     static func zone(_ word: Word) -> String? {
         let isWordToo = ["art", "eat", "mt", "wat", "west", "wet"].contains(word.text)
         return isWordToo && !word.isCapitalised ? nil : EnglishNames.zones[word.text]
@@ -47,7 +47,7 @@ enum DayPart: Hashable, Sendable {
     /// The end of the working day: the time at which deadlines end.
     case endOfDay
 
-    /// The hour at which it is taken to begin; nil for the end of the day, which is the caller's setting.
+    /// The hour at which the part begins. It is nil for the end of the day, which comes from the request's options.
     var hour: Int? {
         switch self {
         case .morning: 9
@@ -59,7 +59,7 @@ enum DayPart: Hashable, Sendable {
         }
     }
 
-    /// The hour it stands for once its first has passed: "this afternoon", said at three.
+    /// The hour to use once `hour` has passed, as for "this afternoon" in a message sent at 15:00.
     var lastHour: Int? {
         switch self {
         case .morning: 12

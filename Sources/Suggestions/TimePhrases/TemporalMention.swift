@@ -1,6 +1,6 @@
 import CivilTime
 
-/// How exact a moment was said, as the answer names it.
+/// How precisely a time was given. The raw values appear in the response.
 enum TemporalPrecision: String, Hashable, Sendable {
     case second = "SECOND"
     case minute = "MINUTE"
@@ -11,28 +11,28 @@ enum TemporalPrecision: String, Hashable, Sendable {
     case year = "YEAR"
 }
 
-/// A phrase of a message that says when.
+/// A time phrase in a message.
 struct TemporalMention: Hashable, Sendable {
     enum Value: Hashable, Sendable {
-        /// A day; what time of the day, the settings say.
+        /// A day without a time. The request's options supply the time.
         case day(CivilDate, TemporalPrecision)
         /// The end of the working day.
         case endOfDay(CivilDate)
         case clock(CivilDateTime, TemporalPrecision)
-        /// So long after the message, by elapsed time.
+        /// A duration after the time of the message.
         case elapsed(Span, TemporalPrecision)
-        /// "Later", and no word of when.
+        /// "Later", without a day or time.
         case later
-        /// What lies behind: read only so that "last Friday" is not taken for Friday.
+        /// A time in the past. It is parsed only so that "last Friday" is not mistaken for the coming Friday.
         case past
-        /// A date or time that no calendar or clock shows.
+        /// An invalid date or time.
         case impossible(reason: String)
     }
 
-    /// The words it was said with, the preposition included.
+    /// The positions of the phrase's words, including its preposition.
     let words: Range<Int>
     let value: Value
-    /// Said as a limit: "by Friday", "before noon".
+    /// Whether the phrase is a deadline: "by Friday", "before noon".
     let isLimit: Bool
     /// The zone said with it ("3pm UTC"), if any.
     let zoneIdentifier: String?

@@ -41,7 +41,7 @@ extension TemporalReader {
         time.isEitherHalf = (1...12).contains(time.hour) && digits.canBeEitherHalf
         if text(end) == "o'clock" { return Found(value: checked(time, digits.text), end: end + 1) }
         if digits.hasMinutes {
-            // "3:30" alone is a time; "25:00" only where a time is announced, else it may be a score.
+            // "3:30" is always a time. "25:00" may be a score, so it counts only after a day or a word such as "at".
             let isAnnounced = preposition?.introducesHours == true || afterDay
             guard isAnnounced || time.hour < 24 && time.minute < 60 else { return nil }
             guard digits.separator == ":" || isAnnounced && isFreeStanding(before: end) else { return nil }
@@ -53,7 +53,7 @@ extension TemporalReader {
         return Found(value: checked(time, digits.text), end: end)
     }
 
-    /// The time with the am or pm that stands at `index` as a word of its own.
+    /// Applies a separate "am" or "pm" at `index` to the time. Returns nil if there is none.
     private func halved(_ time: ClockTime, at index: Int) -> Found<ClockTime>? {
         switch text(index) {
         case "am", "a.m": Found(value: halving(time, false), end: index + 1)
@@ -105,7 +105,7 @@ extension TemporalReader {
         return isSaid ? Found(value: part, end: begin + 1) : nil
     }
 
-    /// The place after "end of the day", "close of business", "end of business day"; nil when it is none.
+    /// Returns the position after "end of the day", "close of business" or "end of business day".
     private func endOfDay(at index: Int) -> Int? {
         let begin = skippingArticle(index)
         guard ["end", "close"].contains(text(begin)), text(begin + 1) == "of" else { return nil }

@@ -36,8 +36,8 @@ extension TemporalReader {
         return Found(value: exact(year, month, day, written: text(index)), end: index + 1)
     }
 
-    /// `3/5`, `3/5/27`, `25/12/2026`: the month first, unless only the other order makes a date. Without a year it
-    /// needs a preposition that announces a day, for `1/2` is a half.
+    /// Parses `3/5`, `3/5/27` or `25/12/2026`. The month comes first unless the first number is above 12. A date
+    /// without a year needs a word such as "on" or "by" before it, because `1/2` may be a fraction.
     private func slashDate(at index: Int, _ preposition: TemporalPreposition?) -> Found<Day>? {
         guard text(index).utf8.count <= 10 else { return nil }
         let fields = text(index).split(separator: "/", omittingEmptySubsequences: false)
@@ -54,7 +54,7 @@ extension TemporalReader {
         return Found(value: exact(year, month, day, written: text(index)), end: index + 1)
     }
 
-    /// `the 5th`: of this month if it has not passed, else of the next that has such a day.
+    /// Parses `the 5th` as the next such day of a month, counting today.
     func ordinalDay(at index: Int) -> Found<Day>? {
         guard text(index) == "the", let day = ordinal(text(index + 1)), isFreeStanding(before: index + 2),
             text(index + 2) != "of", EnglishCalendar.ordinals[text(index + 1)] == nil
@@ -89,7 +89,7 @@ extension TemporalReader {
         return number
     }
 
-    /// The day of the month, in the year that may stand at `index`.
+    /// Builds the date, using the year at `index` if there is one.
     private func dated(_ month: Int, _ day: Int, yearAt index: Int) -> Found<Day>? {
         let written = "\(EnglishNames.monthNames[month - 1]) \(day)"
         guard text(index).utf8.count == 4, let year = Int(text(index)), (1900...2999).contains(year) else {
@@ -105,7 +105,7 @@ extension TemporalReader {
         return Day(date: date)
     }
 
-    /// That day in this year, or in the next when it has passed; 29 February in the next leap year.
+    /// Returns the next occurrence of the date, counting today. For 29 February that is in the next leap year.
     private func nextDate(_ month: Int, _ day: Int, written: String) -> Day {
         for year in today.year...(today.year + 8) {
             guard let date = CivilDate(year: year, month: month, day: day), date >= today else { continue }

@@ -9,7 +9,7 @@ extension TemporalReader {
         var isEndOfPeriod = false
         /// The part of the day said in the same word ("tonight").
         var part: DayPart?
-        /// What is wrong with it, if no calendar shows it.
+        /// The error message, if the date is invalid.
         var problem: String?
     }
 
@@ -39,10 +39,10 @@ extension TemporalReader {
 
     // MARK: Weekdays
 
-    /// Friday, this Friday, next Friday, Friday next week, Friday March 5, Friday the 5th.
+    /// Parses "Friday", "this Friday", "next Friday", "Friday next week", "Friday March 5" and "Friday the 5th".
     ///
-    /// A bare name is the next such day after today; "this" one lies in the week that runs (else it is the next);
-    /// "next" one lies in the week after, weeks beginning on Monday.
+    /// A bare weekday is its next occurrence after today. "This" means the current week, unless the day has passed.
+    /// "Next" means the following week. Weeks start on Monday.
     private func weekday(at index: Int, _ preposition: TemporalPreposition?) -> Found<Day>? {
         let selector = ["this", "next", "coming"].contains(text(index)) ? text(index) : nil
         var begin = selector == nil ? skippingArticle(index) : index + 1
@@ -67,7 +67,8 @@ extension TemporalReader {
         return Found(value: Day(date: date), end: begin + 1)
     }
 
-    /// 0 for Sunday to 6; an abbreviation needs a capital or a word before it that announces a day.
+    /// Returns 0 for Sunday to 6 for Saturday. An abbreviation must be capitalised or follow a word such as "on" or
+    /// "next" (`isAnnounced`).
     func weekdayNumber(at index: Int, isAnnounced: Bool) -> Int? {
         if let number = EnglishCalendar.weekdays[text(index)] { return number }
         guard let number = EnglishNames.weekdayAbbreviations[text(index)] else { return nil }
@@ -84,7 +85,7 @@ extension TemporalReader {
         return date >= today ? date : following(weekday)
     }
 
-    /// That weekday in the week so many weeks after the one that runs, weeks beginning on Monday.
+    /// Returns the weekday's date in the week `weeksAhead` weeks from this one. Weeks start on Monday.
     func date(_ weekday: Int, weeksAhead: Int) -> CivilDate {
         let monday = today.adding(days: -((today.weekday + 6) % 7))
         return monday.adding(days: weeksAhead * 7 + (weekday + 6) % 7)
@@ -117,7 +118,7 @@ extension TemporalReader {
         return Found(value: following(weekday), end: index + 1)
     }
 
-    /// The day so many units after `start`; nil for units shorter than a day.
+    /// Returns the day `count` units after `start`, or nil for a unit shorter than a day.
     private func day(_ unit: EnglishCalendar.Unit, _ count: Int, after start: CivilDate) -> Day? {
         switch unit {
         case .second, .minute, .hour: return nil
@@ -133,7 +134,8 @@ extension TemporalReader {
     static func businessDay(_ count: Int, after start: CivilDate) -> CivilDate {
         var date = start.adding(days: count / 5 * 7)
         var left = count % 5
-        // From a weekend, whole weeks end on that weekend; one more weekday is the Monday after it.
+        // Whole weeks counted from a weekend end on a weekend. With no days left to add, the result is the Friday
+        // before; with one, it is the Monday after.
         while left > 0 || date.weekday == 0 || date.weekday == 6 {
             if left == 0 {
                 date = date.adding(days: -1)

@@ -14,7 +14,7 @@ extension TemporalReader {
         return Found(value: number, end: index + 1)
     }
 
-    /// A unit of time; "business day" and "working day" are one.
+    /// Parses a unit of time, including "business day" and "working day".
     func unit(at index: Int) -> Found<EnglishCalendar.Unit>? {
         if ["business", "working", "work"].contains(text(index)), EnglishCalendar.units[text(index + 1)] == .day {
             return Found(value: .businessDay, end: index + 2)
@@ -23,7 +23,7 @@ extension TemporalReader {
         return Found(value: unit, end: index + 1)
     }
 
-    /// "In two hours", "within 30 minutes", "half an hour from now": so much elapsed time after now.
+    /// Parses a duration from now: "in two hours", "within 30 minutes", "half an hour from now".
     func elapsed(at index: Int) -> Found<TemporalMention.Value>? {
         let isAnnounced = text(index) == "in" || text(index) == "within"
         let begin = isAnnounced ? skippingTheNext(index + 1) : index
@@ -32,10 +32,9 @@ extension TemporalReader {
         return isAnnounced ? Found(value: length.value, end: length.end) : nil
     }
 
-    /// `index`, or the place after "the next" there.
     func skippingTheNext(_ index: Int) -> Int { has("the", "next", at: index) ? index + 2 : index }
 
-    /// The one that is meant where a unit follows "the next": "in the next hour".
+    /// Supplies the implied count of 1 after "the next", as in "in the next hour".
     private func oneAfterNext(_ index: Int) -> Found<Int>? {
         text(index - 1) == "next" && text(index - 2) == "the" ? Found(value: 1, end: index) : nil
     }
@@ -58,8 +57,8 @@ extension TemporalReader {
         return Found(value: value, end: unit.end)
     }
 
-    /// The place after a phrase for what is over: "yesterday", "last Friday", "two days ago", this morning once it is
-    /// afternoon.
+    /// Returns the position after a phrase for a past time: "yesterday", "last Friday", "two days ago", or "this
+    /// morning" in the afternoon.
     func past(at index: Int) -> Int? {
         switch text(index) {
         case "yesterday": return index + (EnglishCalendar.dayParts[text(index + 1)] == nil ? 1 : 2)
@@ -82,7 +81,7 @@ extension TemporalReader {
         }
     }
 
-    /// The place after a "later" that says nothing more: "later", "later today", but not "later this week",
+    /// Returns the position after a "later" that says nothing more: "later", "later today", but not "later this week",
     /// "sooner or later" or "two days later".
     func later(at index: Int) -> Int? {
         guard text(index) == "later" else { return nil }

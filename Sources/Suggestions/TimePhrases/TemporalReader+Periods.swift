@@ -1,13 +1,13 @@
 import CivilTime
 
 extension TemporalReader {
-    /// Next week, this month, next year, this weekend; early, mid or late in it is not looked at.
+    /// Parses "next week", "this month", "next year" or "this weekend". "Early", "mid" and "late" are ignored.
     ///
-    /// "Next" is the first day of the period, "this" its last (of the week the last working day) that still lies ahead.
+    /// "Next" means the first day of the period. "This" means its last day, or for a week its last working day.
     func period(at index: Int) -> Found<Day>? {
         let begin = skippingArticle(index)
         if text(begin) == "weekend" {
-            // After a weekend comes its Monday.
+            // "After the weekend" means Monday.
             let date = text(index - 1) == "after" ? followingSaturday.adding(days: 2) : followingSaturday
             return Found(value: Day(date: date), end: begin + 1)
         }
@@ -104,7 +104,7 @@ extension TemporalReader {
 
     // MARK: The days themselves
 
-    /// The last working day of the week that runs; at a weekend, its Sunday.
+    /// Friday of the current week, or Sunday if it is already the weekend.
     var endOfWeek: CivilDate {
         today.weekday == 6 || today.weekday == 0 ? date(0, weeksAhead: 0) : date(5, weeksAhead: 0)
     }
@@ -122,7 +122,7 @@ extension TemporalReader {
         firstOfMonth(monthsAhead: monthsAhead + 1).adding(days: -1)
     }
 
-    /// A month without a day: its first, in this year or, when it has begun, in the next.
+    /// Resolves a month without a day to its first day. If that month has already begun this year, next year's is used.
     func monthAlone(_ month: Int, end: Int) -> Found<Day>? {
         let year = month > today.month ? today.year : today.year + 1
         guard let date = CivilDate(year: year, month: month, day: 1) else { return nil }

@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// What stands before a day or a time.
+/// The preposition before a day or a time.
 struct TemporalPreposition: Hashable, Sendable {
     let word: String
 
@@ -29,8 +29,8 @@ extension TemporalReader {
         return Found(value: TemporalPreposition(word: text(index)), end: end)
     }
 
-    /// Whether nothing after a bare number or ordinal claims it for itself: "at 3" and "by 5 on Friday", but not
-    /// "by 5 people" or "the 5th floor".
+    /// Whether the number or ordinal before `index` does not modify a noun: "at 3" and "by 5 on Friday", but not "by 5
+    /// people" or "the 5th floor".
     func isFreeStanding(before index: Int) -> Bool {
         guard words.indices.contains(index), !words[index].followsBreak else { return true }
         let word = words[index].text

@@ -1,18 +1,18 @@
 import CivilTime
 
-/// Finds the phrases of a sentence that say when: "tomorrow at 3pm", "by Friday", "in two days", "end of the month".
+/// Finds the time phrases in a sentence: "tomorrow at 3pm", "by Friday", "in two days", "end of the month".
 ///
-/// A phrase is a row of pieces (a day, a clock time, a part of the day), each at most once and in any order, with or
-/// without a preposition. Every piece looks at a handful of words, so reading takes time linear in the text.
+/// A phrase is a sequence of pieces (a day, a clock time, a part of the day), each at most once and in any order, with
+/// or without a preposition. Each piece looks at only a few words, so parsing takes linear time.
 struct TemporalReader {
-    /// The words of one sentence, at their places in the message.
+    /// The words of one sentence. The slice keeps the indices of the whole message.
     let words: ArraySlice<Word>
-    /// What the clocks show where and when the message was written.
+    /// The local time at which the message was written.
     let now: CivilDateTime
 
     var today: CivilDate { now.date }
 
-    /// What a grammar function found, and the place after its last word.
+    /// What a grammar function found, and the position after its last word.
     struct Found<Value> {
         let value: Value
         let end: Int
@@ -35,7 +35,7 @@ struct TemporalReader {
 
     // MARK: Words
 
-    /// The word at `index`, or an empty text beyond the sentence.
+    /// Returns the word at `index`, or an empty string outside the sentence.
     func text(_ index: Int) -> String { words.indices.contains(index) ? words[index].text : "" }
 
     /// Whether the words from `index` on are these.
@@ -43,7 +43,6 @@ struct TemporalReader {
         expected.indices.allSatisfy { text(index + $0) == expected[$0] }
     }
 
-    /// `index`, or the place after an article there.
     func skippingArticle(_ index: Int) -> Int { text(index) == "the" ? index + 1 : index }
 
     // MARK: One mention
@@ -122,7 +121,7 @@ struct TemporalReader {
         return read.isEndOfPeriod ? .endOfDay(read.date) : .day(read.date, read.precision)
     }
 
-    /// The clock time on that day; without a day, the next time the clocks show it.
+    /// Combines the time with `day`. Without a day, it returns the time's next occurrence.
     private func clock(_ time: ClockTime, on day: CivilDate?, part: DayPart?) -> TemporalMention.Value {
         var time = time
         if day == nil, part == nil { time = time.afternoonIfOver(now) }

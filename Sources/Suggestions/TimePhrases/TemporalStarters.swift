@@ -1,7 +1,7 @@
 internal import CivilTime
 
-/// The words with which a phrase for a time can begin, its preposition included; most words of a text are none, and one
-/// look here saves trying every form.
+/// The words that can start a time phrase, including prepositions. Most words cannot, so one lookup here avoids trying
+/// every rule on them.
 enum TemporalStarters {
     static func contains(_ word: Word) -> Bool { word.isNumeric || words.contains(word.text) }
 

@@ -2,15 +2,15 @@
 struct WrittenTime {
     let text: String
     let clock: ClockTime
-    /// What an am or pm at its end says; nil without one.
+    /// True for a "pm" suffix, false for "am" and nil for neither.
     let isAfternoon: Bool?
     let hasMinutes: Bool
-    /// What stands between hour and minute; empty without minutes.
+    /// The character between the hour and the minutes, or an empty string without minutes.
     let separator: String
     /// Whether it is written as the twelve hour clock is: "3" and "3:30", but not "03:30".
     let canBeEitherHalf: Bool
 
-    /// Nil for a word that is no time; `isWord` is its number when it is a number word.
+    /// Returns nil if the word is not a time. For a number word such as "three", pass its value as `isWord`.
     init?(_ text: String, isWord number: Int?) {
         self.text = text
         if let number {
