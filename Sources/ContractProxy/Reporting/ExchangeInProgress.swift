@@ -4,7 +4,7 @@ import NIOCore
 import NIOHTTP1
 import Sockets
 
-/// A request and its response, as far as they have come.
+/// The request that is being proxied, with as much of its body as has been buffered.
 struct ExchangeInProgress {
     let head: HTTPRequestHead
     let url: String
@@ -36,7 +36,7 @@ struct ExchangeInProgress {
 
     mutating func endRequest() { isRequestComplete = true }
 
-    /// Whether the request is a read, and all of it is at hand to be sent a second time.
+    /// Whether the request is a read and is fully buffered, so that it can be sent again.
     var canBeRepeated: Bool {
         guard isRequestComplete, case .hold = requestPlan else { return false }
         return head.method.isRead
@@ -45,7 +45,7 @@ struct ExchangeInProgress {
     /// The request's body, when `canBeRepeated`.
     var heldRequestBody: ByteBuffer { requestBytes }
 
-    /// What is known of the exchange.
+    /// Combines the request with whatever has been received of the response.
     func recorded(_ answer: HTTPResponseHead?, _ body: RecordedBody) -> RecordedExchange {
         RecordedExchange(
             method: head.method.rawValue, url: url, requestHeaders: Self.fields(head.headers),

@@ -3,7 +3,7 @@ import HTTPSyntax
 import NIOHTTP1
 import WireJSON
 
-/// What the proxy serves itself, under `/__proxy`.
+/// The proxy's own endpoints, under `/__proxy`.
 struct ProxyPage {
     static let prefix = "/__proxy"
 

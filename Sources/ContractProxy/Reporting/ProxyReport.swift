@@ -19,7 +19,6 @@ final class ProxyReport: Sendable {
         self.report = Mutex(report)
     }
 
-    /// The report as of now.
     var snapshot: Report {
         var copy = report.withLock { $0 }
         copy.durationMilliseconds = stopwatch.milliseconds
@@ -34,7 +33,7 @@ final class ProxyReport: Sendable {
         }
     }
 
-    /// A request that the target did not answer, or not to the end.
+    /// Records a missing or incomplete response. `isNew` is false if the exchange has already been counted.
     func record(_ fault: UpstreamFault, of exchange: RecordedExchange, operationID: String?, isNew: Bool) {
         var evidence = exchange
         evidence.requestBody = exchange.requestBody.shortened(to: options.keptBodyLimitBytes)

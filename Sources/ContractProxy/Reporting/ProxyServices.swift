@@ -3,7 +3,7 @@ import ContractReport
 import OpenAPIContract
 import Sockets
 
-/// What all connections share.
+/// The options, validator and report that all connections share.
 struct ProxyServices: Sendable {
     let options: ProxyOptions
     let checker: ExchangeChecker

@@ -2,6 +2,6 @@
 struct Stopwatch: Sendable {
     private let started = ContinuousClock.now
 
-    /// Since it was made.
+    /// The time since the stopwatch was created.
     var milliseconds: Double { (ContinuousClock.now - started) / .milliseconds(1) }
 }

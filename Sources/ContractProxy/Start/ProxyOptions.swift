@@ -5,40 +5,39 @@ public import OpenAPIContract
 package import Sockets
 public import WireJSON
 
-/// What a proxy is started with.
 public struct ProxyOptions: Sendable {
     public var target: ProxyTarget
     /// The address to listen on: a name, an IPv4 or an IPv6 address.
     public var host = "127.0.0.1"
-    /// 0 is any free port.
+    /// With 0, the system chooses a free port.
     public var port = 7071
     public var document: OpenAPIDocument
     /// The document's JSON, for the coverage of response fields.
     public var documentSource: JSON?
-    /// How long a response may take: from the request's end to the response's head, and to its end when it is held.
+    /// The time allowed from the end of a request to the response's headers, or to its end if the body is buffered.
     public var timeout = Duration.seconds(60)
-    /// The longest JSON body that is held to be checked; longer ones stream.
+    /// JSON bodies up to this size are buffered and validated. Longer ones are streamed without validation.
     public var heldBodyLimitBytes = 8 << 20
-    /// Whether a contract violation is answered 502 in place of what the target answered.
+    /// Whether the proxy replaces a response that violates the contract with a 502.
     public var answersErrors = false
-    /// Whether a request that breaks the document is a contract violation.
+    /// Whether a request that violates the OpenAPI document fails the run.
     public var strictRequests = false
     /// Whether input that the server ignores is a contract violation.
     package var failsOnIgnored = false
     /// Deviations of the real server that are listed in the report without failing it.
     package var knownDeviations: [KnownDeviation] = []
-    /// Findings kept with their exchange; more are only counted.
+    /// The report keeps this many findings with their exchanges, and only counts further ones.
     public var findingLimit = 200
-    /// Of each body of a finding that is kept.
+    /// The bodies that the report keeps with a finding are truncated to this size.
     public var keptBodyLimitBytes = 32 << 10
     public var minimumCoverage: Double?
-    /// A PEM file with certificate authorities that a target with TLS may be signed by, besides the system's.
+    /// A PEM file of certificate authorities to trust for the target, in addition to the system's.
     public var caFile: String?
     /// Opens the connections to the target. If set, `caFile` is not used.
     package var dialer: Dialer?
-    /// Connections held at once, as far as the system lets us.
+    /// The maximum number of simultaneous client connections. The system's own limit may be lower.
     public var connectionLimit = 10_000
-    /// How long a stop may take before what is in flight is broken off.
+    /// How long a shutdown waits for requests in flight before it closes their connections.
     public var stopLimit = Duration.seconds(4)
     /// The wall clock, for the report.
     public var wall: @Sendable () -> Instant

@@ -3,18 +3,18 @@ import Sockets
 
 /// The server behind the proxy.
 public struct ProxyTarget: Sendable, Hashable {
-    /// Why a text is no target.
+    /// The reason why a string is not a valid target URL.
     public struct Fault: Error, Hashable, CustomStringConvertible {
         public let description: String
     }
 
-    /// As it was given.
+    /// The URL as the user wrote it.
     public let text: String
     public let usesTLS: Bool
-    /// Without the brackets of an IPv6 address.
+    /// The host name or IP address, without the brackets of an IPv6 address.
     public let host: String
     public let port: Int
-    /// What stands before each request's path: `/worlds/a`; empty for none.
+    /// The prefix that is added to each request's path, such as `/worlds/a`. It may be empty.
     public let basePath: String
 
     /// - Parameter text: `http://127.0.0.1:7070`, `https://scheduler0.example/base`.
@@ -42,22 +42,22 @@ public struct ProxyTarget: Sendable, Hashable {
         self.text = text
         usesTLS = url.usesTLS
         let path = url.path.dropLast(url.path.hasSuffix("/") ? 1 : 0)
-        // Requests bring the API's own prefix with them, which some write into the base URL as well.
+        // Some users end the base URL with `/api/v1`. It is removed, because each request's path already has it.
         basePath = String(path.hasSuffix("/api/v1") ? path.dropLast("/api/v1".count) : path)
     }
 
     var server: HTTPAddress.Server { HTTPAddress.Server(usesTLS: usesTLS, host: host, port: port) }
 
-    /// For the Host header.
+    /// The value of the Host header.
     var authority: String { server.authority }
 
     /// The target's URL for a request's path and query.
     func url(of target: String) -> String { "\(usesTLS ? "https" : "http")://\(authority)\(target)" }
 
-    /// What is asked of the target for a request target of the client: the path behind the base path, byte for byte.
+    /// Returns the request target to send upstream: the base path, then the client's path and query unchanged.
     func requestTarget(_ text: String) -> String {
         guard !text.hasPrefix("/"), text != "*" else { return text == "*" ? text : basePath + text }
-        // The absolute form, as clients write it who take this for their proxy: the path is what counts.
+        // A client that uses this as its HTTP proxy sends an absolute URL. Only its path and query are used.
         let url = URLParts(requestTarget: text)
         return basePath + (url.path.hasPrefix("/") ? "" : "/") + url.path + url.querySuffix
     }

@@ -5,7 +5,7 @@ import Sockets
 public final class RunningProxy: Sendable {
     /// `http://127.0.0.1:7071`
     public let baseURL: String
-    /// The port listened on, also when any free one was asked for.
+    /// The port that is actually bound, even if the options asked for port 0.
     public let port: Int
 
     private let proxyReport: ProxyReport
@@ -18,7 +18,7 @@ public final class RunningProxy: Sendable {
         running = Stoppable { try await listener.close(within: services.options.stopLimit) }
     }
 
-    /// What was seen so far.
+    /// A snapshot of the report so far.
     public var report: Report { proxyReport.snapshot }
 
     /// Stops accepting, lets the requests in flight finish, and returns when all is closed.

@@ -2,13 +2,13 @@ import BodyCoding
 import NIOHTTP1
 import OpenAPIContract
 
-/// Whether a body is held, all of it, to be checked, or passes by unread.
+/// Whether a body is buffered in full for validation, or streamed through unread.
 enum BodyPlan: Equatable {
     case hold
     /// - Parameter reason: Why it is not checked, for the report.
     case pass(reason: String)
 
-    /// JSON that can be read and is not too long is held.
+    /// Buffers a body if it is JSON, its content coding is supported, and its declared length is within the limit.
     init(_ headers: HTTPHeaders, limitBytes: Int) {
         let codings = ContentCoding.names(in: headers)
         let length = headers.first(name: "Content-Length").flatMap { Int($0) }
@@ -23,12 +23,13 @@ enum BodyPlan: Equatable {
             let name = MediaTypeName(type)
             self = name.isJSON ? .hold : .pass(reason: name.subtype.isEmpty ? "no media type" : "\(name)")
         } else {
-            // Without a type the fault is known from the head, whatever the body is; a short one is reported in full.
+            // The headers alone show that Content-Type is missing. The body is buffered only if it is known to be
+            // short, so that the report can show it.
             self = length == nil ? .pass(reason: "no content type") : .hold
         }
     }
 
-    /// A request without framing has no body.
+    /// A request with neither Content-Length nor chunked encoding has no body.
     static func ofRequest(_ head: HTTPRequestHead, limitBytes: Int) -> BodyPlan {
         let isFramed = head.headers.contains(name: "Content-Length") || HeaderRules.isChunked(head.headers)
         return isFramed ? BodyPlan(head.headers, limitBytes: limitBytes) : .hold

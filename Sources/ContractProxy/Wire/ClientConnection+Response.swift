@@ -3,7 +3,7 @@ import NIOCore
 import NIOHTTP1
 import Sockets
 
-/// The way back: from the target's parts to what the client gets.
+/// Validates the target's response and relays it to the client.
 extension ClientConnection {
     func take(_ part: HTTPClientResponsePart) {
         switch (stage, part) {
@@ -26,7 +26,7 @@ extension ClientConnection {
         case (.streaming(let head), _): stream(part, head)
         case (.idle, _), (.ownPage, _), (.checkingWhole, _), (.answered, _), (.closed, _), (.awaitingResponse, _),
             (.holding, .head):
-            // Nothing was asked that this could answer.
+            // The target sent something that no pending request accounts for.
             dropUpstream()
         }
     }
@@ -34,7 +34,7 @@ extension ClientConnection {
     private func take(_ head: HTTPResponseHead) {
         guard let exchange else { return }
         if head.status.code < 200 {
-            // RFC 9110, 15.2: a proxy passes these on, except to clients of HTTP/1.0, which do not know them.
+            // RFC 9110, 15.2: a proxy forwards 1xx responses, except to HTTP/1.0 clients, which do not support them.
             if exchange.head.version == .http1_1, head.status != .switchingProtocols {
                 context?.writeAndFlush(wrapOutboundOut(.head(passedOn(head))), promise: nil)
             }
@@ -69,7 +69,7 @@ extension ClientConnection {
         }
     }
 
-    /// Checks what can be known from the head, and then lets the body through.
+    /// Validates the status and headers, and then streams the body.
     private func checkHead(_ head: HTTPResponseHead, reason: String) {
         guard let exchange else { return }
         stopTimer()
@@ -91,12 +91,12 @@ extension ClientConnection {
     /// Checking more than this would keep the other connections of the event loop waiting.
     private static let promptCheckLimitBytes = 128 << 10
 
-    /// Checks, records, and goes on when the client is still there. Long bodies are checked off the event loop; for
-    /// short ones the way to another thread and back would take longer than the check.
+    /// Validates and records the exchange, then calls `next` unless the connection has moved on to another request.
+    /// Long bodies are validated off the event loop. For short ones, switching threads would cost more than validating.
     private func check(_ recorded: RecordedExchange, then next: @escaping (ClientConnection, CheckedExchange) -> Void) {
         let services = services
         let size = recorded.requestBody.bytes.count + recorded.responseBody.bytes.count
-        // A short compressed body can be a long one.
+        // A short compressed body may be long once it is decompressed.
         guard size > Self.promptCheckLimitBytes || recorded.isCompressed else {
             return next(self, services.check(recorded))
         }
@@ -154,7 +154,7 @@ extension ClientConnection {
         let isLast = !keepsConnection
         stage = .answered
         if exchange?.isRequestComplete == true { finishExchange() }
-        // Nothing may follow: the end of a response brings in the next request, within this call.
+        // This must come last, because ending a response makes NIO deliver the next pipelined request during the call.
         writeLast(trailers, isLast: isLast)
     }
 
@@ -165,7 +165,8 @@ extension ClientConnection {
         written.assumeIsolated().whenComplete { _ in self.linger() }
     }
 
-    /// Ends the connection so that the response arrives: closing at once while the client still sends would reset it.
+    /// Half-closes the connection, and closes it two seconds later. Closing at once while the client is still sending
+    /// would reset the connection, and the response could be lost.
     private func linger() {
         stage = .answered
         context?.close(mode: .output, promise: nil)
@@ -184,7 +185,7 @@ extension ClientConnection {
         startTimer()
     }
 
-    // MARK: - Answers of the proxy itself
+    // MARK: - The proxy's own responses
 
     func answer(_ answer: LocalResponse) {
         if exchange?.isRequestComplete != true { keepsConnection = false }
@@ -196,7 +197,7 @@ extension ClientConnection {
         writeEnd(nil)
     }
 
-    /// The target gave no response.
+    /// Records that the target gave no usable response, and sends the client a 502 or 504.
     func fail(_ fault: UpstreamFault) {
         guard let exchange else { return }
         record(fault, exchange, isNew: true)
@@ -205,7 +206,8 @@ extension ClientConnection {
         answer(.upstream(fault, target: services.options.target))
     }
 
-    /// The target broke off in a response whose beginning the client has; it must not take it for whole.
+    /// Handles a failure after part of the response has been relayed. The connection is closed so that the client does
+    /// not mistake that part for a complete response.
     func breakOff(_ fault: UpstreamFault) {
         guard let exchange else { return }
         record(fault, exchange, isNew: false)

@@ -2,12 +2,12 @@ import NIOCore
 import NIOHTTP1
 import Sockets
 
-/// The way out: the connection to the target, and the pace of both.
+/// Forwards requests to the target, and applies backpressure in both directions.
 extension ClientConnection {
     func forward(_ part: HTTPClientRequestPart) {
         switch stage {
         case .awaitingResponse, .holding, .checkingHead, .streaming: break
-        // Nobody needs the rest of a request that is answered.
+        // The rest of a request is discarded once it has a response, or if it is not for the target.
         case .idle, .ownPage, .checkingWhole, .answered, .closed: return
         }
         switch link {
@@ -118,9 +118,9 @@ extension ClientConnection {
         if isReusable { upstream.idleSince = Stopwatch() } else { dropUpstream() }
     }
 
-    // MARK: - Pace
+    // MARK: - Backpressure
 
-    /// Neither side is read faster than the other one takes it.
+    /// Reads from the client only while the target's connection can take more data.
     private func pace() {
         guard case .open(let upstream) = link else { return }
         setClientReading(upstream.isWritable)

@@ -4,44 +4,44 @@ import NIOHTTP1
 import Sockets
 import WireJSON
 
-/// One client's connection: passes its requests on, one after the other, and the responses back.
+/// Handles one client's connection by forwarding its requests one at a time and relaying the responses.
 ///
-/// Everything runs on one event loop, the target's connection too; only checks run elsewhere. NIO's pipelining handler
-/// stands in front, so that a request arrives here only when the one before it is answered.
+/// Everything runs on one event loop, including the connection to the target. Only validation may run elsewhere. NIO's
+/// pipelining handler comes first, so a request arrives here only after the previous response has been sent.
 final class ClientConnection: ChannelInboundHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundOut = HTTPServerResponsePart
 
-    /// How far the response is.
+    /// The progress of the current response.
     enum Stage {
-        /// No request is here.
+        /// No request is in progress.
         case idle
-        /// The request is the proxy's own to answer, once it is complete.
+        /// The proxy will respond itself once the request is complete.
         case ownPage
-        /// The target has not begun to answer.
+        /// The target has not begun to respond.
         case awaitingResponse
-        /// The response is gathered to be checked.
+        /// The response is being buffered for validation.
         case holding(HTTPResponseHead, ByteBuffer)
-        /// The response's head is being checked; what comes behind it waits.
+        /// The status and headers are being validated, and the parts that follow them are queued.
         case checkingHead([HTTPClientResponsePart])
         case streaming(HTTPResponseHead)
         /// The whole response is being checked.
         case checkingWhole
-        /// The response is out; the request is not all here yet.
+        /// The response has been sent, but the request is still arriving or the connection is closing.
         case answered
         case closed
     }
 
-    /// The way to the target.
+    /// The state of the connection to the target.
     enum Link {
         case none
-        /// The parts wait for the connection.
+        /// These parts of the request are queued until the connection opens.
         case connecting([HTTPClientRequestPart])
         case open(UpstreamConnection)
     }
 
-    /// An idle connection older than this is not used again: many servers close theirs after a few seconds, and a
-    /// request that meets the close is lost.
+    /// A connection that has been idle for longer is not reused. Many servers close idle connections after a few
+    /// seconds, and a request that is sent at that moment is lost.
     static let reuseLimitMilliseconds = 1_000.0
 
     let services: ProxyServices
@@ -50,13 +50,13 @@ final class ClientConnection: ChannelInboundHandler {
     var context: ChannelHandlerContext?
     var stage = Stage.idle
     var exchange: ExchangeInProgress?
-    /// Counts requests, so that what was begun for one is not done to the next.
+    /// The current request's sequence number. Timers and callbacks compare it so as not to act on a later request.
     var number = 0
     var link = Link.none
     private var timer: Scheduled<Void>?
     var isRepeated = false
     var sawResponseBytes = false
-    /// Set when the target broke off while the head of its response was being checked.
+    /// This is set if the target's connection closed while the response's headers were being validated.
     var brokenOff: UpstreamFault?
     /// Whether the connection lives on after this response.
     var keepsConnection = true
@@ -70,7 +70,7 @@ final class ClientConnection: ChannelInboundHandler {
     /// Puts NIO's HTTP parser, its pipelining and a handler of its own on an accepted connection.
     static func install(in channel: any Channel, _ connection: AcceptedConnection, _ services: ProxyServices) throws {
         var encoding = HTTPResponseEncoder.Configuration()
-        // Answers pass as they came.
+        // The encoder must not change the Content-Length or Transfer-Encoding of a relayed response.
         encoding.automaticallySetFramingHeaders = false
         let pipeline = channel.pipeline.syncOperations
         try pipeline.configureHTTPServerPipeline(
@@ -169,9 +169,9 @@ final class ClientConnection: ChannelInboundHandler {
         return ProxyPage(report: services.report).answer(head.method, head.uri)
     }
 
-    // MARK: - Time
+    // MARK: - Timeouts
 
-    /// Begins the time-out of whatever is awaited now.
+    /// Restarts the timeout for the current stage.
     func startTimer() {
         timer?.cancel()
         let number = number
@@ -197,7 +197,7 @@ final class ClientConnection: ChannelInboundHandler {
         }
     }
 
-    // MARK: - Ends and errors of the client's side
+    // MARK: - Half-closes and errors on the client's connection
 
     func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
         if event as? ChannelEvent == .inputClosed {

@@ -5,26 +5,26 @@ import Sockets
 
 /// What a proxy may and must change of a message's headers.
 enum HeaderRules {
-    /// RFC 9110, 7.6.1: these speak of one connection, not of the message.
+    /// RFC 9110, 7.6.1: these headers apply to one connection and are not forwarded.
     private static let hopByHop: Set<String> = [
         "connection", "keep-alive", "proxy-connection", "te", "transfer-encoding", "upgrade",
     ]
 
-    /// The headers that go on: all but those for this connection, in their order and spelling.
+    /// Removes the hop-by-hop headers. The others keep their order and spelling.
     static func passedOn(_ headers: HTTPHeaders) -> HTTPHeaders {
         let named = headers[canonicalForm: "connection"].map { $0.lowercased() }
-        // A sender cannot have the framing or the host of a message taken away by naming it.
+        // A sender must not be able to remove these essential headers by listing them in Connection.
         let dropped = hopByHop.union(named).subtracting(["content-length", "host", "content-type"])
         return HTTPHeaders(headers.filter { !dropped.contains($0.name.lowercased()) }.map { ($0.name, $0.value) })
     }
 
-    /// For the target: with its host in place of this proxy's, and the body framed as it came.
+    /// Returns the request headers to send to the target. Host names the target, and the body's framing is kept.
     static func forTarget(_ head: HTTPRequestHead, _ target: ProxyTarget) -> HTTPHeaders {
         var headers = HTTPHeaders()
         headers.add(name: "Host", value: target.authority)
         let own = head.headers.first(name: "Host")
         for header in passedOn(head.headers) where !header.name.isSame(ignoringCaseOf: "Host") {
-            // A page that came through this proxy is one of the target's.
+            // A web page loaded through this proxy is really the target's, so its Origin is rewritten too.
             let isOwnOrigin = header.name.isSame(ignoringCaseOf: "Origin") && header.value == own.map { "http://\($0)" }
             headers.add(
                 name: header.name,
@@ -37,9 +37,8 @@ enum HeaderRules {
         return headers
     }
 
-    /// For the client: the number of violations, and a framing that its version of HTTP knows.
-    ///
-    /// Returns also whether the end of the connection is the end of the body.
+    /// Returns the response headers for the client, with the number of violations and a framing that its HTTP version
+    /// supports. `endsWithConnection` is true if closing the connection marks the end of the body.
     static func forClient(
         _ head: HTTPResponseHead, violations: Int, method: HTTPMethod, version: HTTPVersion
     ) -> (headers: HTTPHeaders, endsWithConnection: Bool) {

@@ -22,7 +22,7 @@ struct LocalResponse {
         self.init(status: status, contentType: "application/json", body: json.serialized())
     }
 
-    /// In the API's envelope, so that a client shows the message as one of the server's.
+    /// Reports a failure of the target in the API's envelope, so that an SDK shows the message like a server error.
     static func upstream(_ fault: UpstreamFault, target: ProxyTarget) -> LocalResponse {
         var answer = LocalResponse(
             status: fault.status,
@@ -33,7 +33,7 @@ struct LocalResponse {
         return answer
     }
 
-    /// In place of a response that breaks the contract.
+    /// The 502 that replaces the response to an exchange that violates the contract.
     static func violation(_ checked: CheckedExchange, _ exchange: RecordedExchange) -> LocalResponse {
         var faults = (checked.response + checked.request).map(\.description)
         if let undocumented = checked.undocumented {

@@ -10,9 +10,10 @@ final class UpstreamConnection: ChannelInboundHandler {
     private weak var owner: ClientConnection?
     private var context: ChannelHandlerContext?
     private var error: (any Error)?
-    /// Since when it has been waiting for its next request.
+    /// Measures how long the connection has been idle. It is nil while a request is in progress.
     var idleSince: Stopwatch?
-    /// Whether it has answered before: an end without response may then only mean that the target had closed it.
+    /// Whether the connection has carried a response. If it has, a later close without a response may only mean that
+    /// the target closed it as idle.
     var hasResponded = false
 
     init(owner: ClientConnection) { self.owner = owner }
@@ -40,13 +41,13 @@ final class UpstreamConnection: ChannelInboundHandler {
 
     var isWritable: Bool { context?.channel.isWritable ?? true }
 
-    /// Whether more of the response is read, for as long as the client takes it.
+    /// Pauses or resumes reading, so that the response arrives no faster than the client can take it.
     func setReading(_ isReading: Bool) {
         guard let context else { return }
         try? context.channel.syncOptions?.setOption(.autoRead, value: isReading)
     }
 
-    /// Closes without a word to the client's side.
+    /// Closes the connection without notifying its owner.
     func drop() {
         owner = nil
         context?.close(promise: nil)
@@ -78,7 +79,7 @@ final class UpstreamConnection: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // The first one is the cause.
+        // The first error is kept, because later ones follow from it.
         if self.error == nil { self.error = error }
         context.close(promise: nil)
     }

@@ -2,11 +2,11 @@ import WireJSON
 
 /// Why the target gave no response that can be passed on.
 enum UpstreamFault: Equatable {
-    /// No connection.
+    /// The proxy could not connect.
     case unreachable(String)
     /// The connection ended before a response was complete.
     case brokenOff(String)
-    /// What came is no HTTP.
+    /// The target's response was not valid HTTP.
     case unreadable(String)
     case tooSlow(seconds: Double)
 
@@ -17,7 +17,7 @@ enum UpstreamFault: Equatable {
         }
     }
 
-    /// What came in place of a response.
+    /// A description of the failure, for reports and error responses.
     var found: String {
         switch self {
         case .unreachable(let why): "no connection: \(why)"
