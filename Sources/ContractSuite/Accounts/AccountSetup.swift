@@ -5,7 +5,7 @@ import Scheduler0Client
 import Synchronization
 import WireJSON
 
-/// Makes the accounts and credentials that a run works with, as far as its caller may.
+/// Creates the accounts and credentials for a run, as far as the user's permissions allow.
 struct AccountSetup: Sendable {
     let target: SuiteTarget
     let recorder: Recorder
@@ -66,7 +66,7 @@ struct AccountSetup: Sendable {
         try await .made(by: client, in: account, scopes, recorder)
     }
 
-    /// Without admin rights the given account has to do.
+    /// Builds the callers for a user without admin rights, who can work only in the given account.
     private func guest(_ client: Scheduler0) async throws -> Callers {
         guard let account = target.account, let key = target.key else {
             throw CouldNotRun("an API key needs its account: give --account-id")
@@ -87,8 +87,8 @@ struct AccountSetup: Sendable {
             lacking: lacking)
     }
 
-    /// What a given key may not do: asked with rows that do not exist, since a server checks the scope first.
-    /// Read in source: server-behaviour 2.2 (order of checks).
+    /// Finds the scopes that the user's key lacks. The requests name IDs that do not exist, which works because the
+    /// server checks the scope first. Read in source: server-behaviour 2.2 (order of checks).
     private func lackingScopes(_ client: Scheduler0) async -> Set<Scope> {
         var lacking: Set<Scope> = []
         for scope in Self.workingScopes {

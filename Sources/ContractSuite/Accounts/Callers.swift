@@ -7,10 +7,10 @@ struct Caller: Sendable {
     var client: Scheduler0
     let key: String
     let secret: String
-    /// 0 when it was given, not made.
+    /// This is 0 if the user supplied the credential.
     let credentialID: Int64
 
-    /// One with a new credential, which is deleted at the end.
+    /// Creates a caller with a new credential, which the clean-up deletes.
     static func made(
         by admin: Scheduler0, in account: Int64, _ scopes: [Scope], _ recorder: Recorder
     ) async throws -> Caller {
@@ -26,12 +26,12 @@ struct Caller: Sendable {
     }
 }
 
-/// Everybody who sends requests in a run, with their different rights.
+/// The identities that send requests in a run. `home` is in the account in which most checks work.
 struct Callers: Sendable {
     var home: Caller
-    /// In a second account of the suite's own; nil when it may use none.
+    /// A caller in a second account of the suite's own, or nil if the suite cannot create accounts.
     let other: Caller?
-    /// May do everything in every account; nil without such rights.
+    /// A client with admin rights, or nil if the user has none.
     let admin: Scheduler0?
     /// The operator's login; nil without one.
     let login: (username: String, password: String)?
@@ -39,7 +39,7 @@ struct Callers: Sendable {
     let scoped: [Scope: Caller]
     /// Accounts for scenarios that need one of their own; nil when the suite has to stay in the one given.
     let accounts: SuiteAccounts?
-    /// Whether what harms a cluster in use may be done.
+    /// Whether destructive checks, which would harm a production cluster, may run.
     let mayHarm: Bool
     /// The scopes that the key of the home account does not have.
     var lacking: Set<Scope> = []
@@ -48,7 +48,7 @@ struct Callers: Sendable {
     var ownsHome: Bool { accounts != nil }
 }
 
-/// Why something is not tried.
+/// The reasons that a report gives for a skipped check.
 enum SkipReason {
     static let noAdmin = "needs the operator's login or a key with scope admin"
     static let noLogin = "needs the operator's login"

@@ -4,13 +4,13 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What comes before anything else: whether there is a Scheduler0 server, and who asks.
+/// Checks before a run that the target is a Scheduler0 server, and finds out what the user's credentials allow.
 struct ServerCheck: Sendable {
     let target: SuiteTarget
     let recorder: Recorder
     let options: SuiteOptions
 
-    /// The caller who was given.
+    /// Returns a client with the user's credentials, after a health check of the server.
     func client() async throws(CouldNotRun) -> Scheduler0 {
         guard !target.baseURL.contains("@") else {
             throw CouldNotRun(
@@ -18,7 +18,7 @@ struct ServerCheck: Sendable {
         }
         let client: Scheduler0
         do {
-            // An operator needs no account; one that does not fit would be in the way.
+            // An operator needs no account header, and a wrong one could get requests rejected.
             client = try Scheduler0(
                 baseURL: target.baseURL, authentication: try login(),
                 account: target.operatorLogin == nil ? target.account : nil, timeout: options.timeout,
@@ -48,7 +48,7 @@ struct ServerCheck: Sendable {
         return authentication
     }
 
-    /// What stands in the way, and what to do about it.
+    /// Describes a gateway's fault and its remedy, or returns nil if the server itself responded.
     private static func gateway(_ exchange: RecordedExchange, _ path: String) -> String? {
         guard let fault = GatewayFault(exchange) else { return nil }
         guard case .redirect(let place) = fault else { return fault.words(for: exchange) }
@@ -70,13 +70,13 @@ struct ServerCheck: Sendable {
         }
     }
 
-    /// Whether destructive checks may run: as the user says, otherwise only against this mock.
+    /// Whether destructive checks may run. By default they run only against this mock.
     func mayHarm(_ client: Scheduler0) async -> Bool {
         if let mayHarm = options.mayHarm { return mayHarm }
         return await MockProof(client: client, recorder: recorder, timeout: options.timeout).holds()
     }
 
-    /// Ends the run when the credentials are wrong. Whether they give admin rights follows from the response.
+    /// Whether the user's credentials have admin rights. It throws if the server rejects them.
     func isAdmin(_ client: Scheduler0) async throws(CouldNotRun) -> Bool {
         do throws(Scheduler0Error) {
             _ = try await client.listNodes()
@@ -88,14 +88,14 @@ struct ServerCheck: Sendable {
                 throw CouldNotRun("\(client.baseURL) rejects the credentials: \(refusal.message)")
             case .unreachable, .timedOut, .cancelled, .invalidBaseURL: throw CouldNotRun("\(client.baseURL): \(error)")
             case .refused(let refusal) where refusal.status == 404: return try await isAdminWithoutCluster(client)
-            // A gateway may keep everybody from the cluster's calls: the operator is one all the same.
+            // A gateway may block `/cluster` for everyone, so an operator counts as an admin even after a 403.
             case .refused(let refusal): return refusal.status != 403 || target.operatorLogin != nil
             case .redirected, .undecodable, .taskFailed: return true
             }
         }
     }
 
-    /// The same on a server without `/cluster`, whose 404 says nothing about the credentials.
+    /// The fallback for a server without `/cluster`, whose 404 says nothing about the credentials.
     private func isAdminWithoutCluster(_ client: Scheduler0) async throws(CouldNotRun) -> Bool {
         func status(_ path: String) async -> Int? {
             let request = TransportRequest(

@@ -2,16 +2,16 @@ import Scheduler0API
 import Scheduler0Client
 import Synchronization
 
-/// The accounts of the suite's own, each with its purpose for a name.
+/// The accounts that the suite creates for itself. Each is named after its purpose.
 ///
-/// The API can neither list nor delete accounts. So those of earlier runs are looked for by their names, among the latest
-/// ones, and only what is missing is made.
+/// The API can neither list nor delete accounts. The suite therefore searches the newest IDs for the accounts of
+/// earlier runs, by name, and creates only those that are missing.
 final class SuiteAccounts: Sendable {
     enum Purpose: String, CaseIterable, Sendable {
         case home, other, balances, features, schedules
-        /// Never gets a token.
+        /// This account is never given tokens.
         case poor
-        /// Uses up its month's quotas, so that it is made anew each time.
+        /// A run exhausts this account's monthly quotas, so it is never reused.
         case quotas
 
         var name: String { "contract suite: \(rawValue)" }
@@ -25,12 +25,14 @@ final class SuiteAccounts: Sendable {
     private let admin: Scheduler0
     private let state = Mutex(State())
 
-    /// More accounts than this may have been made since the last run without hiding it.
+    /// This many of the newest accounts are searched for those of an earlier run.
     private static let depth: Int64 = 50
 
     private init(admin: Scheduler0) { self.admin = admin }
 
-    /// - Parameter usesUpQuotas: Whether the run needs a new account in any case; its id is then the latest.
+    /// Finds the accounts of earlier runs.
+    ///
+    /// - Parameter usesUpQuotas: Whether the run needs a new `quotas` account. Its ID is then known to be the highest.
     static func found(by admin: Scheduler0, usesUpQuotas: Bool) async throws -> SuiteAccounts {
         let accounts = SuiteAccounts(admin: admin)
         let latest = try await usesUpQuotas ? accounts.make(.quotas).id : accounts.latest()
@@ -43,13 +45,13 @@ final class SuiteAccounts: Sendable {
         return accounts
     }
 
-    /// Whether there was a run before this one.
+    /// Whether any account of an earlier run was found.
     var areFromBefore: Bool { state.withLock { $0.known.count > $0.made.count } }
 
-    /// Those that this run has added.
+    /// The IDs of the accounts that this run has created.
     var made: [Int64] { state.withLock { $0.made } }
 
-    /// The account for a purpose, with at least so many tokens.
+    /// Finds or creates the account for a purpose, and tops its balance up to `tokens`.
     func account(for purpose: Purpose, tokens: Int64 = 0) async throws -> Int64 {
         let id: Int64
         if let known = state.withLock({ $0.known[purpose] }) { id = known } else { id = try await make(purpose).id }
@@ -71,7 +73,7 @@ final class SuiteAccounts: Sendable {
 
     // MARK: - Looking for accounts
 
-    /// Ids are counted up from 1, and none is missing where no seed has chosen its own: the latest is found by halving.
+    /// Finds the highest account ID by binary search. IDs count up from 1 without gaps, unless a seed has set its own.
     private func latest() async throws -> Int64 {
         var (there, missing): (Int64, Int64) = (1, 2)
         while try await account(missing) != nil { (there, missing) = (missing, missing * 2) }

@@ -7,7 +7,8 @@ extension TestContext {
         try await .made(by: admin, in: account, [.read, .write, .execute], recorder)
     }
 
-    /// An account of the suite's own without rows, with a caller; nil where there can be none.
+    /// Returns a caller in one of the suite's own accounts, after deleting its projects and executors. It returns nil
+    /// if the suite cannot create accounts, or if this set-up fails.
     func emptyAccount(
         for purpose: SuiteAccounts.Purpose, tokens: Int64 = 0
     ) async throws(Stop) -> Caller? {

@@ -32,7 +32,7 @@ package struct Calibration: Sendable {
     var results: [String: Result] = [:]
     /// Why probing stopped early.
     var outage: String?
-    /// `1.0` or `1.2`; nil when undecided.
+    /// The server's API level, `1.0` or `1.2`, or nil if the probes could not tell.
     package internal(set) var apiLevel: String?
     /// What the run left on the server, one line each.
     package internal(set) var notes: [String] = []

@@ -28,7 +28,7 @@ extension Probe {
             [.init("executors: deleted, it is gone", .accepted(insteadOf: 404))]),
         Probe("unknown-executor-delete-is-bad-request") { server in
             var response = try await server.delete("/executors/\(server.deletedExecutor())")
-            // This server still knows deleted executors.
+            // This server lets a deleted executor be deleted again, so try an ID that has never existed.
             if response.status == 204 { response = try await server.delete("/executors/\(Prober.unknownID)") }
             return response.decides(
                 "DELETE of an unknown executor", present: .error(400, "account id"), absent: .error(404, "executor"))
@@ -75,7 +75,7 @@ extension Probe {
         }
         .explains(
             row: 23, "updating an executor returns a different one",
-            // Executor 1, or an empty one where that belongs to another account.
+            // The response is executor 1, or an empty row if executor 1 belongs to another account.
             ["executors: it changes, and keeps its address when none is given", "consistency: updateExecutor *"]
                 .flatMap {
                     [KnownDeviation.Sign($0, .row(0)), KnownDeviation.Sign($0, .row(1))]

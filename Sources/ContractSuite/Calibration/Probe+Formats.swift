@@ -59,7 +59,8 @@ extension Probe {
         closes("negative-limit-breaks-off", "GET", "/executions?limit=-1", otherwise: .error(400, "limit")),
     ]
 
-    /// With the quirk, the connection closes without a response: twice, while the server stays reachable.
+    /// Builds a probe for a quirk that closes the connection without a response. The quirk is present if that happens
+    /// twice while the server stays reachable.
     private static func closes(
         _ quirk: String, _ method: String, _ path: String, body: String = "", otherwise: RawResponse.Pattern
     ) -> Probe {

@@ -4,12 +4,12 @@ import WireJSON
 
 /// Probes of how jobs are validated, updated and deleted.
 extension Probe {
-    /// Shared by four quirks, because a report has one entry for each row.
+    /// Four quirks share this summary, because a report has one entry for each row of server-behaviour 13.2.
     private static let jobRuleSummary = "a job needs createdBy, at most 3 retries and future dates, and keeps its spec"
     static let jobUpdateCheck = "jobs: a change touches what it names, and nothing else"
 
     static let jobRules: [Probe] = [
-        // Both specs of each pair have a next run in whichever reading accepts them.
+        // Each spec below has a next run under whichever cron syntax accepts it.
         specs("cron-seconds-first", accepted: "0 0 0 * *", rejected: "0 9 * * MON")
             .explains(
                 row: 18, "a cron spec of five fields begins with seconds, so that 7 is a month",

@@ -33,7 +33,7 @@ extension Probe {
                 .init("prompts: \($0) at * is refused", .status(400, found: 500))
             }),
         Probe("prompt-limits-in-bytes") { server in
-            // Invalid either way; the message says which limit was exceeded first.
+            // The request exceeds a limit with or without the quirk. The error message says which one.
             let response = try await server.prompt([
                 "prompt": .string(String(repeating: "é", count: 100)), "channels": ["a", "b", "c", "d", "e", "f"],
             ])
@@ -91,7 +91,7 @@ extension Probe {
 }
 
 extension Prober {
-    /// Even for an invalid prompt, since a server of another version may accept it.
+    /// This applies even to an invalid prompt, since a server of another version may accept it.
     fileprivate static let spendsCredits = "can spend AI credits"
 
     /// Sends a prompt to the older path, where the response shows the API level, or else to the current one.

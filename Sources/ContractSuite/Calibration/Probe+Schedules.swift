@@ -43,7 +43,7 @@ extension Probe {
         },
         Probe("local-jobs-log-first-run") { server in
             let job = try await server.job(["status": "active"])
-            // Once a later job's plan is in the log, this one's would be too.
+            // Once a later job's planned run is in the log, this job's would be there too.
             _ = try await server.plannedJob(start: Prober.start)
             let count = try await server.plannedRuns(of: job) { !$0.isEmpty }.count
             return Result(present: count == 1, absent: count == 0, "planned runs logged for a new local job: \(count)")

@@ -6,7 +6,8 @@ import WireJSON
 struct Probe: Sendable {
     typealias Result = Calibration.Result
 
-    /// The first ones need an account without executors. The last ones can make a gateway drop the server.
+    /// The order matters. The first probes need an account without executors, and the last can make a gateway take the
+    /// server out of service.
     static let all: [Probe] = Array(
         [
             emptyLists, formats, credentials, executors, jobRules, jobUpdates, schedules, lists, prompts, cluster,
@@ -54,7 +55,7 @@ struct Probe: Sendable {
 }
 
 extension Calibration.Result {
-    /// Decided only if the evidence fits exactly one of the two behaviours.
+    /// The outcome is `unrecognized` unless the evidence fits exactly one of the two behaviours.
     init(present: Bool, absent: Bool, _ evidence: String) {
         if present == absent {
             self.init(.unrecognized, "fits neither behaviour: \(evidence)")
@@ -100,7 +101,7 @@ extension RawResponse {
         return "\(status)\(flag) \(message.prefix(80))\(message.count > 80 ? "…" : "")"
     }
 
-    /// - Parameter request: What was sent, in words.
+    /// Decides a quirk by which pattern this response matches. `request` describes the request for the report.
     func decides(_ request: String, present: Pattern, absent: Pattern) -> Calibration.Result {
         .init(present: matches(present), absent: matches(absent), "\(request) returns \(summary)")
     }

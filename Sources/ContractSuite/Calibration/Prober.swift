@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What probes work with: requests, and rows that are valid with any combination of quirks.
+/// Sends the probes' requests, and creates resources that are valid with any combination of quirks.
 final class Prober {
     let test: TestContext
     /// The API level, as the response to a prompt has shown it.
@@ -11,7 +11,7 @@ final class Prober {
     private var validJob: JSONObject?
     private var ownProject: Int64?
 
-    /// The start of every active job, so that none runs. It is a time of the jobs' spec.
+    /// The jobs' start date, which is so far ahead that none of them runs. It matches their cron spec.
     static let start = "2099-01-01T00:00:00Z"
     static let unknownID: Int64 = 999_999_999
 

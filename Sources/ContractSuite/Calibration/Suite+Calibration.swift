@@ -66,7 +66,8 @@ extension Session {
         await runScenario("calibration", callers) { test in
             var calibration = Calibration()
             let prober = Prober(test)
-            // From these on, a gateway may have dropped the server because of a probe.
+            // Outages are not checked once the connection-closing probes begin, because those probes can make a gateway
+            // take the server out of service.
             let watched = probes.map(\.quirk).prefix { $0 != Probe.closedConnections.first?.quirk }
             for probe in probes where !Task.isCancelled && recorder.end == nil && calibration.outage == nil {
                 let result = await probe.result(with: prober)

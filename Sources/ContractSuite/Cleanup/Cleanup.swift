@@ -11,7 +11,7 @@ final class Cleanup: Sendable {
 
     /// Runs all steps, even in a cancelled task.
     ///
-    /// - Returns: What remains of the steps that failed.
+    /// - Returns: A description of what each failed step has left on the server.
     func run() async -> [String] {
         let steps = steps.withLock { steps in
             defer { steps = [] }

@@ -21,7 +21,7 @@ struct CreatedRows: Sendable {
         let headers: [HeaderField]
 
         var account: String? { headers["X-Account-ID"] }
-        /// The field in which the suite puts the run's mark.
+        /// The field in which the suite writes ``Recorder/runMark``.
         var markedField: String { collection == "credentials" ? "createdBy" : "name" }
     }
 

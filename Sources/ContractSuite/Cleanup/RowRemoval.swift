@@ -31,7 +31,7 @@ struct RowRemoval: Sendable {
         recorder.state.withLock { state in state.created.rows.removeAll { $0.number == row.number } }
     }
 
-    /// Finds the ID of a row by the run's mark.
+    /// Finds a row's unknown ID by searching its collection for ``Recorder/runMark``.
     private func identify(_ row: Row) async throws {
         guard let listed = try await list(row.collection, filter: "", as: row) else { return }
         let known = rows.filter { $0.collection == row.collection }.compactMap(\.id)

@@ -1,6 +1,6 @@
 import ContractReport
 
-/// Something is not as it must be.
+/// The error that a failed expectation throws.
 struct Mismatch: Error {
     let expected: String
     let found: String

@@ -4,7 +4,7 @@ import Scheduler0Client
 import WireJSON
 
 extension TestContext {
-    /// What must be so.
+    /// Throws a ``Mismatch`` unless the condition is true.
     func expect(
         _ isSo: Bool, _ expected: String, found: @autoclosure () -> Any? = nil,
         about subject: Finding.Expectation.Subject = .other
@@ -29,7 +29,7 @@ extension TestContext {
         return value
     }
 
-    /// `call` must be refused with `status`, in words that contain `word`.
+    /// Expects `call` to get an error response with `status` and a message that contains `word`.
     @discardableResult
     func refused<Value>(
         _ status: Int, _ word: String = "", _ call: () async throws(Scheduler0Error) -> Value
@@ -48,7 +48,7 @@ extension TestContext {
         throw Mismatch(expected: "status \(status)", found: "the call succeeded", about: .status(status))
     }
 
-    /// A value without the word Optional around it.
+    /// Describes a value without the `Optional(…)` wrapper.
     private static func words(_ value: Any) -> String {
         let mirror = Mirror(reflecting: value)
         guard mirror.displayStyle == .optional else { return "\(value)" }

@@ -3,7 +3,7 @@ import HTTPSyntax
 import Scheduler0Client
 import WireJSON
 
-/// The response to a request the client would not make.
+/// The response to a request that was built by hand instead of by the typed client.
 struct RawResponse: Sendable {
     let status: Int
     let headers: [HeaderField]
@@ -17,7 +17,7 @@ struct RawResponse: Sendable {
         self.source = source
     }
 
-    /// The task of a 202. The 2024 server names it only in `Location`.
+    /// The async task's ID in a 202 response. The 2024 server gives it only in `Location`.
     var taskID: String? { data.stringValue ?? header("Location")?.split(separator: "/").last.map { String($0) } }
 
     var data: JSON { json?["data"] ?? .null }
@@ -25,7 +25,7 @@ struct RawResponse: Sendable {
     func header(_ name: String) -> String? { headers[name] }
 }
 
-/// Who makes a raw request.
+/// The credentials for a raw request.
 enum RawCaller {
     case nobody
     case client(Scheduler0)
@@ -53,8 +53,8 @@ extension TestContext {
         return RawResponse(response, source: recorder.last)
     }
 
-    /// Sends a request of a size that whoever stands before the server may refuse. Nothing of it is recorded: it tells
-    /// nothing of the API.
+    /// Sends a request so large that a gateway may reject it. It is left out of the report, because the response says
+    /// nothing about the API.
     func oversized(
         _ method: String, _ path: String, headers: [HeaderField] = [], bodyBytes: Int = 0
     ) async throws -> RawResponse {
@@ -67,7 +67,8 @@ extension TestContext {
         _ method: String, _ path: String, _ body: [UInt8], _ caller: RawCaller?
     ) -> TransportRequest {
         var headers = (caller ?? .client(client)).headers
-        // An operator who asks about an account names that one, or none. Read in source: server-behaviour 9.1.
+        // An operator's X-Account-ID must match the account in the path, or be absent. Read in source: server-behaviour
+        // 9.1.
         if path.hasPrefix("/accounts/"), headers.contains(where: { $0.name == "Authorization" }),
             let account = path.split(separator: "/")[1].split(separator: "?").first.flatMap({ Int64($0) }),
             let index = headers.firstIndex(where: { $0.name == "X-Account-ID" })
@@ -79,7 +80,7 @@ extension TestContext {
             headers: headers + [HeaderField("Content-Type", "application/json")], body: body)
     }
 
-    /// The response must have `status`, and say so in words that contain `word`.
+    /// Expects the response to have `status` and a body that contains `word`.
     @discardableResult
     func expect(_ answer: RawResponse, status: Int, _ word: String = "") throws(Mismatch) -> RawResponse {
         guard answer.status == status else {

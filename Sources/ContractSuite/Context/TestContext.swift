@@ -12,7 +12,7 @@ import WireJSON
     import Foundation
 #endif
 
-/// What a scenario works with: callers, accounts, and ways to say what must be so.
+/// Gives a scenario its clients, accounts and assertions.
 struct TestContext: Sendable {
     let scenario: String
     let recorder: Recorder
@@ -25,14 +25,14 @@ struct TestContext: Sendable {
     var document: OpenAPIDocument { recorder.document }
     var author: String { recorder.author }
     var home: Caller { callers.home }
-    /// The caller of most requests: may read, write and execute in the home account.
+    /// The client for most requests. It may read, write and execute in the home account.
     var client: Scheduler0 { callers.home.client }
 
     // MARK: - Checks
 
-    /// Tries one thing. It fails when `body` throws or a response breaks the document meanwhile.
+    /// Runs one check, which fails if `body` throws or any of its responses violates the OpenAPI document.
     ///
-    /// - Returns: What `body` returns; nil when it failed.
+    /// - Returns: The result of `body`, or nil if it threw or could not run against this server.
     @discardableResult
     func check<Value: Sendable>(
         _ name: String, _ operationID: String? = nil, _ body: () async throws -> Value
@@ -65,13 +65,13 @@ struct TestContext: Sendable {
         return value
     }
 
-    /// Notes that something cannot be tried here.
     func skip(_ name: String, _ operationID: String? = nil, because reason: String) {
         let check = Check(name: name, scenario: scenario, operationID: operationID, outcome: .skipped(reason: reason))
         progress(recorder.add(check, []))
     }
 
-    /// What a check has found that did not come to its end: what stood in its way, or else what was not as expected.
+    /// Returns the findings of a check that threw `error`. If a gateway interfered, that is reported instead of the
+    /// failed expectation.
     static func findings(
         _ seen: Recorder.Seen, after error: any Error, _ operationID: String?, _ recorder: Recorder
     ) -> [Finding] {
@@ -99,13 +99,13 @@ struct TestContext: Sendable {
 
     // MARK: - Data
 
-    /// A text no other row has, those included that earlier runs have left: `jobs-19b2c3d4e5f-4f2a91c0`.
+    /// Returns a name that no row of this run or an earlier one has, such as `jobs-19b2c3d4e5f-4f2a91c0`.
     func unique(_ prefix: String? = nil) -> String {
         let number = random.withLock { $0.next() & 0xFFFF_FFFF }
         return "\(prefix ?? scenario)-\(recorder.runMark)-\(String(number, radix: 16))"
     }
 
-    /// Creates jobs and waits for them, no longer than this run allows.
+    /// Creates jobs and waits for their async task, up to the run's task timeout.
     func made(by client: Scheduler0, _ jobs: [JobCreate]) async throws -> [Job] {
         let task = try await client.waitForTask(submit(jobs, by: client), atMost: options.taskTimeout)
         guard let made = try? JSONDecoder().decode([Job].self, from: Data(task.output.utf8)) else {

@@ -3,7 +3,7 @@ import OpenAPIContract
 
 /// The documented operations for which the server has no route, as is usual for an older version.
 struct MissingRoutes: Sendable {
-    /// The first exchange that showed it, by operation ID.
+    /// Maps each missing operation's ID to the first exchange that showed it to be missing.
     private var missing: [String: RecordedExchange] = [:]
     private var served: Set<String> = []
 
@@ -22,7 +22,7 @@ struct MissingRoutes: Sendable {
         return true
     }
 
-    /// Adds one finding for all of them, and a note that names them.
+    /// Adds one finding for all the missing routes, and a note that lists them.
     func add(to report: inout Report, document: OpenAPIDocument) {
         let operations = document.operations.filter { contains($0.id) }
         guard !operations.isEmpty else { return }

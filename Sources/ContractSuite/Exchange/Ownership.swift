@@ -3,7 +3,7 @@ import HTTPSyntax
 import OpenAPIContract
 import WireJSON
 
-/// Whose rows a response may hold: those of the account that asked, and the row that was asked for. No schema can say so.
+/// Checks what no schema can express: that a response has the requested row, and only rows of the requested account.
 enum Ownership {
     static func violation(
         of exchange: RecordedExchange, _ operation: Operation, _ answer: JSON?
@@ -23,7 +23,7 @@ enum Ownership {
     }
 
     private static func pathID(_ path: String, _ operation: Operation) -> Int64? {
-        // From the end, since worlds and gateways put something in front.
+        // Segments are counted from the end, because a world or a gateway may add a prefix to the path.
         let behind = operation.pathTemplate.split(separator: "/").reversed().prefix { $0 != "{id}" }.count
         return path.split(separator: "/").dropLast(behind).last.flatMap { Int64($0) }
     }

@@ -1,49 +1,48 @@
 import ContractReport
 
-/// Keeps to the server's pace, and knows when to give up. It only decides; whoever asks does the waiting.
+/// Decides when to throttle requests, retry them or give up. The caller does the waiting.
 struct Pace: Sendable {
     /// What to do about a response.
     enum Step: Sendable, Equatable {
-        /// It counts.
+        /// Use the response.
         case take
-        /// Nothing was done: the same request again, after a pause.
+        /// The request had no effect, so send it again after a pause.
         case again(after: Duration)
-        /// It counts, and the next request waits.
+        /// Use the response, and pause before the next request.
         case rest(Duration)
-        /// Nothing more will come of it: why.
+        /// End the run for this reason.
         case stop(String)
     }
 
-    /// After so many requests in a row without a response the server is taken to be gone.
+    /// The run ends after this many consecutive requests without a response.
     private static let unansweredLimit = 5
-    /// How long a server may go on refusing everything without `Retry-After`.
+    /// The run ends if requests keep being rejected for this long without `Retry-After`.
     private static let timeout = Duration.seconds(8)
     /// The longest to wait for one request, however often the server sends `Retry-After`.
     private let maximumWait: Duration
 
-    /// From the beginning of one request to that of the next, at least.
+    /// The minimum time between the starts of two requests.
     private(set) var interval: Duration
     private var next: ContinuousClock.Instant?
     private var refusals = 0
     private var refusedSince: ContinuousClock.Instant?
     private var unanswered = 0
 
-    /// - Parameter rate: Requests a second, at most; nil for no limit.
+    /// - Parameter rate: The maximum number of requests per second, or nil for no limit.
     init(rate: Double?, maximumWait: Duration) {
         interval = rate.map { .seconds(1 / $0) } ?? .zero
         self.maximumWait = maximumWait
     }
 
-    /// How long the next request waits for its turn.
+    /// Reserves a start time for the next request, and returns how long to wait for it.
     mutating func turn(at now: ContinuousClock.Instant) -> Duration {
         let start = max(next ?? now, now)
         next = start + interval
         return start - now
     }
 
-    /// - Parameters:
-    ///   - retryAfter: What the response asks to wait.
-    ///   - isRead: Whether the request may be sent twice.
+    /// Decides how to continue after a response. `retryAfter` is the delay that the response asks for, and `isRead`
+    /// says whether the request is safe to repeat.
     mutating func step(
         after fault: GatewayFault?, retryAfter: Duration? = nil, isRead: Bool, at now: ContinuousClock.Instant
     ) -> Step {
@@ -52,7 +51,7 @@ struct Pace: Sendable {
             unanswered += 1
             return unanswered < Self.unansweredLimit ? .take : .stop("the server stopped responding")
         case .rateLimit(let status): return refused(status, retryAfter, isUndone: true, now)
-        // By 503 nothing was passed on; behind the others the server may have done it.
+        // A 503 means that the gateway did not forward the request. After a 502 or 504, a write may have taken effect.
         case .lostServer(let status): return refused(status, retryAfter, isUndone: isRead || status == 503, now)
         case .ownPage, .sizeLimit, .redirect, .cached, nil:
             (unanswered, refusals, refusedSince) = (0, 0, nil)
@@ -75,7 +74,7 @@ struct Pace: Sendable {
             return .stop("the gateway keeps returning \(status)")
         }
         refusals += 1
-        // Whoever does not say how long to wait is asked less often.
+        // Without Retry-After the server's limit is unknown, so the request rate is halved.
         if retryAfter == nil, isUndone, status == 429 || status == 503 {
             interval = min(max(interval * 2, .milliseconds(2)), .seconds(1))
         }

@@ -17,9 +17,9 @@ extension Recorder {
         try await exchange(request, timeout: timeout, isDocumented: true)
     }
 
-    /// Sends a request and records what came of it.
+    /// Sends a request, validates the response and records the exchange.
     ///
-    /// - Parameter isDocumented: Whether method and path are the API's.
+    /// - Parameter isDocumented: Whether the OpenAPI document has this method and path.
     func exchange(
         _ request: TransportRequest, timeout: Duration, isDocumented: Bool
     ) async throws(TransportError) -> TransportResponse {
@@ -45,7 +45,7 @@ extension Recorder {
         return response
     }
 
-    /// Sends a request that is no part of the API and leaves no trace in the report.
+    /// Sends a request without validating the response or counting it in the report.
     func unrecorded(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse {
         let (response, exchange, _) = try await send(request, timeout, isRecorded: false)
         state.withLock { $0.last = Recorded(exchange: exchange, operationID: nil, json: nil) }
@@ -74,7 +74,7 @@ extension Recorder {
             }
         }
         var response = try await inner.exchange(identified, timeout: timeout)
-        // Scenarios quote responses in their messages.
+        // Secrets are masked here, because scenarios quote responses in their failure messages.
         let added = AddedHeaders(target.addedHeaders)
         response.headers = response.headers.map { HeaderField($0.name, added.masked(header: $0.value)) }
         response.body = added.masked(body: response.body, status: response.status)
@@ -86,7 +86,7 @@ extension Recorder {
         checker.operationID(of: RecordedExchange(method: request.method, url: request.url, status: nil))
     }
 
-    /// Sends a request at the server's pace, and again if need be; `rest` is how long to wait before the next.
+    /// Sends a request with throttling and retries. `rest` is how long to wait before the next request.
     private func send(
         _ request: TransportRequest, _ timeout: Duration, isRecorded: Bool
     ) async throws(TransportError) -> (response: TransportResponse, exchange: RecordedExchange, rest: Duration) {
@@ -129,7 +129,7 @@ extension Recorder {
         return AddedHeaders(target.addedHeaders).masked(in: exchange)
     }
 
-    // MARK: - Pace
+    // MARK: - Throttling and retries
 
     private func step(after exchange: RecordedExchange, isRecorded: Bool) -> Pace.Step {
         let fault = RateLimit.fault(of: exchange)
@@ -145,7 +145,7 @@ extension Recorder {
                 state.report.exchangeCount += 1
                 state.refusals.append(
                     Finding(
-                        // Clients that are told when to come back lose nothing.
+                        // With Retry-After a client can recover, so the rejection is only a warning.
                         severity: retryAfter == nil ? .violation : .warning,
                         operationID: checker.operationID(of: exchange), exchange: exchange, fault: fault))
             case .take, .rest: flushRefusals(&state, hasRecovered: fault == nil)
@@ -161,7 +161,7 @@ extension Recorder {
         }
     }
 
-    /// What was refused and let through a moment later was refused for coming too fast.
+    /// Adds the rejected attempts to the report. A 503 whose retry got through is reported as rate limiting.
     private func flushRefusals(_ state: inout State, hasRecovered: Bool) {
         for var finding in state.refusals {
             if hasRecovered, case .lostServer(status: 503) = finding.fault { finding.fault = .rateLimit(status: 503) }
@@ -202,7 +202,7 @@ extension Recorder {
         }
     }
 
-    // MARK: - Answers
+    // MARK: - Responses
 
     private func note(_ exchange: RecordedExchange, isDocumented: Bool) {
         let checked = isDocumented ? checker.check(exchange) : CheckedExchange(operation: nil)
@@ -225,10 +225,10 @@ extension Recorder {
                 Finding(operationID: checked.operation?.id, exchange: exchange, fault: $0)
             }
             state.seen.suspect = state.seen.suspect ?? suspect
-            // What a cache answers is somebody else's, or of another time.
+            // A cached response may be stale or meant for another caller, so it says nothing about the server.
             if exchange.method == "GET", let suspect, case .cached = suspect.fault { return }
             if let suspect, case .rateLimit = suspect.fault { return state.seen.findings.append(suspect) }
-            // Requests of the suite may break the document on purpose: only answers count.
+            // The suite sends invalid requests on purpose, so only findings about responses count.
             state.seen.findings += checked.responseFindings(exchange)
             for expectation in [
                 checked.operation.flatMap { Ownership.violation(of: exchange, $0, json) },

@@ -17,9 +17,9 @@ final class Recorder: Transport {
     /// What was seen since a check began.
     struct Seen: Sendable {
         var findings: [Finding] = []
-        /// What a gateway did without breaking the document: it may be why the check fails.
+        /// A gateway's interference, which may explain a failed check even if the response was valid.
         var suspect: Finding?
-        /// The excused scope for want of which something was refused.
+        /// The scope for which a request got a 403, if the user's key is known to lack it.
         var missingScope: Scope?
         /// Why the check's outcome means nothing, whether it passes or fails.
         var skipReason: String?
@@ -33,13 +33,13 @@ final class Recorder: Transport {
         var last: Recorded?
         var seen = Seen()
         var secrets: [Secret] = []
-        /// Scopes that a key does not have and need not have.
+        /// The scopes that the user's key is known to lack. Checks that need them are skipped.
         var excused: (scopes: Set<Scope>, key: String)?
-        /// A cache that was seen to answer with what is old.
+        /// A cache that has been seen to serve stale responses.
         var hiddenCache: GatewayFault?
         /// Requests that a gateway has refused, and that will be sent again.
         var refusals: [Finding] = []
-        /// Why no more requests are of use.
+        /// The reason why the run must end early, if there is one.
         var end: String?
         var created = CreatedRows()
         var credentials = IssuedCredentials()
@@ -50,7 +50,7 @@ final class Recorder: Transport {
         var withheld: [String: String] = [:]
     }
 
-    /// A value that may be shown once: by `operationID`, in the response that made it.
+    /// A value that may appear only in the response that created it.
     struct Secret {
         let value: String
         let name: String
@@ -61,7 +61,7 @@ final class Recorder: Transport {
     let inner: any Transport
     let checker: ExchangeChecker
     let state: Mutex<State>
-    /// No other run has it: the millisecond in which this one began.
+    /// Identifies this run in the names of its rows. It is the start time in milliseconds, in hexadecimal.
     let runMark: String
     let userAgent: String
     let wall: @Sendable () -> Instant
@@ -115,7 +115,7 @@ final class Recorder: Transport {
         state.withLock { if $0.seen.addedPaging { $0.seen.skipReason = "the server requires limit and offset" } }
     }
 
-    /// The exchange before this moment.
+    /// The most recent exchange.
     var last: Recorded? { state.withLock { $0.last } }
 
     /// Why the run has to end; nil while it goes on.
@@ -129,10 +129,10 @@ final class Recorder: Transport {
         state.withLock { $0.secrets.append(Secret(value: value, name: name)) }
     }
 
-    /// From now on it is no contract violation that `key` is refused what these scopes are for.
+    /// From now on, a check that fails because `key` lacks one of these scopes is skipped.
     func excuse(_ scopes: Set<Scope>, of key: String) { state.withLock { $0.excused = (scopes, key) } }
 
-    /// From now on a check that fails is taken to have met this cache: behind one, nothing that fails means anything.
+    /// Attributes all later failures to this cache, because a stale response could explain any of them.
     func suspect(_ cache: GatewayFault) { state.withLock { $0.hiddenCache = cache } }
 
     // MARK: - Report
@@ -146,7 +146,7 @@ final class Recorder: Transport {
 
     func change(_ body: (inout sending Report) -> Void) { state.withLock { body(&$0.report) } }
 
-    /// The least time between two requests that the run has come to.
+    /// The current minimum time between two requests, which rate limiting may have raised.
     var interval: Duration { state.withLock { $0.pace.interval } }
 
     var report: Report { state.withLock { $0.report } }

@@ -1,6 +1,6 @@
-/// Why there is nothing to report: the server was not reached, is no Scheduler0 server, or refuses the credentials.
+/// The run has no result, for example because the target is unreachable, is not Scheduler0 or rejects the credentials.
 public struct CouldNotRun: Error, Hashable, Sendable, CustomStringConvertible {
-    /// One line.
+    /// The reason, in one line.
     public let description: String
 
     public init(_ description: String) { self.description = description }

@@ -15,5 +15,5 @@ struct Scenario: Sendable {
     }
 }
 
-/// Ends the run: it was interrupted, or the first failure was to be the last.
+/// Thrown to end the run early: after an interrupt, when the server is lost, or at the first failure with `failsFast`.
 struct Stop: Error {}

@@ -3,7 +3,7 @@ struct SeededGenerator: RandomNumberGenerator {
     private var state: UInt64
 
     init(seed: UInt64, for text: String) {
-        // FNV-1a, so that each scenario has numbers of its own, whatever else runs.
+        // The name is hashed with FNV-1a, so that a scenario's numbers do not depend on which other scenarios run.
         state = text.utf8.reduce(seed ^ 0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x0100_0000_01B3 }
     }
 

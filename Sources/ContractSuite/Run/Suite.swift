@@ -5,10 +5,10 @@ import Scheduler0Client
 import Synchronization
 public import WireJSON
 
-/// The contract of Scheduler0 as a series of scenarios run against a server.
+/// Checks a server against Scheduler0's contract by running a series of scenarios.
 ///
-/// A suite works in accounts of its own, makes credentials and rows there and takes away what can be taken away, also when
-/// its task is cancelled. The accounts stay, since the API cannot delete them; the next run uses them again.
+/// The suite creates credentials and other resources in accounts of its own, and deletes what it can afterwards, even
+/// if its task is cancelled. The API cannot delete accounts, so they remain and the next run reuses them.
 public struct Suite: Sendable {
     private let target: SuiteTarget
     private let options: SuiteOptions
@@ -18,7 +18,7 @@ public struct Suite: Sendable {
 
     /// - Parameters:
     ///   - source: The document's JSON, for the coverage of response fields.
-    ///   - wall: The clock on the wall.
+    ///   - wall: Returns the current wall-clock time.
     public init(
         target: SuiteTarget, options: SuiteOptions = .init(), document: OpenAPIDocument, source: JSON? = nil,
         wall: @escaping @Sendable () -> Instant
@@ -33,9 +33,8 @@ public struct Suite: Sendable {
     /// Name and summary of every scenario.
     public static var scenarios: [(name: String, summary: String)] { Scenarios.all.map { ($0.name, $0.summary) } }
 
-    /// Tells the scenarios and reports.
+    /// Runs the scenarios and returns the report. `progress` is called after each check.
     ///
-    /// - Parameter progress: Called after each check.
     /// - Throws: ``CouldNotRun`` when there is nothing to report.
     public func run(progress: @escaping @Sendable (Check) -> Void = { _ in }) async throws(CouldNotRun) -> Report {
         let scenarios = try Scenarios.chosen(by: options)
@@ -101,8 +100,8 @@ public struct Suite: Sendable {
         return isWhole
     }
 
-    /// The check that comes before all scenarios: accounts and credentials can be made. Nil when it failed; then nothing else
-    /// can be tried.
+    /// Creates the run's accounts and credentials, and reports that as the first check. It returns nil if the set-up
+    /// failed, in which case no scenario can run.
     private func callers(
         _ setup: AccountSetup, _ client: Scheduler0, _ isAdmin: Bool, _ progress: @escaping @Sendable (Check) -> Void
     ) async throws(CouldNotRun) -> Callers? {

@@ -1,15 +1,14 @@
 public import ContractReport
 
-/// How a suite is run.
 public struct SuiteOptions: Sendable {
-    /// Whose word counts where the real server departs from its documents.
+    /// The behaviour to expect where the real server departs from its documentation.
     public enum Profile: String, Sendable, CaseIterable {
         case documented, server
     }
 
-    /// Names of scenarios, or beginnings of them; empty runs all.
+    /// The names or name prefixes of the scenarios to run. If it is empty, all of them run.
     public var only: [String] = []
-    /// Names of scenarios, or beginnings of them, that are left out.
+    /// The names or name prefixes of the scenarios to leave out.
     public var except: [String] = []
     /// Ends after the first check that fails.
     public var failsFast = false
@@ -17,18 +16,18 @@ public struct SuiteOptions: Sendable {
     public var timeout = Duration.seconds(60)
     /// The longest an async task may take.
     public var taskTimeout = Duration.seconds(60)
-    /// Requests a second, at most; nil for as many as the server takes.
+    /// The maximum number of requests per second, or nil for no limit.
     public var rate: Double?
-    /// Order and data follow from this number.
+    /// The random seed for the order of the scenarios and for their test data.
     public var seed: UInt64 = 0
-    /// The least share of the responses that a request can provoke, in percent.
+    /// The run fails if it sees a smaller percentage of the documented responses that a request can trigger.
     public var minimumCoverage: Double?
     /// Contract violations that are accepted.
     public var baseline: Baseline?
-    /// With `server`, the real server's known ways are listed as such.
+    /// With `server`, the real server's known deviations are listed but do not fail the run.
     public var profile = Profile.documented
-    /// Also does what would harm a cluster in use: rotates secrets, restores backups, sends nodes away, uses up quotas.
-    /// Nil: only where the API under test is proven to be this mock.
+    /// Whether to run checks that would harm a production cluster: rotating secrets, restoring backups, removing nodes
+    /// and exhausting quotas. With nil, they run only if the API under test is proven to be this mock.
     public var mayHarm: Bool?
     /// The longest to wait for a server that keeps rejecting a request with `Retry-After`.
     package var maximumWait = Duration.seconds(15)
@@ -38,6 +37,6 @@ public struct SuiteOptions: Sendable {
 
     public init() {}
 
-    /// Whether every scenario runs: only then can it be said what is missing.
+    /// Whether every scenario is selected. Only such a run can tell that a response or a violation never occurs.
     var isWhole: Bool { only.isEmpty && except.isEmpty }
 }

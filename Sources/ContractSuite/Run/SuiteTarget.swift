@@ -3,16 +3,16 @@ public import Scheduler0Client
 
 /// The server a suite is pointed at, and what it may use there.
 public struct SuiteTarget: Sendable {
-    /// Of the server, or of one world of a mock: `http://127.0.0.1:7070/worlds/a`. Without `/api/v1`.
+    /// The URL of the server or of one world of a mock, without `/api/v1`, such as `http://127.0.0.1:7070/worlds/a`.
     public let baseURL: String
     /// An API key with its secret.
     public var key: (key: String, secret: String)?
     public var operatorLogin: (username: String, password: String)?
-    /// The account of the key; also the account to use where the suite may use none of its own.
+    /// The key's account. The suite also works in it if it cannot create accounts of its own.
     public var account: Int64?
     /// Whether the suite stays in `account` even where it might use accounts of its own.
     public var staysInAccount = false
-    /// How requests travel; nil is HTTP.
+    /// A custom transport, or nil for the default HTTP client.
     public var transport: (any Transport)?
     /// The headers that `transport` adds to every request. Reports mask their values.
     package var addedHeaders: [(name: String, value: String)] = []

@@ -50,13 +50,13 @@ enum UnseenResponses {
         }
         if let scope = operation.scope, callers.lacking.contains(scope) { return SkipReason.noScope(scope) }
         if let skipped { return skipped }
-        // What only some callers can provoke is provoked by the others.
+        // The response may be one that only a caller with more rights can trigger.
         if callers.admin == nil { return SkipReason.noAdmin }
         if callers.login == nil { return SkipReason.noLogin }
         return callers.mayHarm ? "no request of this suite provokes it" : SkipReason.harmful
     }
 
-    /// Why something about an operation was not tried.
+    /// Maps an operation's ID to the reason why one of its checks was skipped.
     private static func skipReasons(_ report: Report) -> [String: String] {
         var reasons: [String: String] = [:]
         for check in report.checks {

@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// The models and keys of an account; keys are never shown. Read in source: server-behaviour 9.5, 9.6.
+/// Checks an account's AI models and provider keys, which must be masked. Read in source: server-behaviour 9.5, 9.6.
 enum AISettingsScenario {
     static let scenario = Scenario("ai-settings", "the model catalogue and an account's AI settings") {
         test async throws(Stop) in

@@ -15,7 +15,8 @@ enum AccountHeaderScenario {
                 ("no account", nil, "x-account-id header is required"), ("account abc", "abc", "x-account-id"),
                 ("account 0", "0", "x-account-id"), ("an unknown account", "999999999", "x-account-id"),
             ] {
-                // The middleware is the same for all: one way to fail for each operation, all of them for some.
+                // All operations share the middleware, so each is tried without the header, and only some with invalid
+                // values.
                 guard value == nil || operation.method == "GET" && !operation.hasIntegerID else { continue }
                 try await test.check("\(operation.id) with \(name) is refused", operation.id) {
                     let caller = RawCaller.headers(

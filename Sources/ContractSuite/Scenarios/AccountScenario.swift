@@ -23,7 +23,7 @@ enum AccountScenario {
             _ = try test.require(read.dateCreated, "dateCreated")
         }
         try await test.check("it can be renamed", "updateAccount") {
-            // By its name the next run finds it.
+            // The name must be restored, because the next run finds the account by it.
             test.cleanup.add("the changed name of account \(id)") { _ = try await admin.updateAccount(id, name: name) }
             let changed = try await admin.updateAccount(id, name: name + " renamed")
             try test.expectEqual(changed.name, name + " renamed", "name")

@@ -1,7 +1,8 @@
 import Scheduler0API
 import Scheduler0Client
 
-/// An operator with the scopes of a credential. Read in source: server-behaviour 2.3, rows 3b to 3g.
+/// Checks that an operator who acts as a credential gets only its scopes. Read in source: server-behaviour 2.3, rows 3b
+/// to 3g.
 enum ActingAsScenario {
     static let scenario = Scenario("acting-as", "an operator acting as a credential") { test async throws(Stop) in
         guard let login = test.callers.login, let reader = test.callers.scoped[.read] else {

@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// 401: every way to fail, and every operation. Read in source: server-behaviour 2.3.
+/// Checks for a 401 from every operation and for every kind of bad credential. Read in source: server-behaviour 2.3.
 enum AuthenticationScenario {
     static let scenario = Scenario("authentication", "401 for every operation, and for every way to fail") {
         test async throws(Stop) in

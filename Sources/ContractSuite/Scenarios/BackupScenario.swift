@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Backup and restore, to their ends. Read in source: server-behaviour 12.
+/// Checks backups and restores, and waits for their tasks to finish. Read in source: server-behaviour 12.
 enum BackupScenario {
     static let scenario = Scenario("backups", "backup, restore and their progress") { test async throws(Stop) in
         guard let admin = test.callers.admin else { return test.skip("backups are made", because: SkipReason.noAdmin) }

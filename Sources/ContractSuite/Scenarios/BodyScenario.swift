@@ -4,7 +4,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Bodies that are missing, no JSON, or of the wrong kind. Read in source: server-behaviour 4 (general).
+/// Checks missing, malformed and wrongly typed request bodies. Read in source: server-behaviour 4 (general).
 enum BodyScenario {
     static let scenario = Scenario("bodies", "missing, malformed and wrongly typed request bodies") {
         test async throws(Stop) in
@@ -19,7 +19,7 @@ enum BodyScenario {
                 continue
             }
             let caller = operation.scope == .admin ? test.callers.admin.map { RawCaller.client($0) } : nil
-            // An account or executor that exists, so that the body is looked at.
+            // An account's ID must exist for the server to look at the body. Other paths get an unknown ID.
             let id = operation.pathTemplate.hasPrefix("/accounts") ? "\(test.home.account)" : "999999999"
             if body.isRequired {
                 try await test.check("\(operation.id) needs a body", operation.id) {
@@ -46,7 +46,7 @@ enum BodyScenario {
         test.callers.mayHarm || !operation.isHarmful
     }
 
-    /// The words of the real server's parser.
+    /// Checks that errors have the messages of the real server's JSON parser, and that unknown fields are ignored.
     private static func syntax(_ test: TestContext) async throws(Stop) {
         for (text, word) in [
             ("{\"name\":", "unexpected end of JSON input"), ("{\"name\":1}", "cannot unmarshal number"),

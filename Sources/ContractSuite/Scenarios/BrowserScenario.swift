@@ -2,7 +2,8 @@ import ContractReport
 import HTTPSyntax
 import Scheduler0Client
 
-/// What a page of another origin needs to call the API. Read in source: server-behaviour 2.8; documented: Fetch standard, CORS.
+/// Checks the CORS headers that a web page needs to call the API from another origin. Read in source: server-behaviour
+/// 2.8; documented: Fetch standard, CORS.
 enum BrowserScenario {
     static let scenario = Scenario("browsers", "CORS headers") { test async throws(Stop) in
         let origin = HeaderField("Origin", "https://app.example")

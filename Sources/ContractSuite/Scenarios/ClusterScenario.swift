@@ -70,7 +70,7 @@ enum ClusterScenario {
             ("addNode", "/cluster/add-node"), ("removeNode", "/cluster/remove-node"),
             ("promoteNode", "/cluster/promote-node"), ("demoteNode", "/cluster/demote-node"),
         ] {
-            // Of a new node the addresses are looked for before the id is read.
+            // `addNode` checks for the addresses before it parses the ID, so they must be present.
             let others = operation == "addNode" ? "&nodeAddress=127.0.0.1:9&clientAddress=http://127.0.0.1:9" : ""
             for query in ["?nodeId=", "?nodeId=abc"] {
                 try await test.check("\(path)\(query) is refused", operation) {

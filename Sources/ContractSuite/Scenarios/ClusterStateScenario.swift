@@ -3,15 +3,16 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What a cluster answers for its own state: starting, without a leader, following, failing. Only a mock can be put into
-/// these states; of a real cluster the responses are listed as not seen. Read in source: server-behaviour 2.6 and 11.2.
+/// Checks the responses of a node that is starting, is a follower or cannot write. Only the mock can be put into these
+/// states. For a real cluster, the report lists the responses as not seen. Read in source: server-behaviour 2.6 and
+/// 11.2.
 enum ClusterStateScenario {
     static let scenario = Scenario("cluster-states", "301, 302, 500 and 503 for the state of the cluster") {
         test async throws(Stop) in
         guard test.callers.mayHarm, let admin = test.callers.scoped[.admin]?.client, await become(nil, test) else {
             return test.skip("the state of the cluster", because: "the cluster's state cannot be set here")
         }
-        // Cleaning up goes on when the run is interrupted; nothing else works on a cluster that fails.
+        // A clean-up step removes the fault even after an interrupt, because nothing else works while it is on.
         test.cleanup.add("a fault switched on at /__admin/faults") {
             try test.expect(await become(nil, test), "a cluster that is ready again")
         }
@@ -19,10 +20,10 @@ enum ClusterStateScenario {
     }
 
     private struct State {
-        /// Its name among the mock's faults.
+        /// The name of the mock's fault that produces this state.
         let state: String
         let status: Int
-        /// Peers are redirected otherwise than clients.
+        /// Whether to send the requests as a peer node, which gets a 301 where a client gets a 302.
         var isPeer = false
     }
 
@@ -36,7 +37,7 @@ enum ClusterStateScenario {
         let peer = state.isPeer ? [HeaderField("X-Peer", "peer")] : []
         let caller = RawCaller.headers(RawCaller.client(admin).headers + peer)
         for operation in test.document.operations where operation.isGiven(state.status) {
-            // Reading goes on when writing fails.
+            // Reads still succeed while writes fail.
             if state.status == 500, operation.method == "GET" { continue }
             try await test.check("\(operation.id) answers \(state.status) when \(state.state)", operation.id) {
                 let answer = try await test.raw(
@@ -46,7 +47,7 @@ enum ClusterStateScenario {
         }
     }
 
-    /// Puts the cluster into a state, or right again; false when the server has no such control.
+    /// Clears the mock's faults and turns on `state`, if there is one. It returns false if the server cannot do that.
     private static func become(_ state: String?, _ test: TestContext) async -> Bool {
         let faults = "\(test.client.baseURL)/__admin/faults"
         for (method, url) in [("DELETE", faults)] + (state.map { [("PUT", "\(faults)/\($0)")] } ?? []) {
@@ -59,7 +60,7 @@ enum ClusterStateScenario {
 }
 
 extension Operation {
-    /// Whether the document gives `status` to the state of the cluster.
+    /// Whether the OpenAPI document says that the cluster's state causes `status` for this operation.
     fileprivate func isGiven(_ status: Int) -> Bool {
         responses.contains {
             $0.status == .exact(status) && $0.extensions["x-provoked-by"]?.stringValue == "cluster"

@@ -104,7 +104,7 @@ enum ConsistencyScenario {
             guard found != change.value.text else { return }
             throw Mismatch(expected: "the list to show an update", found: "\(change.key) \(found)", source: result.list)
         }
-        // A response with another ID has been reported with the exchange.
+        // ``Ownership`` has already reported a response with the wrong ID.
         guard result.response.data["id"]?.intValue == id else { return }
         try await test.check("\(operation) returns the updated row", operation) {
             try compare(

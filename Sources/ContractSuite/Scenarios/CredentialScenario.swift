@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Credentials from birth to death; the secret is shown once. Read in source: server-behaviour 4.2.
+/// Checks a credential's lifecycle, and that its secret is returned only once. Read in source: server-behaviour 4.2.
 enum CredentialScenario {
     static let scenario = Scenario("credentials", "create, read, change, archive and delete credentials") {
         test async throws(Stop) in

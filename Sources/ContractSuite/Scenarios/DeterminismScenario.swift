@@ -2,7 +2,7 @@ import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
 
-/// The same question has the same response, byte for byte. Documented: product decisions, Envelope.
+/// Checks that identical requests get identical responses, byte for byte. Documented: product decisions, Envelope.
 enum DeterminismScenario {
     static let scenario = Scenario("determinism", "identical requests get identical responses") {
         test async throws(Stop) in

@@ -41,7 +41,7 @@ enum ExecutionScenario {
         let before = try await test.client.listExecutions(log).total
         try test.expectEqual(
             try await test.client.reportLocalExecutions(fixture.executor, rows).committed, Int64(rowCount), "committed")
-        // The same question as before: a log that lags behind has the same response.
+        // This repeats the earlier query, so a stale log would return the earlier total.
         try test.expectEqual(
             try await test.client.listExecutions(log).total, before + Int64(rowCount), "rows right after the report:")
         return job

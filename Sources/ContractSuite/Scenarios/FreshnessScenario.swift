@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What was written is read at once. Runs before all others: behind a cache none of them means anything.
+/// Checks that a read shows the latest write. It runs first, because a cache would invalidate the other scenarios.
 enum FreshnessScenario {
     static let scenario = Scenario("freshness", "reads show the latest write, not a cached response") {
         test async throws(Stop) in
@@ -34,7 +34,8 @@ enum FreshnessScenario {
             ProjectCreate(name: test.unique(), description: "first", createdBy: "contract suite"))
     }
 
-    /// Most caches say that they answered; one that does not is known by a URL it has not met.
+    /// Expects a fresh response. Most caches announce a hit in a header. One that does not is detected by repeating the
+    /// request with a unique query parameter.
     private static func read(
         _ path: String, _ expected: String, _ test: TestContext, _ isFresh: (JSON) -> Bool
     ) async throws {
@@ -47,7 +48,7 @@ enum FreshnessScenario {
         let detour = path + (path.contains("?") ? "&" : "?") + "fresh=\(test.unique())"
         if isFresh(try await test.raw("GET", detour).data) {
             test.recorder.suspect(.cached(sign: "a URL asked for the first time is answered with what is new"))
-            // For the report: a response out of the cache.
+            // The original request is repeated so that the report's evidence is a cached response.
             _ = try await test.raw("GET", path)
         }
         throw Mismatch(expected: expected, found: String(answer.data.text.prefix(200)))

@@ -1,7 +1,7 @@
 import Scheduler0API
 import Scheduler0Client
 
-/// The health check is for everybody.
+/// Checks the health endpoint, which needs no credentials.
 enum HealthScenario {
     static let scenario = Scenario("health", "the health check, without credentials too") { test async throws(Stop) in
         try await test.check("the cluster tells its leader", "getHealth") {

@@ -3,14 +3,14 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Trying an executor. Read in source: server-behaviour 4.5, test-invoke.
+/// Checks test invocations of an executor. Read in source: server-behaviour 4.5, test-invoke.
 enum InvocationScenario {
     static let scenario = Scenario("test-invoke", "test invocations of executors") { test async throws(Stop) in
         let client = test.client
         let made = try await test.check("an executor to try", "createExecutor") {
             let made = try await client.createExecutor(
                 ExecutorCreate(
-                    // Port 9 of this machine: nobody listens there.
+                    // Nothing normally listens on port 9 of the server's machine, so the webhook fails.
                     name: test.unique(), type: .webhookURL, createdBy: "contract suite",
                     webhookURL: "http://127.0.0.1:9/hook", webhookMethod: "POST"))
             return made

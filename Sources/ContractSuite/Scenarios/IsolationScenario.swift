@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Accounts never see each other. Documented: README, Account ID Handling.
+/// Checks that an account cannot read or change another's resources. Documented: README, Account ID Handling.
 enum IsolationScenario {
     static let scenario = Scenario("isolation", "accounts cannot access each other's rows") { test async throws(Stop) in
         guard let other = test.callers.other else {

@@ -1,7 +1,7 @@
 import Scheduler0API
 import Scheduler0Client
 
-/// A project and a local executor, for scenarios about jobs. Nothing of it is ever called.
+/// A project and a local executor, for scenarios about jobs. The executor's command is never run.
 struct JobFixture: Sendable {
     let project: Int64
     /// Nil on a server without local executors.

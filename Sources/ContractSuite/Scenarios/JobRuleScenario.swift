@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What a job may say. Read in source: server-behaviour 4.4; documented: product decisions, Jobs.
+/// Checks how a job's fields are validated. Read in source: server-behaviour 4.4; documented: product decisions, Jobs.
 enum JobRuleScenario {
     static let scenario = Scenario("job-rules", "the rules of a job's fields") { test async throws(Stop) in
         guard let fixture = try await test.check("a project and an executor", nil, { try await JobFixture(test) })

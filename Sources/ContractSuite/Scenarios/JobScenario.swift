@@ -11,7 +11,7 @@ import WireJSON
     import Foundation
 #endif
 
-/// Jobs from birth to death, and the task that makes them. Read in source: server-behaviour 4.4, 5.
+/// Checks a job's lifecycle and the async task that creates it. Read in source: server-behaviour 4.4, 5.
 enum JobScenario {
     static let scenario = Scenario("jobs", "create, read, change and delete jobs") { test async throws(Stop) in
         let client = test.client
@@ -41,7 +41,7 @@ enum JobScenario {
         try await death(made, fixture, test)
     }
 
-    /// The 202, its Location, and the task to its end.
+    /// Creates a job, and checks the Location header of the 202 and the completed task.
     private static func create(_ asked: JobCreate, _ test: TestContext) async throws -> Job {
         let requestID = try await test.submit([asked], by: test.client)
         let location = test.recorder.last?.exchange.responseHeaders["Location"]

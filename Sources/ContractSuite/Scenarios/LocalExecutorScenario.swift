@@ -2,7 +2,8 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// A process that fetches its jobs and reports what it ran. Read in source: server-behaviour 8; documented: product decisions.
+/// Checks the API through which a local executor pulls its jobs and reports its runs. Read in source: server-behaviour
+/// 8; documented: product decisions.
 enum LocalExecutorScenario {
     static let scenario = Scenario("local-executors", "register local executors, pull jobs and report runs") {
         test async throws(Stop) in

@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What scenarios about all operations need to know of one.
+/// Helpers for the scenarios that send a request to every operation.
 extension Operation {
     /// The path with ids that do not exist, and required query parameters.
     func path(id: String = "999999999") -> String {
@@ -41,6 +41,7 @@ extension Response {
 }
 
 extension TestContext {
-    /// The operations that may be tried in vain: a server that does not refuse them as it should must not be harmed.
+    /// The operations that are safe to send when an error response is expected. Destructive ones need `mayHarm`,
+    /// because a faulty server might carry them out.
     var refusableOperations: [Operation] { document.operations.filter { callers.mayHarm || !$0.isHarmful } }
 }

@@ -3,7 +3,8 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// The laws of the four lists. Read in source: server-behaviour 4.1.
+/// Checks paging and ordering in the lists of credentials, projects, executors and jobs. Read in source:
+/// server-behaviour 4.1.
 enum PagingScenario {
     private struct List: Sendable {
         let path: String
@@ -126,7 +127,7 @@ enum PagingScenario {
             try await test.check("\(list.path) is ordered by \(column), both ways", list.operationID) {
                 let up = try await rows(list, "limit=100&orderBy=\(column)&orderByDirection=asc", test)
                 let down = try await rows(list, "limit=100&orderBy=\(column)&orderByDirection=DESC", test)
-                // Of a longer list each direction has other rows.
+                // If the list is longer than a page, the two directions return different rows.
                 if up.count < 100 {
                     try test.expectEqual(
                         up.compactMap { $0["id"]?.intValue }.sorted(), down.compactMap { $0["id"]?.intValue }.sorted(),
@@ -188,12 +189,12 @@ enum PagingScenario {
         rows.map { $0[camelCase(column)]?.text ?? "none" }
     }
 
-    /// Rows that have no value, or an unset one, may stand at either end.
+    /// Rows in which the column is missing or null are ignored.
     private static func isAscending(_ rows: some Sequence<JSON>, _ column: String) -> Bool {
         let values = rows.compactMap { $0[camelCase(column)] }.filter { !$0.isNull }
         let isDate = column.hasPrefix("date_") || column.hasSuffix("_date") || column.hasSuffix("_at")
         if isDate {
-            // The text of a date does not sort: fractions lose their zeros.
+            // Dates cannot be compared as strings, because fractional seconds are written without trailing zeros.
             let instants = values.compactMap { $0.stringValue.flatMap(Instant.init(rfc3339:)) }
             return zip(instants, instants.dropFirst()).allSatisfy { $0 <= $1 }
         }

@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Ids in paths: no number, unknown.
+/// Checks non-numeric and unknown IDs in paths.
 enum PathIDScenario {
     static let scenario = Scenario("path-ids", "non-numeric and unknown IDs in paths") { test async throws(Stop) in
         for operation in test.document.operations where operation.hasIntegerID {
@@ -34,7 +34,7 @@ enum PathIDScenario {
         }
     }
 
-    /// A body that is right, so that only the id is wrong.
+    /// Returns a valid body, so that only the ID is wrong.
     private static func body(_ operationID: String) -> JSON {
         switch operationID {
         case "updateCredential", "updateExecutor", "updateJob": ["modifiedBy": "contract suite"]

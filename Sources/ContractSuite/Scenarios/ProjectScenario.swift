@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Projects from birth to death. Read in source: server-behaviour 4.3.
+/// Checks a project's lifecycle. Read in source: server-behaviour 4.3.
 enum ProjectScenario {
     static let scenario = Scenario("projects", "create, read, change and delete projects") { test async throws(Stop) in
         let client = test.client

@@ -2,7 +2,8 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Schedules from plain sentences, at both paths and in both shapes. Read in source: server-behaviour 10.1, 10.2.
+/// Checks that prompts are turned into job configurations, at `/ai/prompt` and `/prompt` and in both response formats.
+/// Read in source: server-behaviour 10.1, 10.2.
 enum PromptScenario {
     static let scenario = Scenario("prompts", "job configurations from sentences, and the classifier") {
         test async throws(Stop) in
@@ -107,7 +108,7 @@ enum PromptScenario {
         }
     }
 
-    /// 402: an account without tokens.
+    /// Checks that an account without tokens gets a 402.
     private static func balance(_ path: String, _ operation: String, _ test: TestContext) async throws(Stop) {
         guard let poor = try await test.emptyAccount(for: .poor) else { return }
         try await test.check("without tokens there is no answer at \(path)", operation) {

@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// 429: the monthly quotas of an account, used up. Read in source: server-behaviour 9.4.
+/// Checks for a 429 once an account's monthly AI quotas are exhausted. Read in source: server-behaviour 9.4.
 enum QuotaScenario {
     static let scenario = Scenario("quotas", "429 when the monthly AI quota is exhausted") { test async throws(Stop) in
         guard let admin = test.callers.admin else { return test.skip("quotas end", because: SkipReason.noAdmin) }
@@ -59,7 +59,7 @@ enum QuotaScenario {
         }
     }
 
-    /// Eight at a time.
+    /// Exhausts a quota with 1,000 requests, eight at a time.
     private static func useUp(_ path: String, _ body: JSON, _ party: Caller, _ test: TestContext) async throws {
         try await withThrowingTaskGroup(of: Int.self) { group in
             for index in 0..<1000 {

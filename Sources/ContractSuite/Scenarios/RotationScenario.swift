@@ -2,13 +2,14 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Secrets at rest are encrypted anew; keys and secrets of clients stay valid. Read in source: server-behaviour 12.
+/// Checks that clients' credentials stay valid when stored secrets are re-encrypted. Read in source: server-behaviour
+/// 12.
 enum RotationScenario {
     static let scenario = Scenario("rotation", "re-encryption of stored secrets") { test async throws(Stop) in
         guard let admin = test.callers.admin else {
             return test.skip("secrets are rotated", because: SkipReason.noAdmin)
         }
-        // Invalid requests too: a server that wrongly accepts one would rotate its secrets.
+        // Even the invalid requests are skipped, because a server that wrongly accepted one would rotate its secrets.
         guard test.callers.mayHarm else {
             return test.skip("secrets are rotated", "rotateSecret", because: SkipReason.harmful)
         }

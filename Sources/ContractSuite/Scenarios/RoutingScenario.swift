@@ -3,7 +3,7 @@ import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
 
-/// What is no path, or no method of a path. Documented: the document, Outside the operations.
+/// Checks unknown paths and unsupported methods. Documented: the OpenAPI document, Outside the operations.
 enum RoutingScenario {
     static let scenario = Scenario("routing", "unknown paths, wrong methods, HEAD") { test async throws(Stop) in
         for path in ["/nosuchthing", "/projects/1/nosuchthing", "/jobs/"] {
@@ -22,7 +22,8 @@ enum RoutingScenario {
         ] {
             try await test.check("\(method) \(path) is not allowed") {
                 let answer = try await test.raw(method, path, isDocumented: false)
-                // Skips this check if the path is missing altogether. Nothing is created without credentials.
+                // Trying a documented method shows whether the route is missing, in which case the check is skipped.
+                // The request has no credentials, so it creates nothing.
                 if answer.status == 404, let documented = Self.methods(of: path, test.document).first {
                     _ = try await test.raw(documented, path, as: .nobody)
                 }

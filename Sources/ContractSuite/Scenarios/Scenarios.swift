@@ -21,7 +21,7 @@ enum Scenarios {
             QuotaScenario.scenario,
         ]
 
-    /// The scenarios asked for. The first one stays first whatever the seed: the others build on what it tells.
+    /// Returns the selected scenarios. `freshness` stays first with any seed, because the others depend on its result.
     static func chosen(by options: SuiteOptions) throws(CouldNotRun) -> [Scenario] {
         for wanted in options.only + options.except where !all.contains(where: { $0.name.hasPrefix(wanted) }) {
             throw CouldNotRun("unknown scenario \"\(wanted)\"; --list names them all")

@@ -2,7 +2,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Jobs from a sentence in one go. Read in source: server-behaviour 10.3.
+/// Checks the creation of jobs from a prompt in one request. Read in source: server-behaviour 10.3.
 enum ScheduleScenario {
     static let scenario = Scenario("schedule", "create jobs from a prompt in one request") { test async throws(Stop) in
         guard test.callers.accounts != nil else {
@@ -75,7 +75,7 @@ enum ScheduleScenario {
             ("from a number", 422, ["prompt": 7, "createdBy": "c"], "prompt"),
         ] as [(String, Int, JSON, String)] {
             try await test.check("a schedule \(title) is refused", "scheduleFromPrompt") {
-                // With its executor pinned, so that nothing else is wrong.
+                // The request names a valid executor, so that only the field under test is wrong.
                 var body = body.objectValue ?? [:]
                 body["executorId"] = .int(executor)
                 let answer = try await test.raw("POST", "/ai/schedule", .object(body), as: .client(party.client))

@@ -4,7 +4,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// 403: every operation asks for its scope, and for no other. Read in source: server-behaviour 2.5.
+/// Checks that every operation requires its own scope and no other. Read in source: server-behaviour 2.5.
 enum ScopeScenario {
     static let scenario = Scenario("scopes", "403 for every operation without its scope") { test async throws(Stop) in
         for operation in test.refusableOperations {
@@ -25,7 +25,7 @@ enum ScopeScenario {
         try await grants(test)
     }
 
-    /// The scope itself, and admin, let the request through to the rules of the resource.
+    /// Checks that a key with the operation's scope, or with `admin`, passes authorization.
     private static func enough(_ scope: Scope, _ operation: Operation, _ test: TestContext) async throws(Stop) {
         for right in Set([scope, .admin]).sorted(by: { $0.rawValue < $1.rawValue }) {
             guard !operation.isHarmful, !operation.takesBody || operation.hasIntegerID,

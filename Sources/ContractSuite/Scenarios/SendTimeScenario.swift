@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// Good times to send. Read in source: server-behaviour 10.5.
+/// Checks the suggestions of times at which to send a message. Read in source: server-behaviour 10.5.
 enum SendTimeScenario {
     static let scenario = Scenario("send-times", "good times to send a message") { test async throws(Stop) in
         var request = SendTimeRequest(

@@ -3,7 +3,7 @@ import Scheduler0API
 import Scheduler0Client
 import WireJSON
 
-/// What follows from a conversation. Read in source: server-behaviour 10.4.
+/// Checks the suggestions that are derived from a conversation. Read in source: server-behaviour 10.4.
 enum SuggestionScenario {
     static let scenario = Scenario("suggestions", "suggestions from a conversation") { test async throws(Stop) in
         let conversation = AnalysisRequest(

@@ -1,8 +1,8 @@
 import Scheduler0Client
 import WireJSON
 
-/// Heads and bodies beyond every measure. They are judged apart: a gateway has limits of its own, which are no contract violation,
-/// and the limits are the same for all operations.
+/// Checks oversized headers and bodies. They have a scenario of their own because the limits are the same for all
+/// operations, and because a gateway's own limits do not violate the contract.
 enum WireLimitScenario {
     static let scenario = Scenario("wire-limits", "413 for bodies beyond 8 MiB, 431 for headers of 100 kB") {
         test async throws(Stop) in
