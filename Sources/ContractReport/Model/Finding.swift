@@ -104,7 +104,7 @@ public struct Finding: Sendable, Hashable {
         return finding
     }
 
-    /// Counts another finding of the same cause. Beyond `occurrenceLimit`, only an operation's first occurrence is kept.
+    /// Counts another finding of the same cause. Past `occurrenceLimit`, only an operation's first occurrence is kept.
     mutating func add(_ other: Finding, occurrenceLimit: Int) {
         if occurrences.count < occurrenceLimit || !other.operationIDs.allSatisfy(operationIDs.contains) {
             occurrences += other.kept().occurrences

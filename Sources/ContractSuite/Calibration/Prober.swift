@@ -99,7 +99,7 @@ final class Prober {
 
     // MARK: - Jobs
 
-    /// The body of an inactive job of a local executor. The server has accepted it once, so the rejection of a variant is
+    /// The body of an inactive job of a local executor. The server has accepted it, so the rejection of a variant is
     /// due to what was changed.
     private func jobBody() async throws -> JSONObject {
         if let validJob { return validJob }

@@ -11,7 +11,7 @@ package enum RateLimit {
         return exchange.status == 429 && !isTheAPIsOwn(exchange) ? .rateLimit(status: 429) : nil
     }
 
-    /// The API itself returns 429 for a page size out of range and for an exhausted monthly AI quota. Waiting helps with
+    /// The API itself returns 429 for a page size out of range or an exhausted monthly AI quota. Waiting helps with
     /// neither.
     private static func isTheAPIsOwn(_ exchange: RecordedExchange) -> Bool {
         let message = String(decoding: exchange.responseBody.bytes.prefix(500), as: UTF8.self)
