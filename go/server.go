@@ -17,7 +17,7 @@ import (
 const (
 	startLimit = 15 * time.Second
 	// The oldest version of the program that has every route that this package calls.
-	neededMajor, neededMinor = 0, 2
+	neededMajor, neededMinor = 0, 3
 )
 
 type server struct {

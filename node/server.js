@@ -8,7 +8,7 @@ const { send } = require("./transport.js");
 
 const START_LIMIT_MS = 15_000;
 // The oldest version of the program that has every route that this package calls.
-const NEEDED = { major: 0, minor: 2 };
+const NEEDED = { major: 0, minor: 3 };
 
 /** @typedef {{ url: string, headers: Record<string, string>, isOurs: boolean }} Server */
 

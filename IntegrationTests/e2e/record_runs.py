@@ -137,6 +137,7 @@ def record_tests(checkout, program, target):
         Path(folder, "application.py").write_text(APPLICATION)
         Path(folder, "test_release.py").write_text(TESTS)
         Path(folder, "test_events.py").write_text(EVENTS)
+        Path(folder, "test_scenarios.py").write_text(Path(__file__).with_name("recorded_scenarios.py").read_text())
         Path(folder, "seed.yaml").write_text(SEED)
         assert subprocess.run([*pytest, *options], cwd=folder, env=environment).returncode == 1
         (target / "recordings").mkdir(exist_ok=True)

@@ -168,4 +168,4 @@ def test_an_older_program_is_told_the_version_that_is_needed(driver):
     with serving(OlderServer) as url:
         code, output = run(folder, *command, SCHEDULER0_MOCK_URL=url, CASES='{"any": {}}')
     assert code != 0
-    assert f"needs scheduler0-mock 0.2.0 or later, but {url} has version 0.1.0" in output
+    assert f"needs scheduler0-mock 0.3.0 or later, but {url} has version 0.1.0" in output

@@ -23,7 +23,7 @@ __tracebackhide__ = True
 START_LIMIT_SECONDS = 15
 STOP_LIMIT_SECONDS = 6
 #: The oldest version of the program that has every route that this package calls.
-NEEDED_VERSION = (0, 2)
+NEEDED_VERSION = (0, 3)
 
 
 class _Observer(Protocol):

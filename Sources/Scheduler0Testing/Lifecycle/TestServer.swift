@@ -12,7 +12,7 @@ final class TestServer: Sendable {
     }
     static let isSweeping = ProcessInfo.processInfo.environment["SCHEDULER0_SWEEP"] != nil
     static let shared = Task.detached { try await TestServer() }
-    private static let oldestVersion = "0.2.0"
+    private static let oldestVersion = "0.3.0"
 
     let url: String
     /// Nil if the server is another process's.
