@@ -4,8 +4,8 @@
 DEBUG_INFO    := none
 # For every build. (Debug builds keep the index store: SwiftPM finds the tests in it.)
 SWIFT_FLAGS    = --explicit-target-dependency-import-check error -debug-info-format $(DEBUG_INFO) $(SYSTEM_FLAGS)
-# Debug builds keep the run-time checks of exclusive access.
-RELEASE_FLAGS  = -c release -Xswiftc -enforce-exclusivity=unchecked $(STATIC_FLAGS) \
+# Debug builds keep the run-time checks of exclusive access. Package.swift reads the variable.
+BUILD_RELEASE  = S0MOCK_RELEASE=1 swift build -c release -Xswiftc -enforce-exclusivity=unchecked $(SECTION_FLAGS) \
 	$(if $(filter none,$(DEBUG_INFO)),-Xlinker -s) $(SWIFT_FLAGS)
 CXX_MODULE    := .build/cxx/module.modulemap
 
@@ -15,36 +15,42 @@ ifeq ($(shell uname),Linux)
 CXX_FLAGS     := -Xcxx -fmodules -Xcxx -fno-implicit-module-maps -Xcxx "-fmodule-map-file=$(CURDIR)/$(CXX_MODULE)" \
 	-Xcxx "-fmodules-cache-path=$(CURDIR)/.build/cxx/cache" -Xcxx "-include$(CURDIR)/.build/cxx/standard.h"
 SYSTEM_FLAGS   = -Xswiftc -use-ld=lld $(CXX_FLAGS)
-STATIC_FLAGS  := -Xswiftc -static-executable -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcc -ffunction-sections
+SECTION_FLAGS := -Xswiftc -Xfrontend -Xswiftc -function-sections -Xcc -ffunction-sections
 else
 # macOS provides every library except libyaml, so that one is linked in.
 SYSTEM_FLAGS   = -Xlinker -force_load -Xlinker "$$(brew --prefix libyaml)/lib/libyaml.a" -Xlinker -dead_strip_dylibs
 endif
 
 PRODUCT       := scheduler0-mock
-# The program that test-e2e and test-sdk run.
-PROGRAM       := .build/debug/$(PRODUCT)
+# The build that a suite tests when it is run on its own. `make test` uses the release build, which is much faster.
+BUILD         := debug
+PROGRAM       := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
+WHEEL         := $(if $(filter debug,$(BUILD)),.build/)dist/*.whl
 SOURCES       := Package.swift Sources Tests IntegrationTests
 
 # Swift test targets with sockets and time limits. Each runs in a process of its own, one test at a time.
-SOCKET_TESTS  := ContractSuiteTests MockServerTests CommandTests ContractProxyTests Scheduler0ClientTests SocketsTests \
-	SampleTests
+SOCKET_TESTS  := MockServerTests CommandTests ContractProxyTests Scheduler0ClientTests SocketsTests SampleTests
 SOCKET_SUITES := $(SOCKET_TESTS:%=test-%)
-# The grammar's tests with thousands of sentences: Fixtures/prompts and generated ones.
-PROMPT_TESTS  := ^ScheduleLanguageTests\.(PromptFixture|Fuzz|IntentFuzz)Tests
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
-# The longest first, so that the cores finish together.
-SUITES        := test-python $(E2E_SUITES) test-prompts test-sdk test-unit $(SOCKET_SUITES)
-EXTRA_SUITES  := test-sweep test-python-oldest test-e2e-extra test-page test-gateways test-schemathesis test-flask \
+# Suites start in this order. The longest come first, so that the cores finish together.
+SUITES        := test-python $(E2E_SUITES) test-unit test-ContractSuiteTests test-prompts test-sdk $(SOCKET_SUITES)
+EXTRA_SUITES  := test-sweep test-e2e-extra test-python-oldest test-page test-schemathesis test-gateways test-flask \
 	test-disk test-differences test-receivers test-cron test-json-schema test-document
-# One suite per core, because more would make tests with time limits fail. A suite's output is printed when it ends.
-JOBS          := $(if $(filter output-sync,$(.FEATURES)),$(shell nproc 2>/dev/null || sysctl -n hw.ncpu),1)
-RUN_SUITES     = --no-print-directory --keep-going --jobs=$(JOBS) $(if $(filter-out 1,$(JOBS)),--output-sync=target)
+# One suite per core, because more would make tests with time limits fail.
+JOBS          := $(shell nproc 2>/dev/null || sysctl -n hw.ncpu)
+RESULTS       := .build/results
+RUN_SUITES     = python3 .ci/suites.py --jobs=$(JOBS) --results=$(RESULTS) --set=BUILD=release
+
+# The ways to run tests. Each writes JUnit files to the suite's folder, where .ci/suites.py counts them.
+JUNIT          = $(CURDIR)/$(RESULTS)/$@
+PYTEST_FLAGS   = -p no:cacheprovider -ra --durations=10 "--junitxml=$(JUNIT)/pytest.xml" $(ARGS)
+swift_test     = mkdir -p "$(JUNIT)" && BUILD=$(1) bash .ci/swift-test --xunit-output "$(JUNIT)/swift.xml"
+script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 
 BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy bench-record bench-search bench-firing bench-sweep
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 
-.PHONY: help run build debug swift check test test-all test-extra test-wheel test-sockets test-e2e wheel debug-wheel \
+.PHONY: help run build debug release swift check test test-all test-extra test-wheel test-builds test-sockets test-e2e wheel debug-wheel \
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(SUITES) $(EXTRA_SUITES) $(BENCHMARKS) $(LINTERS)
 
@@ -59,7 +65,6 @@ help:
 	@echo "make check          run the quick tests: no Python, no sockets"
 	@echo "make test           run the tests that need only Swift, Python, curl and patch"
 	@echo "make test-all       also run those that need nginx, HAProxy, Chromium, Go, Node or more Python tools"
-	@echo "make test-wheel     build the release wheel and run the black-box tests on it"
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
 	@echo "make sweep-score    count the bugs that the sweep finds in IntegrationTests/sweep (slow)"
@@ -75,7 +80,7 @@ run: packages
 
 # On Linux, one static executable.
 build: packages
-	swift build $(RELEASE_FLAGS) --product $(PRODUCT)
+	$(BUILD_RELEASE) --product $(PRODUCT)
 
 # The release build with the licences that must be distributed with it.
 notices: build
@@ -89,9 +94,12 @@ wheel:
 	@rm -f dist/*.whl
 	@$(BUILD_WHEEL)
 
-# One build serves the Swift tests and those that run the program.
 debug: packages
 	swift build $(SWIFT_FLAGS) --build-tests
+
+# The wheel, and the heavy Swift tests linked with the same objects as its program.
+release: wheel
+	$(BUILD_RELEASE) --product $(PRODUCT)PackageTests
 
 swift: packages
 	swift $(ARGS) $(SWIFT_FLAGS)
@@ -99,132 +107,124 @@ swift: packages
 check: debug
 	@$(MAKE) --no-print-directory test-unit
 
-# A suite on its own (make test-sdk) uses the last debug build.
-test: test-packages debug
-	@$(MAKE) $(RUN_SUITES) $(SUITES)
+test: test-packages test-builds
+	@$(RUN_SUITES) $(SUITES)
 
-test-all: all-packages test test-extra
+test-all: all-packages test-builds
+	@$(RUN_SUITES) $(EXTRA_SUITES) $(SUITES)
 
-test-extra: all-packages debug
-	@$(MAKE) $(RUN_SUITES) $(EXTRA_SUITES)
+test-extra: all-packages test-builds
+	@$(RUN_SUITES) $(EXTRA_SUITES)
 
-# What users install is optimised and has no checks of exclusive access.
-test-wheel: test-packages debug wheel
-	@rm -rf .build/wheel && python3 -m zipfile --extract dist/*.whl .build/wheel
-	@mv .build/wheel/*.data/scripts/$(PRODUCT) .build/wheel/ && chmod +x .build/wheel/$(PRODUCT)
-	@echo "== the release wheel"
-	@bash python/tests/run.sh dist/*.whl -k 'test_wheel or test_server'
-	@$(MAKE) $(RUN_SUITES) PROGRAM=.build/wheel/$(PRODUCT) $(E2E_SUITES) test-sdk
+# The part of `make test` that tries the wheel.
+test-wheel: test-packages test-builds
+	@$(RUN_SUITES) test-python $(E2E_SUITES) test-sdk
 
+test-builds:
+	@mkdir -p $(RESULTS)
+	@for build in debug release; do log=$(RESULTS)/$$build.log start=$$(date +%s); \
+		echo "$$build build: started, with its output in $$log"; \
+		$(MAKE) $$build >$$log 2>&1 || { cat $$log; exit 1; }; \
+		echo "$$build build: finished in $$(($$(date +%s) - start)) s"; done
+
+# The server's own Swift tests always use the debug build, for its checks of exclusive access.
 test-unit:
-	@echo "== Swift tests without sockets"
-	@bash .ci/swift-test $(SOCKET_TESTS:%=--skip '^%\.') --skip JSONSchemaSuiteTests --skip '$(PROMPT_TESTS)'
+	@$(call swift_test,debug) $(patsubst %,--skip '^%\.',$(SOCKET_TESTS) ContractSuiteTests PromptTests) \
+		--skip JSONSchemaSuiteTests
 
-test-prompts:
-	@echo "== Swift tests of thousands of prompts"
-	@bash .ci/swift-test --no-parallel --filter '$(PROMPT_TESTS)'
-
-test-sockets: $(SOCKET_SUITES)
+test-sockets: test-ContractSuiteTests $(SOCKET_SUITES)
 
 $(SOCKET_SUITES): test-%:
-	@echo "== Tests/$*"
-	@bash .ci/swift-test --no-parallel --filter '^$*\.' --skip GatewayTests
-
-test-gateways:
-	@echo "== Swift tests with nginx and HAProxy"
-	@bash .ci/swift-test --no-parallel --filter GatewayTests
+	@$(call swift_test,debug) --no-parallel --filter '^$*\.'
 
 test-json-schema:
-	@echo "== IntegrationTests/json-schema"
-	@suite=$$(sh IntegrationTests/json-schema/fetch.sh) && \
-		JSON_SCHEMA_SUITE=$$suite bash .ci/swift-test --filter JSONSchemaSuiteTests
+	@JSON_SCHEMA_SUITE=$$(sh IntegrationTests/json-schema/fetch.sh) && export JSON_SCHEMA_SUITE && \
+		$(call swift_test,debug) --filter JSONSchemaSuiteTests
+
+# The grammar's tests with thousands of sentences: Fixtures/prompts and generated ones.
+test-prompts:
+	@$(call swift_test,$(BUILD)) --no-parallel --filter '^PromptTests\.'
+
+test-ContractSuiteTests:
+	@$(call swift_test,$(BUILD)) --no-parallel --filter '^ContractSuiteTests\.' --skip GatewayTests
+
+test-gateways:
+	@$(call swift_test,$(BUILD)) --no-parallel --filter GatewayTests
 
 # Black-box tests of the program. Each part has every third file.
 test-e2e: $(E2E_SUITES)
 
 $(E2E_SUITES): test-e2e-%:
-	@echo "== IntegrationTests/e2e, part $* of $(words $(E2E_SUITES)), with $(PROGRAM)"
-	@SCHEDULER0_MOCK_BINARY=$(PROGRAM) bash .ci/pytest -m 'not extra' --durations=5 \
+	@SCHEDULER0_MOCK_BINARY="$(PROGRAM)" bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' \
 		$$(ls IntegrationTests/e2e/test_*.py | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
 
 test-e2e-extra:
-	@echo "== IntegrationTests/e2e, marked extra"
-	@bash .ci/pytest -m extra --durations=5 IntegrationTests/e2e
+	@SCHEDULER0_MOCK_BINARY="$(PROGRAM)" bash .ci/pytest $(PYTEST_FLAGS) -m extra IntegrationTests/e2e
 
 # The document, by an independent validator and by our own rules.
 test-document:
-	@echo "== IntegrationTests/document"
 	@python=$$(bash .ci/venv document IntegrationTests/document/requirements.txt) && \
-		$$python IntegrationTests/document/validate.py && $$python -m unittest discover -s IntegrationTests/document
+		$(call script_test,validate) $$python IntegrationTests/document/validate.py && \
+		$$python -m pytest $(PYTEST_FLAGS) IntegrationTests/document
 
 # The next runs of cron specs, compared with another implementation.
 test-cron:
-	@echo "== IntegrationTests/cron"
 	@python=$$(bash .ci/venv cron-croniter IntegrationTests/cron/requirements.txt) && \
-		$$python IntegrationTests/cron/compare.py --command ".build/debug/$(PRODUCT) cron next"
+		$(call script_test,compare) $$python IntegrationTests/cron/compare.py --command "'$(PROGRAM)' cron next"
 
 # The second API, and the runs of its triggers, compared with Flask-APScheduler and APScheduler themselves.
 test-flask:
-	@echo "== IntegrationTests/flask"
 	@python=$$(bash .ci/venv flask-apscheduler IntegrationTests/flask/requirements.txt) && \
-		$$python IntegrationTests/flask/triggers.py --command .build/debug/trigger-runs && \
-		$$python IntegrationTests/flask/samples.py --command ".build/debug/$(PRODUCT)" && \
-		$$python IntegrationTests/flask/cases.py --real 2>/dev/null && \
-		$$python IntegrationTests/flask/cases.py --command ".build/debug/$(PRODUCT)"
+		$(call script_test,triggers) $$python IntegrationTests/flask/triggers.py --command .build/debug/trigger-runs && \
+		$(call script_test,samples) $$python IntegrationTests/flask/samples.py --command "$(PROGRAM)" && \
+		$(call script_test,real) $$python IntegrationTests/flask/cases.py --real 2>/dev/null && \
+		$(call script_test,mock) $$python IntegrationTests/flask/cases.py --command "$(PROGRAM)"
 
 # What a green run says of the real server, tried with a small service and both SDKs.
 test-differences:
-	@echo "== IntegrationTests/differences"
 	@for release in 1.0.0/1.0 1.2.0/1.2; do version=$${release%/*}; \
 		python=$$(bash .ci/venv sdk-$$version IntegrationTests/sdk/requirements-$$version.txt) && \
-		$$python IntegrationTests/differences/foretold.py --command ".build/debug/$(PRODUCT)" --api-level $${release#*/} || exit 1; done
+		$(call script_test,$$version) $$python IntegrationTests/differences/foretold.py \
+			--command "$(PROGRAM)" --api-level $${release#*/} || exit 1; done
 
 # The sweep, on applications with real frameworks and beside other pytest plugins.
 test-sweep:
-	@echo "== IntegrationTests/sweep, with $(PROGRAM)"
 	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 \
-		SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" $$python -m pytest -p no:cacheprovider IntegrationTests/sweep
+		SCHEDULER0_MOCK_BINARY="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) IntegrationTests/sweep
 
 # `deliver_to` with each supported framework, middleware and event loop.
 test-receivers:
-	@echo "== IntegrationTests/receivers, with $(PROGRAM)"
 	@python=$$(bash .ci/venv receivers IntegrationTests/receivers/requirements.txt) && \
-		PYTHONPATH="$(CURDIR)/python" SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" \
-		$$python -m pytest -p no:cacheprovider -p scheduler0_mock.pytest_plugin IntegrationTests/receivers
+		PYTHONPATH="$(CURDIR)/python" SCHEDULER0_MOCK_BINARY="$(PROGRAM)" \
+		$$python -m pytest $(PYTEST_FLAGS) -p scheduler0_mock.pytest_plugin IntegrationTests/receivers
 
-sweep-score: test-packages debug
+sweep-score: test-packages build
 	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && \
-		SCHEDULER0_MOCK_BINARY="$(CURDIR)/$(PROGRAM)" $$python IntegrationTests/sweep/score.py $(ARGS)
+		SCHEDULER0_MOCK_BINARY="$(CURDIR)/.build/release/$(PRODUCT)" $$python IntegrationTests/sweep/score.py $(ARGS)
 
-# The released SDKs against the program.
+# The released SDKs against the program. pytest expands the variable, which run.sh sets.
 test-sdk:
-	@echo "== IntegrationTests/sdk, with $(PROGRAM)"
-	@SCHEDULER0_MOCK="$(CURDIR)/$(PROGRAM)" bash IntegrationTests/sdk/run.sh
+	@SCHEDULER0_MOCK="$(PROGRAM)" bash IntegrationTests/sdk/run.sh $(PYTEST_FLAGS) "--junitxml=$(JUNIT)/\$$SDK_VERSION.xml"
 
-# The page, in a real browser.
+# The web UI, in a real browser.
 test-page:
-	@echo "== IntegrationTests/page"
-	@python=$$(bash .ci/venv page IntegrationTests/page/requirements.txt) && $$python -m unittest discover -s IntegrationTests/page
+	@python=$$(bash .ci/venv page IntegrationTests/page/requirements.txt) && \
+		SCHEDULER0_MOCK="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) IntegrationTests/page
 
 # A disk that is small or full, a file that is locked.
 test-disk:
-	@echo "== IntegrationTests/disk"
-	@python3 -m unittest discover --verbose -s IntegrationTests/disk
+	@python=$$(bash .ci/venv e2e IntegrationTests/e2e/requirements.txt) && \
+		PROGRAM="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) IntegrationTests/disk
 
 # Requests made up from the document.
 test-schemathesis:
-	@echo "== IntegrationTests/schemathesis"
 	@python=$$(bash .ci/venv schemathesis IntegrationTests/schemathesis/requirements.txt) && \
-		$$python IntegrationTests/schemathesis/run.py .build/debug/$(PRODUCT)
+		$(call script_test,run) $$python IntegrationTests/schemathesis/run.py "$(PROGRAM)"
 
-# The wheel, as its users have it: installed offline, with a program in it that runs anywhere, here the debug build.
-test-python: debug-wheel
-	@echo "== python/tests"
-	@bash python/tests/run.sh .build/dist/*.whl --durations=5
-
-test-python-oldest: debug-wheel
-	@echo "== python/tests, with the oldest supported pytest"
-	@bash python/tests/run.sh --oldest .build/dist/*.whl
+# The wheel as its users have it, installed offline.
+test-python test-python-oldest: $(filter debug-wheel,$(BUILD)-wheel)
+	@bash python/tests/run.sh $(if $(findstring oldest,$@),--oldest) $(WHEEL) $(PYTEST_FLAGS) \
+		"--junitxml=$(JUNIT)/\$$PART.xml"
 
 debug-wheel:
 	@rm -rf .build/dist
@@ -248,7 +248,7 @@ $(BENCHMARKS): bench-tools
 
 bench-tools: build
 	@bash .ci/packages python wrk java
-	swift build $(RELEASE_FLAGS) --product bare-server
+	$(BUILD_RELEASE) --product bare-server
 
 # Memory, file and latency, at the start as at the end.
 soak: build

@@ -187,8 +187,20 @@ let package = Package(
         tests(
             "SampleTests",
             ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "Scheduler0Testing", "WireJSON"]),
-        tests("ScheduleLanguageTests", ["SeededTesting", "CivilTime", "Cron", "ScheduleLanguage", "WireJSON"]),
+        tests("ScheduleLanguageTests", ["SeededTesting", "CivilTime", "ScheduleLanguage", "WireJSON"]),
+        tests("PromptTests", ["SeededTesting", "CivilTime", "Cron", "ScheduleLanguage"]),
         tests("SuggestionsTests", ["SeededTesting", "CivilTime", "Suggestions", "WireJSON"]),
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),
     ]
 )
+
+// The Makefile sets this for the build that users install.
+if Context.environment["S0MOCK_RELEASE"] != nil {
+    // These tests are slow on unoptimised code. They use no `@testable`, so they can link the program's own objects.
+    package.targets.removeAll { $0.isTest && !["ContractSuiteTests", "PromptTests"].contains($0.name) }
+    #if os(Linux)
+        // A test program cannot be static, so this cannot be a flag of the whole build.
+        let flags = ["-static-executable", "-l_FoundationCollections", "-l_FoundationCShims"]
+        for target in package.targets where target.type == .executable { target.linkerSettings = [.unsafeFlags(flags)] }
+    #endif
+}

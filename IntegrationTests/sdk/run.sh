@@ -25,7 +25,8 @@ trap 'exit 130' INT TERM
 
 cd "$folder"
 for version in "${versions[@]}"; do
-    "$repository/.venv/sdk-$version/bin/python" -m pytest -p no:cacheprovider "$@" >"$scratch/$version" 2>&1 &
+    SDK_VERSION=$version "$repository/.venv/sdk-$version/bin/python" -m pytest -p no:cacheprovider "$@" \
+        >"$scratch/$version" 2>&1 &
     runs+=($!)
 done
 

@@ -31,7 +31,7 @@ export PYTEST_6=$PWD/.venv/pytest-6
     pytest==6.2.5 attrs==26.1.0 py==1.11.0 toml==0.10.2
 bash .ci/cache-plugins "$python"
 # test_server.py and test_wheel.py do not involve the plugin.
-"$python" -m pytest -p no:cacheprovider python/tests ${oldest:+--ignore-glob='*/test_server.py' --ignore-glob='*/test_wheel.py'} "$@"
+PART=plugin "$python" -m pytest -p no:cacheprovider python/tests ${oldest:+--ignore-glob='*/test_server.py' --ignore-glob='*/test_wheel.py'} "$@"
 if [ -n "$oldest" ]; then
-    PATH=$PWD/$(dirname "$python"):$PATH "$python" -m pytest -p no:cacheprovider IntegrationTests/e2e/test_sweep.py "$@"
+    PART=sweep PATH=$PWD/$(dirname "$python"):$PATH "$python" -m pytest -p no:cacheprovider IntegrationTests/e2e/test_sweep.py "$@"
 fi

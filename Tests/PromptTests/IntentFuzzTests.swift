@@ -1,8 +1,7 @@
 import Foundation
+import ScheduleLanguage
 import SeededTesting
 import Testing
-
-@testable import ScheduleLanguage
 
 /// Whatever is written gets an answer, the same one, and soon.
 @Suite struct IntentFuzzTests {

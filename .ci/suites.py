@@ -1,0 +1,97 @@
+"""Runs test suites side by side, in the given order, and ends with a table of their results.
+
+A suite is a make target that writes JUnit files to RESULTS/NAME. Its output goes to a log in that folder, and is
+printed only if the suite fails.
+"""
+
+import argparse
+import os
+import shutil
+import subprocess
+import sys
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+from pathlib import Path
+from xml.etree import ElementTree
+
+OUTCOMES = ("passed", "failed", "skipped")
+
+
+@dataclass
+class Result:
+    name: str
+    counts: "Counter[str]"
+    seconds: float
+
+
+def count_cases(folder: Path) -> "Counter[str]":
+    counts: Counter[str] = Counter()
+    for file in folder.glob("*.xml"):
+        try:
+            cases = ElementTree.parse(file).iter("testcase")
+        except ElementTree.ParseError:  # A runner that crashes leaves half a file.
+            counts["failed"] += 1
+            continue
+        for case in cases:
+            tags = {child.tag for child in case}
+            counts["failed" if tags & {"failure", "error"} else "skipped" if "skipped" in tags else "passed"] += 1
+    return counts
+
+
+def say(text: str) -> None:
+    print(f"{text}\n", end="", flush=True)  # One write, so that the lines of two suites do not mix.
+
+
+def describe(counts: "Counter[str]") -> str:
+    return ", ".join(f"{counts[outcome]} {outcome}" for outcome in OUTCOMES)
+
+
+def run(name: str, results: Path, variables: list[str]) -> Result:
+    folder = results / name
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    say(f"{name}: started")
+    log, start = folder / "output.log", time.monotonic()
+    with log.open("wb") as output:
+        command = ["make", "--no-print-directory", name, *variables]
+        code = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT).returncode
+    result = Result(name, count_cases(folder), time.monotonic() - start)
+    if result.counts["failed"]:
+        problem = f"{result.counts['failed']} of its tests failed"
+    elif code or not result.counts.total():
+        problem = "its command failed" if code else "it ran no test"
+        result.counts["failed"] = 1
+    else:
+        say(f"{name}: finished in {result.seconds:.0f} s")
+        return result
+    say(f"{log.read_text(errors='replace')}\n{name}: FAILED, because {problem}. The output above is in {log}.")
+    return result
+
+
+def table(results: list[Result]) -> str:
+    rows = [("suite", *OUTCOMES, "seconds")]
+    rows += [(each.name, *(str(each.counts[key]) for key in OUTCOMES), f"{each.seconds:.0f}") for each in results]
+    width = max(len(row[0]) for row in rows)
+    return "\n".join(name.ljust(width) + "".join(cell.rjust(9) for cell in cells) for name, *cells in rows)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="how many suites run at once")
+    parser.add_argument("--results", type=Path, required=True, help="the folder of the JUnit files and logs")
+    parser.add_argument("--set", action="append", default=[], metavar="NAME=VALUE", help="a variable for make")
+    parser.add_argument("suites", nargs="+")
+    options = parser.parse_args()
+    start = time.monotonic()
+    with ThreadPoolExecutor(options.jobs) as pool:
+        results = list(pool.map(lambda name: run(name, options.results, options.set), options.suites))
+    total: Counter[str] = sum((each.counts for each in results), Counter())
+    say(f"\n{table(results)}\n\nThe suites took {time.monotonic() - start:.0f} s. Their logs are in {options.results}.")
+    say(describe(total))
+    return 1 if total["failed"] else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
