@@ -54,6 +54,9 @@ LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(SUITES) $(EXTRA_SUITES) $(BENCHMARKS) $(LINTERS)
 
+# Tests start Python hundreds of times, and it would compile the same modules each time.
+unexport PYTHONDONTWRITEBYTECODE
+
 # Scripts start servers with the package of this checkout.
 test-flask test-page test-disk test-schemathesis soak $(BENCHMARKS): export PYTHONPATH := $(CURDIR)/python
 

@@ -11,6 +11,7 @@ pytest_plugins = ["pytester"]
 
 def pytest_configure(config):
     config.addinivalue_line("markers", "extra: needs Go, Node, a gateway or a browser, so only `make test-all` runs it")
+    config.addinivalue_line("markers", "any_pytest: does not depend on pytest, so it is not repeated with the oldest")
 
 
 @pytest.fixture(scope="session")

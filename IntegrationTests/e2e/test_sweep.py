@@ -25,6 +25,7 @@ def example(tmp_path):
     return shutil.copytree(ROOT / "Examples/python-reminders", tmp_path / "example")
 
 
+@pytest.mark.any_pytest
 def test_planted_bugs_are_found_and_reproduce(applications, cli):
     result = run_pytest(applications, "suite.py", SWEEP, "--scheduler0-mock-save", "saved")
     assert findings(result.stdout) == {
@@ -53,6 +54,7 @@ def test_planted_bugs_are_found_and_reproduce(applications, cli):
         assert "every response matches" in cli("replay", recording).stdout, recording.name
 
 
+@pytest.mark.any_pytest
 def test_correct_twins_have_no_findings(applications):
     result = run_pytest(applications, "suite.py", SWEEP, CORRECT="1")
     assert re.search(r"Sweep: no findings in \d+ variants of 9 tests", result.stdout), result.stdout
@@ -70,6 +72,7 @@ def test_the_example_has_the_same_findings_under_xdist_and_in_the_report(example
     assert documented in alone.stdout.replace("python -m ", "").replace(" -p no:cacheprovider", "")
 
 
+@pytest.mark.any_pytest
 def test_the_fixed_example_has_no_findings(example):
     subprocess.run(["patch", "-p1", "-i", "fix.patch"], cwd=example, check=True)
     result = run_pytest(example, SWEEP, "--scheduler0-mock-strict")
@@ -217,6 +220,7 @@ def test_a_sweep_that_can_try_nothing_fails_and_says_what_to_change(sweep):
     assert "1 failed, 2 passed" in result.stdout.splitlines()[-1]
 
 
+@pytest.mark.any_pytest
 def test_a_quirk_that_only_the_test_meets_is_a_risk(sweep):
     result = sweep(
         """
@@ -261,6 +265,7 @@ def test_a_world_that_workers_share_is_left_alone(cli, tmp_path):
     assert "sweep gw0" not in result.stderr
 
 
+@pytest.mark.any_pytest
 def test_a_neutral_date_has_the_same_utc_offsets(sweep):
     result = sweep(
         """
@@ -276,6 +281,7 @@ def test_a_neutral_date_has_the_same_utc_offsets(sweep):
 
 
 @pytest.mark.parametrize(("zone", "is_risk"), [("UTC", True), ("Europe/Berlin", False)])
+@pytest.mark.any_pytest
 def test_a_local_hour_that_is_stored_in_utc_is_a_risk_without_an_assertion(sweep, zone, is_risk):
     result = sweep(
         f"""
@@ -293,6 +299,7 @@ def test_a_local_hour_that_is_stored_in_utc_is_a_risk_without_an_assertion(sweep
     assert ('"0 0 7 * * *" in this season and "0 0 8 * * *" in the other' in result.stdout) == is_risk
 
 
+@pytest.mark.any_pytest
 def test_a_line_that_replaces_a_job_is_swept_although_it_has_created_one_before(sweep):
     result = sweep(
         """

@@ -6,7 +6,7 @@ folder="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 repository="$(cd "$folder/../.." && pwd)"
 versions=(1.0.0 1.2.0)
 export SCHEDULER0_MOCK="${SCHEDULER0_MOCK:-$repository/.build/debug/scheduler0-mock}"
-export PYTHONPATH="$repository/python" PYTHONDONTWRITEBYTECODE=1
+export PYTHONPATH="$repository/python"
 
 for version in "${versions[@]}"; do
     bash "$repository/.ci/venv" "sdk-$version" "$folder/requirements-$version.txt" >/dev/null

@@ -7,17 +7,7 @@ if [ "$1" = --oldest ]; then oldest=-oldest && shift; fi
 wheel=$(realpath "$1")
 shift
 cd "$(dirname "$0")/../.."
-export PIP_DISABLE_PIP_VERSION_CHECK=1 PYTHONDONTWRITEBYTECODE=1
-
-# Nothing but the wheel, as a newcomer has it.
-new=$(mktemp -d)
-trap 'rm -rf "$new"' EXIT
-"${PYTHON:-python3}" -m venv "$new"
-"$new/bin/pip" install --quiet --no-index "$wheel"
-"$new/bin/scheduler0-mock" exec -- "$new/bin/python" -c '
-import scheduler0_mock
-with scheduler0_mock.Server() as server:
-    print("from a new environment:", server.world("x").freeze("2026-01-01"))'
+export PIP_DISABLE_PIP_VERSION_CHECK=1
 
 python=$(bash .ci/venv "python$oldest" "python/tests/requirements$oldest.txt")
 "$python" -m pip install --quiet --no-index --no-deps --force-reinstall "$wheel"
@@ -29,9 +19,24 @@ export PYTHONPATH=$SDKS/1.2.0
 export PYTEST_6=$PWD/.venv/pytest-6
 [ -e "$PYTEST_6/pytest" ] || "$python" -m pip install --quiet --no-deps --target "$PYTEST_6" \
     pytest==6.2.5 attrs==26.1.0 py==1.11.0 toml==0.10.2
-bash .ci/cache-plugins "$python"
-# test_server.py and test_wheel.py do not involve the plugin.
-PART=plugin "$python" -m pytest -p no:cacheprovider python/tests ${oldest:+--ignore-glob='*/test_server.py' --ignore-glob='*/test_wheel.py'} "$@"
+
 if [ -n "$oldest" ]; then
-    PART=sweep PATH=$PWD/$(dirname "$python"):$PATH "$python" -m pytest -p no:cacheprovider IntegrationTests/e2e/test_sweep.py "$@"
+    # Only what depends on pytest is repeated: not the client, and not the sweep's verdicts on whole applications.
+    PART=plugin "$python" -m pytest -p no:cacheprovider python/tests \
+        --ignore=python/tests/test_{layout,server,wheel,world}.py "$@"
+    PART=sweep PATH=$PWD/$(dirname "$python"):$PATH "$python" -m pytest -p no:cacheprovider \
+        IntegrationTests/e2e/test_sweep.py -m 'not any_pytest' "$@"
+    exit
 fi
+
+# Nothing but the wheel, as a newcomer has it.
+new=$(mktemp -d)
+trap 'rm -rf "$new"' EXIT
+"${PYTHON:-python3}" -m venv "$new"
+"$new/bin/pip" install --quiet --no-index "$wheel"
+"$new/bin/scheduler0-mock" exec -- "$new/bin/python" -c '
+import scheduler0_mock
+with scheduler0_mock.Server() as server:
+    print("from a new environment:", server.world("x").freeze("2026-01-01"))'
+
+PART=plugin "$python" -m pytest -p no:cacheprovider python/tests "$@"
