@@ -71,7 +71,7 @@ def run(name: str, results: Path, variables: list[str]) -> Result:
 
 
 def table(results: list[Result]) -> str:
-    rows = [("suite", *OUTCOMES, "seconds")]
+    rows: list[tuple[str, ...]] = [("suite", *OUTCOMES, "seconds")]
     rows += [(each.name, *(str(each.counts[key]) for key in OUTCOMES), f"{each.seconds:.0f}") for each in results]
     width = max(len(row[0]) for row in rows)
     return "\n".join(name.ljust(width) + "".join(cell.rjust(9) for cell in cells) for name, *cells in rows)

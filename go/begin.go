@@ -15,6 +15,7 @@ type setUpRequest struct {
 	Environment map[string]string `json:"environment"`
 	ProfileFile []byte            `json:"profileFile"`
 	SeedFollows bool              `json:"seedFollows"`
+	Report      bool              `json:"report"`
 }
 
 type setUpResponse struct {
@@ -62,7 +63,7 @@ func (w *World) Reset() {
 }
 
 func (w *World) setUp() (response setUpResponse, err error) {
-	request := setUpRequest{identity: w.test, Environment: mockVariables(), SeedFollows: w.options.Seed != ""}
+	request := setUpRequest{identity: w.test, Environment: mockVariables(), SeedFollows: w.options.Seed != "", Report: true}
 	if request.Options, err = w.options.body(); err != nil {
 		return response, err
 	}

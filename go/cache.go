@@ -15,7 +15,7 @@ var cachingPrevented sync.Once
 func logVariables() {
 	for _, name := range []string{
 		"URL", "TOKEN", "BINARY", "SAVE", "PROFILE", "PROFILE_FILE", "EXECUTION_QUOTA", "WEBHOOK_TIMEOUT",
-		"STRICT", "FAIL_ON_IGNORED", "ACCEPT_DIFFERENCE",
+		"STRICT", "FAIL_ON_IGNORED", "FAIL_ON_HAZARDS", "ACCEPT_DIFFERENCE",
 	} {
 		os.Getenv("SCHEDULER0_MOCK_" + name)
 	}

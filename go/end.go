@@ -24,6 +24,7 @@ type verdict struct {
 	Failed, Keep            bool
 	Failure, Report, SaveTo string
 	Warnings                []string
+	Notices                 []struct{ Text string }
 	Now                     time.Time
 }
 
@@ -66,6 +67,9 @@ func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdi
 	}
 	for _, warning := range verdict.Warnings {
 		warn(filepath.Base(w.URL) + ": " + warning)
+	}
+	for _, notice := range verdict.Notices {
+		t.Logf("scheduler0-mock: warning: %s", notice.Text)
 	}
 	if verdict.Failure != "" {
 		t.Errorf("scheduler0mock: %s", verdict.Failure)

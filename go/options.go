@@ -20,9 +20,9 @@ type Options struct {
 	APILevel string
 	// Strict fails a test that violates the OpenAPI document or meets a difference from the real server.
 	Strict bool
-	// AcceptDifferences names the differences that Strict allows.
+	// AcceptDifferences names the differences and hazards that fail neither the test nor the run.
 	AcceptDifferences []string
-	// NotStrict exempts the test from SCHEDULER0_MOCK_STRICT.
+	// NotStrict exempts the test from SCHEDULER0_MOCK_STRICT and from `exec --strict-requests`.
 	NotStrict bool
 	// Clock is "frozen" (the default), "ticking" or "real".
 	Clock string

@@ -93,6 +93,8 @@ type Fault struct {
 	Every      int           `json:"every,omitempty"`
 	For        time.Duration `json:"-"`
 	Where      *Where        `json:"where,omitempty"`
+	// Documented gives the fault "status" the body that openapi.json shows for the operation.
+	Documented bool `json:"documented,omitempty"`
 }
 
 // Where limits a fault to some requests or runs.

@@ -190,7 +190,8 @@ func TestStrictMode(t *testing.T) {
 		return func(t testing.TB) { dailyJob(New(t, options), "0 9 * * *") }
 	}
 	failsWith(t, fiveFields(Options{Strict: true}), "strict mode is on:\ncron-seconds-first", "Write six fields")
-	equal(t, record(t, fiveFields(Options{})).output, "")
+	plain := record(t, fiveFields(Options{}))
+	equal(t, []bool{plain.failed, strings.Contains(plain.output, "warning: cron-seconds-first")}, []bool{false, true})
 	equal(t, record(t, fiveFields(Options{Strict: true, AcceptDifferences: []string{"cron-seconds-first"}})).output, "")
 	t.Setenv("SCHEDULER0_MOCK_STRICT", "on")
 	failsWith(t, fiveFields(Options{}), "strict mode is on")

@@ -35,7 +35,7 @@ async function begin(test, options) {
   try {
     const { login, warnings, rules } = await setUp(world, test, options);
     for (const [name, value] of Object.entries(login)) world[name] = `${value ?? ""}`;
-    warnings.forEach(warn);
+    for (const warning of warnings) warn(warning);
     return { world, handlers, sweep, hasChecks: rules.length > 0 || Boolean(options.variant) };
   } catch (error) {
     await world.call("DELETE", "test?failed=true").catch(() => {}); // The world may not exist.
@@ -63,6 +63,7 @@ async function setUp(world, test, { seed, now, webhookTimeout, acceptDifferences
     // The server knows whether it needs this file, and says so if it is missing.
     profileFile: profilePath ? await readFile(profilePath, "base64").catch(() => null) : null,
     seedFollows: seed !== undefined,
+    report: true,
   });
   if (seed === undefined) return begun;
   const isFile = typeof seed === "string" || typeof seed.href === "string";
@@ -74,11 +75,11 @@ async function setUp(world, test, { seed, now, webhookTimeout, acceptDifferences
 
 /**
  * Prints each warning once in a process.
- * @param {string} warning
+ * @param {string} warning @param {string} [cause] Warnings with the same cause count as one.
  */
-function warn(warning) {
-  if (!ofProcess.warnings.has(warning)) process.stderr.write(`scheduler0-mock: warning: ${warning}\n`);
-  ofProcess.warnings.add(warning);
+function warn(warning, cause = warning) {
+  if (!ofProcess.warnings.has(cause)) process.stderr.write(`scheduler0-mock: warning: ${warning}\n`);
+  ofProcess.warnings.add(cause);
 }
 
 module.exports = { begin, warn };

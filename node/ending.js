@@ -59,8 +59,13 @@ class Ending {
 
   /** Judges a world that nobody has closed. It stays open, because a global teardown or a later file may use it. */
   async judgeIfOpen() {
-    if (this.isClosed || this.#hasFinalVerdict || !this.#hasChecks) return;
-    await this.#obey(await this.#verdict("passed", false), this.print);
+    if (this.isClosed || this.#hasFinalVerdict) return;
+    try {
+      await this.#obey(await this.#verdict("passed", false), this.print);
+    } catch (error) {
+      // Without checks only warnings are at stake, and the suite may have stopped its server.
+      if (this.#hasChecks) throw error;
+    }
   }
 
   /** Prints the report, also of a world that was closed before the test was known to have failed. */
@@ -104,6 +109,7 @@ class Ending {
   /** @param {object} verdict @param {Print} print */
   async #obey(verdict, print) {
     for (const warning of verdict.warnings) warn(`${basename(this.#world.url)}: ${warning}`);
+    for (const { text, cause } of verdict.notices) warn(`${basename(this.#world.url)}: ${text}`, cause);
     if (verdict.failed) this.#show(await this.#collect(verdict), print);
     if (verdict.failure) throw new Error(verdict.failure);
   }

@@ -109,6 +109,9 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
   /** A built-in webhook receiver. The default seed's executor 456 calls `"quickstart"`. */
   sink(name: string): Sink;
 
+  /** Rejects if `value`, an SDK's result, lacks or changes a field of the latest successful response. */
+  checkDecoded(value: unknown, options?: DecodedOptions): Promise<void>;
+
   /** Switches on a fault of `scheduler0-mock faults`, such as `fault("status", { status: 503, times: 1 })`. */
   fault(name: string, parameters?: Fault): Promise<void>;
   endFaults(): Promise<void>;
@@ -248,4 +251,11 @@ export interface Fault {
   for?: string;
   where?: { method?: string; path?: string; operation?: string; job?: JobId; executor?: number };
   [parameter: string]: unknown;
+}
+
+export interface DecodedOptions {
+  /** A row of `requests()`, or its ID; by default the latest request that has succeeded. */
+  request?: number | { id: number };
+  /** The fields that the SDK leaves out on purpose, such as "accountId". */
+  ignore?: string | string[];
 }

@@ -6,6 +6,9 @@ const process = require("node:process");
 const { clearTimeout, setTimeout } = require("node:timers");
 const { send } = require("./transport.js");
 
+// Tests stub `spawn` after this module has been loaded.
+const { spawn } = childProcess;
+
 const START_LIMIT_MS = 15_000;
 // The oldest version of the program that has every route that this package calls.
 const NEEDED = { major: 0, minor: 3 };
@@ -57,10 +60,16 @@ async function checkVersion({ url, headers }, source) {
 function startServer(program) {
   // These variables set the options of servers that people start. A test's server is the same everywhere.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("SCHEDULER0_MOCK_")));
-  const child = childProcess.spawn(program, ["serve", "--port", "0", "--parent", `${process.pid}`], {
+  const child = spawn?.(program, ["serve", "--port", "0", "--parent", `${process.pid}`], {
     env,
     stdio: ["ignore", "pipe", "pipe"],
   });
+  if (!child?.spawnargs) {
+    throw new Error(
+      "cannot start the server, because child_process.spawn is stubbed. " +
+        "Run the tests under `scheduler0-mock exec --`, which starts it for them",
+    );
+  }
   const timeout = setTimeout(() => {
     child.kill("SIGKILL");
     // The child of a wrapper script would keep them open.

@@ -1,6 +1,7 @@
 // The calls of a world. index.d.ts documents them.
 "use strict";
 const process = require("node:process");
+const { checkDecoded } = require("./decoded.js");
 const { send } = require("./transport.js");
 
 // The most rows that the server returns at once.
@@ -44,6 +45,10 @@ class World {
       "X-Mock-Caller": "test",
     };
     return parse(await send(method, `${this.url}/api/v1/`, path, headers, body))?.data;
+  }
+
+  checkDecoded(value, options = {}) {
+    return checkDecoded((body) => this.call("POST", "decoded", body), value, options);
   }
 
   async now() {

@@ -14,7 +14,7 @@ REUSABLE = ("parameters", "requestBodies", "headers", "responses", "examples", "
 # The extensions we use, and where.
 OPERATION_EXTENSIONS = {
     "x-required-scope", "x-account-header", "x-account-read-by-handler", "x-writes", "x-bypasses-leader-check", "x-alias-of",
-    "x-ignored-fields",
+    "x-ignored-fields", "x-successor",
 }
 RESPONSE_EXTENSIONS = {"x-provoked-by"}
 

@@ -11,7 +11,8 @@ SOON = {**JOB, "startDate": "2026-01-01T00:00:05Z"}
 DAILY = {**JOB, "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
 PROMPT = {"prompt": "Remind me every day at 9am"}
 each_profile = pytest.mark.parametrize(
-    "profile", [pytest.param(each, marks=pytest.mark.scheduler0_mock(profile=each)) for each in ("documented", "server")]
+    "profile",
+    [pytest.param(each, marks=pytest.mark.scheduler0_mock(profile=each)) for each in ("documented", "server")],
 )
 
 
@@ -19,8 +20,13 @@ each_profile = pytest.mark.parametrize(
 def api(scheduler0_mock):
     def call(method, path, body=None, account=123):
         response = requests.request(
-            method, f"{scheduler0_mock.url}/api/v1/{path}", json=body, auth=("username", "password"),
-            headers={"X-Peer": "cmd", "X-Account-ID": str(account)}, allow_redirects=False)
+            method,
+            f"{scheduler0_mock.url}/api/v1/{path}",
+            json=body,
+            auth=("username", "password"),
+            headers={"X-Peer": "cmd", "X-Account-ID": str(account)},
+            allow_redirects=False,
+        )
         return response.json().get("data") if response.text.startswith("{") else None
 
     return call
@@ -70,7 +76,9 @@ def test_worker(scheduler0_mock, api, profile, case):
     api("POST", "jobs", [{**job, "spec": ""} if case in ("once", "foreign") else job])
     scheduler0_mock.advance(hours=10 if case == "late" else 1)
     time = "2026-01-01T09:00:00" + ("" if case == "no-offset" else "Z")
-    api("POST", "local-executors/457/executions", [{"jobId": 1, "uniqueId": "a", "state": 1, "lastExecutionTime": time}])
+    api(
+        "POST", "local-executors/457/executions", [{"jobId": 1, "uniqueId": "a", "state": 1, "lastExecutionTime": time}]
+    )
     for path in ("executions", "executions/totals", "jobs/1", "local-executors/457/jobs"):
         api("GET", path)
     scheduler0_mock.differences()

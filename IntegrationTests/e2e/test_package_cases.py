@@ -102,7 +102,7 @@ def case_runner(cases, token, seen):
 
         def do_POST(self):
             self.rfile.read(int(self.headers["Content-Length"]))
-            self.send_response(200)
+            self.send_response(404 if self.path == "/gone" else 200)
             self.end_headers()
 
     return serving(Handler)

@@ -112,7 +112,7 @@ def of_kind(*kinds):
 def test_every_entry_point_has_the_same_findings_and_coverage(run, entry):
     _, report = run(entry, REQUESTS)
     # Only the mock knows what the real server would have done.
-    found = [each for each in report["findings"] if each["kind"] != "difference"]
+    found = [each for each in report["findings"] if each["kind"] not in ("difference", "hazard")]
     expected = [row[3] for row in REQUESTS if row[3]]
     for kind, operation, words in expected:
         matches = [(each["kind"], each["operationId"], each["count"]) for each in found if words in each["sentence"]]

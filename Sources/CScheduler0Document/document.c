@@ -19,6 +19,10 @@ static const unsigned char quickstart[] = {
 #embed "../../Fixtures/seeds/quickstart.json"
 };
 
+static const unsigned char full[] = {
+#embed "../../Fixtures/seeds/full.json"
+};
+
 static const unsigned char page_html[] = {
 #embed "../MockServer/Page/index.html"
 };
@@ -80,6 +84,8 @@ const unsigned char *control_document(void) { return control; }
 size_t control_document_length(void) { return sizeof control; }
 const unsigned char *quickstart_seed(void) { return quickstart; }
 size_t quickstart_seed_length(void) { return sizeof quickstart; }
+const unsigned char *full_seed(void) { return full; }
+size_t full_seed_length(void) { return sizeof full; }
 const unsigned char *page_html_file(void) { return page_html; }
 size_t page_html_length(void) { return sizeof page_html; }
 const unsigned char *page_script_file(void) { return page_script; }

@@ -8,6 +8,7 @@ public final class Statistics: Sendable {
     /// The report over all worlds, deleted ones included.
     package let liveReport = LiveReport()
     let unclaimed = UnclaimedReports()
+    let redirectedWrites = RedirectedWrites()
     private let reported = Mutex<(differences: [Differences.Entry], hints: Set<String>)>(([], []))
     /// The worlds that ended with jobs stopped by the execution quota.
     let quotaStops = Atomic<Int>(0)

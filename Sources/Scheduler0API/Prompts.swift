@@ -69,7 +69,7 @@ public enum PromptAnswer: Codable, Hashable, Sendable {
 
     public init(from decoder: any Decoder) throws {
         if (try? decoder.unkeyedContainer()) != nil {
-            self = .configurations(try [JobConfiguration](from: decoder))
+            self = .configurations(try [ListedConfiguration](from: decoder).map(\.configuration))
         } else {
             self = .result(try PromptResult(from: decoder))
         }
@@ -77,7 +77,7 @@ public enum PromptAnswer: Codable, Hashable, Sendable {
 
     public func encode(to encoder: any Encoder) throws {
         switch self {
-        case .configurations(let jobs): try jobs.encode(to: encoder)
+        case .configurations(let jobs): try jobs.map(ListedConfiguration.init).encode(to: encoder)
         case .result(let result): try result.encode(to: encoder)
         }
     }
@@ -137,6 +137,12 @@ public struct JobConfiguration: Codable, Hashable, Sendable {
     public var timezone: String
     /// Remarks, such as `calculatedOffset` or a warning that the schedule is only near to what was asked.
     public var metadata: JSON?
+    var origin = Origin()
+
+    private enum CodingKeys: String, CodingKey {
+        case kind, purpose, subject, nextRunAt, recurrence, event, delivery, cronExpression, channel, recipients
+        case startDate, endDate, timezone, metadata
+    }
 
     public init(
         kind: String = "", purpose: String = "", subject: String = "", nextRunAt: Timestamp? = nil,

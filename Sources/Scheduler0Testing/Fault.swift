@@ -71,6 +71,11 @@ extension TestWorld.Fault {
         ])
     }
 
+    /// With `documented`, the body is the example that `openapi.json` has for the operation and status.
+    public static func status(_ status: Int, documented: Bool) -> Self {
+        Self.status(status).setting(["documented": .bool(documented)])
+    }
+
     public static func slow(delay: Span, jitter: Span? = nil) -> Self {
         Self("slow").setting(["delay": .duration(delay), "jitter": jitter.map(JSON.duration)])
     }

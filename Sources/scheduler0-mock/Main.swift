@@ -41,7 +41,8 @@ enum Main {
             return failure.exitCode
         } catch {
             let code = Scheduler0Mock.exitCode(for: error)
-            let text = ValueExamples.adding(to: Scheduler0Mock.fullMessage(for: error))
+            let message = ValueExamples.adding(to: Scheduler0Mock.fullMessage(for: error))
+            let text = OptionSpelling.correcting(message, subcommand: arguments.first)
             // Help and version are asked for, so they are no error.
             if !text.isEmpty { (code.isSuccess ? Standard.output : Standard.error).write("\(text)\n") }
             return code == .validationFailure ? 2 : code.rawValue

@@ -86,7 +86,7 @@ struct ContractTests {
             ["contract", "--base-url", url, "--only", "projects", "--min-coverage", "50"] + Self.login
         ).result()
         #expect(uncovered.exitCode == 1)
-        #expect(uncovered.output.hasSuffix(" % is below 50.0 %\n"))
+        #expect(uncovered.output.hasSuffix(" % is below 50 %\n"))
         server.signal(SIGTERM)
         _ = try await server.result()
     }

@@ -34,7 +34,7 @@ struct RendererTests {
         #expect(TerminalReport(report).text.hasSuffix("GREEN: the contract is kept\n"))
         report.minimumCoverage = 50
         #expect(report.hasFailed)
-        #expect(TerminalReport(report).text.hasSuffix("RED: coverage 0.0 % is below 50.0 %\n"))
+        #expect(TerminalReport(report).text.hasSuffix("RED: coverage 0.0 % is below 50 %\n"))
     }
 
     @Test func githubCommandsAreTheReportsOwn() throws {

@@ -32,6 +32,23 @@ import Testing
         }
     }
 
+    @Test func aLostFieldIsNamed() async throws {
+        struct Short: Encodable {
+            let id: Int64
+            let dateCreated: Date?
+        }
+        try await withWorld(.init(seed: .document(["extends": "full"]))) { world in
+            let project = try await world.client().getProject(5_000_000_021)
+            try await world.checkDecoded(try await world.client().listJobs())
+            let short = Short(id: project.id, dateCreated: project.dateCreated?.date)
+            let failure = await #expect(throws: TestWorld.Failure.self) {
+                try await world.checkDecoded(short, request: 1, ignore: ["accountId"])
+            }
+            let named = ["/data/name", "dateCreated", "accountId"].map { failure?.description.contains($0) }
+            #expect(named == [true, false, false])
+        }
+    }
+
     @Test func aHandlerChoosesTheStatus() async throws {
         try await withWorld { world in
             let job = TestWorld.JobID(try await world.api.createJobsAndWait([daily])[0].id)

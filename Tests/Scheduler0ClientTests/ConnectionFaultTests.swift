@@ -26,7 +26,7 @@ import WireJSON
         options.world.backupDirectory = backups.path
         let server = try await MockServer.start(options)
         try await withThrowingTaskGroup { group in
-            for (index, call) in OperationListTests.calls.enumerated() {
+            for (index, call) in EveryOperation.calls.enumerated() {
                 let world = try server.world("call-\(index)")
                 group.addTask { try await check(call, in: world, under: fault, hasIdleConnection) }
                 // Only calls that wait for their timeout overlap, so that an idle connection is used before it expires.
@@ -38,7 +38,7 @@ import WireJSON
     }
 
     private func check(
-        _ call: (Scheduler0) async throws -> Void, in world: WorldHandle, under fault: String, _ hasIdleConnection: Bool
+        _ call: (Scheduler0) async throws -> Any, in world: WorldHandle, under fault: String, _ hasIdleConnection: Bool
     ) async throws {
         var client = try world.operatorClient()
         // This fault acts on the request after the one that it matches.
@@ -49,7 +49,7 @@ import WireJSON
         if fault == "stall" { client.timeout = .seconds(1) }
 
         var failure: Scheduler0Error?
-        do { try await call(client) } catch let error as Scheduler0Error { failure = error }
+        do { _ = try await call(client) } catch let error as Scheduler0Error { failure = error }
 
         let log = try #require(await world.call("GET", "requests")["requests"]?.arrayValue)
         #expect(log.count { $0["method"] != "GET" } <= 1, "\(log)")

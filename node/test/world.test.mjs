@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import childProcess from "node:child_process";
 import { createServer } from "node:http";
 import process from "node:process";
 import { text } from "node:stream/consumers";
@@ -9,6 +10,36 @@ function dailyJob(world, spec = "0 0 9 * * *") {
   const job = { projectId: 123, executorId: 456, timezone: "UTC", createdBy: "test", data: "tea", spec };
   return world.api("POST", "/jobs", [{ ...job, startDate: "2026-01-01T09:00:00Z" }]);
 }
+
+test("the server starts although the test has stubbed spawn", async (t) => {
+  t.mock.method(childProcess, "spawn", () => undefined);
+  assert.deepEqual(await (await newWorld(t)).jobs(), []);
+});
+
+test("checkDecoded reads a class as its users do", async (t) => {
+  const world = await newWorld(t, { seed: { extends: "full" } });
+  class Executor {
+    #id;
+    constructor({ id, tags, dateCreated, ...rest }) {
+      this.#id = BigInt(id);
+      Object.assign(this, rest, { tags: new Set(tags), dateCreated: new Date(dateCreated), client: world, all: [this] });
+    }
+    get id() {
+      return this.#id;
+    }
+    get owner() {
+      throw new Error("a lazy relation was loaded");
+    }
+  }
+  const executor = new Executor(await world.api("GET", "/executors/5000000031"));
+  await world.checkDecoded(executor);
+  executor.region = undefined;
+  await assert.rejects(world.checkDecoded(executor), /lost \/data\/region: the response has "eu-west-1"/);
+  await assert.rejects(world.checkDecoded(undefined), /lost \/data\/id/);
+  await world.checkDecoded(world.api("GET", "/jobs"));
+  await world.checkDecoded(executor, { request: (await world.requests())[0], ignore: "region" });
+  await assert.rejects(world.checkDecoded(executor, { ignored: [] }), /did you mean "?ignore/);
+});
 
 test("defaults", async (t) => {
   const world = await newWorld(t);

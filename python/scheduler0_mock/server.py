@@ -16,7 +16,8 @@ from .control import as_json
 from .errors import ServerError
 from .files import real_files
 from .forwarding import close_receiver, close_receivers_of_server
-from .world import World, sdk_level
+from .sdk import sdk_level
+from .world import World
 
 # pytest shows the line of the test, not those of this file.
 __tracebackhide__ = True

@@ -2,10 +2,8 @@
 
 import os
 import re
-import sys
 from datetime import datetime, timedelta
-from functools import lru_cache, partial
-from importlib import import_module, metadata
+from functools import partial
 from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Union
 from urllib.parse import quote
 
@@ -19,6 +17,7 @@ from .printing import warn
 from .rows import (
     Advance, Clock, Delivery, Difference, Fault, Job, JobID, Received, Request, Run, RunNow, Schedule, read,
 )
+from .sdk import import_sdk, sdk_level
 
 # pytest shows the line of the test, not those of this file.
 __tracebackhide__ = True
@@ -31,16 +30,6 @@ _QUICKSTART = {
 
 class _FromSeed(str):
     """Marks an argument that was left out. Its value is that of the quickstart seed."""
-
-
-@lru_cache(maxsize=None)
-def sdk_level() -> Optional[str]:
-    """The API level that the installed version of the official SDK speaks."""
-    try:
-        with real_files():
-            return "1.0" if metadata.version("scheduler0").startswith("1.0.") else "1.2"
-    except metadata.PackageNotFoundError:
-        return None
 
 
 class World:
@@ -88,24 +77,29 @@ class World:
 
         The world uses the API level of the installed SDK unless another was chosen.
         """
-        level = sdk_level()
-        if not level:
-            raise MockError("client() needs the official SDK: pip install scheduler0")
+        sdk = import_sdk()
         if not self._has_api_level:
-            self.settings(api_level=self._api_level or level)
+            self.settings(api_level=self._api_level or sdk_level() or "1.2")
         login = self._seed_login(None if isinstance(api_key, _FromSeed) else api_key)
         api_key, api_secret, account_id = (
             login[name] if isinstance(given, _FromSeed) else given
             for name, given in [("apiKey", api_key), ("apiSecret", api_secret), ("accountId", account_id)])
         if username:
             api_key = api_secret = None
-        if "scheduler0" not in sys.modules:
-            with real_files():
-                import_module("scheduler0")
-        client = import_module("scheduler0").NewClient(self.url, "v1", api_key, api_secret, account_id, username, password)
+        client = sdk.NewClient(self.url, "v1", api_key, api_secret, account_id, username, password)
         # A proxy that the environment names is not for a server on this machine.
         client.session.trust_env = False
         return client
+
+    def check_decoded(self, value: Any, *, request: Any = None, ignore: Sequence[str] = ()) -> None:
+        """Raises AssertionError if `value`, an SDK's result, lacks or changes a field of the latest successful response.
+
+        `request` selects another response, by its row or ID. `ignore` names the fields that are left out on purpose.
+        """
+        with real_files():
+            from .decoded import check
+
+        check(partial(self.call, "POST", "decoded"), value, getattr(request, "id", request), ignore)
 
     @property
     def environment(self) -> Dict[str, str]:

@@ -3,13 +3,15 @@
 
 #include <stddef.h>
 
-/* openapi.json, control.json and the default seed, compiled into the binary byte for byte. */
+/* openapi.json, control.json and the built-in seeds, compiled into the binary byte for byte. */
 const unsigned char *openapi_document(void);
 size_t openapi_document_length(void);
 const unsigned char *control_document(void);
 size_t control_document_length(void);
 const unsigned char *quickstart_seed(void);
 size_t quickstart_seed_length(void);
+const unsigned char *full_seed(void);
+size_t full_seed_length(void);
 
 /* The document of the second API. */
 const unsigned char *flask_document(void);

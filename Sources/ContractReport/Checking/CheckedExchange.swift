@@ -55,6 +55,17 @@ public struct CheckedExchange: Sendable {
         return findings
     }
 
+    /// Returns the same findings, with their bodies truncated.
+    package func findings(
+        _ exchange: RecordedExchange, strictRequests: Bool = false, source: String? = nil, bodyLimitBytes: Int
+    ) -> [Finding] {
+        guard faultCount > 0 || !input.ignored.isEmpty else { return [] }
+        var evidence = exchange
+        evidence.requestBody = exchange.requestBody.shortened(to: bodyLimitBytes)
+        evidence.responseBody = exchange.responseBody.shortened(to: bodyLimitBytes)
+        return findings(evidence, strictRequests: strictRequests, source: source)
+    }
+
     /// Returns the findings about the response, or about an undocumented route.
     public func responseFindings(_ exchange: RecordedExchange, _ source: String? = nil) -> [Finding] {
         guard !response.isEmpty || undocumented != nil else { return [] }
@@ -92,16 +103,19 @@ extension Report {
         _ checked: CheckedExchange, of exchange: RecordedExchange, strictRequests: Bool = false,
         source: String? = nil, bodyLimitBytes: Int = 64 << 10
     ) {
+        count(checked, of: exchange)
+        let findings = checked.findings(
+            exchange, strictRequests: strictRequests, source: source, bodyLimitBytes: bodyLimitBytes)
+        for finding in findings { add(finding) }
+    }
+
+    /// Adds an exchange to the counts and the coverage, without its findings.
+    package mutating func count(_ checked: CheckedExchange, of exchange: RecordedExchange) {
         exchangeCount += 1
         addUnchecked(in: checked)
         if let operation = checked.operation, let status = exchange.status {
             coverage.record(operationID: operation.id, status: status, body: checked.responseJSON)
             coverage.record(checked.input, operationID: operation.id)
         }
-        guard checked.faultCount > 0 || !checked.input.ignored.isEmpty else { return }
-        var evidence = exchange
-        evidence.requestBody = exchange.requestBody.shortened(to: bodyLimitBytes)
-        evidence.responseBody = exchange.responseBody.shortened(to: bodyLimitBytes)
-        for finding in checked.findings(evidence, strictRequests: strictRequests, source: source) { add(finding) }
     }
 }

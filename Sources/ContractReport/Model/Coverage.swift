@@ -44,6 +44,11 @@ public struct Coverage: Sendable, Hashable {
         var parameters = Names()
         /// Fields of the request body, as pointers.
         var requestFields = Names()
+        /// The ID of the operation that has replaced this one.
+        var successor: String?
+
+        /// The query parameters and body fields that no request had. It is empty if the operation was not called.
+        var unsentInput: [String] { seen.isEmpty ? [] : parameters.unseen.map { "?\($0)" } + requestFields.unseen }
 
         /// The documented response that `status` is an instance of.
         public func range(of status: Int) -> StatusRange? {
@@ -73,6 +78,7 @@ public struct Coverage: Sendable, Hashable {
             var row = Row(
                 operationID: operation.id, method: operation.method, path: prefix + operation.pathTemplate,
                 documented: operation.responses.map(\.status).sorted { $0.rank < $1.rank })
+            row.successor = operation.extensions["x-successor"]?.stringValue
             row.parameters.all = Set(operation.parameters.filter { $0.location == .query }.map(\.name))
             row.requestFields.all = Set(operation.bodyOutline?.fieldPointers ?? [])
             for response in operation.responses {

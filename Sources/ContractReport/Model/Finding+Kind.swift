@@ -13,6 +13,8 @@ extension Finding {
         case ignored
         /// The real server would have behaved differently from the mock.
         case difference
+        /// A test has passed over a `Hazard`.
+        case hazard
         /// A test fails under a variant of the sweep.
         case sweep
     }

@@ -12,12 +12,10 @@ extension Report {
         guard json["kind"]?.stringValue == Kind.tests.rawValue, let findings = json["findings"]?.arrayValue else {
             throw MergeError(description: "expected a JSON report written by exec or by the pytest plugin")
         }
-        if let minimum = json["coverage"]?["minimum"]?.doubleValue {
-            guard (0...100).contains(minimum) else {
-                throw MergeError(description: "expected a minimum coverage of 0 to 100, found \(minimum)")
-            }
-            minimumCoverage = max(minimumCoverage ?? 0, minimum)
-        }
+        minimumCoverage = try Self.higher(minimumCoverage, json["coverage"]?["minimum"])
+        let operations = json["coverage"]?["operations"] ?? [:]
+        operationGate.minimum = try Self.higher(operationGate.minimum, operations["minimum"])
+        operationGate.skipped.formUnion(operations.strings("skipped"))
         exchangeCount += try Self.count(json["counts"]?["exchanges"])
         for (reason, count) in json["unchecked"]?.objectValue ?? [:] {
             let body = CheckedExchange.Body(rawValue: String(reason.prefix { $0 != ":" }))
@@ -26,7 +24,9 @@ extension Report {
         for finding in findings { add(try Self.finding(finding)) }
         for row in json["omitted"]?.arrayValue ?? [] {
             let (kind, severity) = try Self.kindAndSeverity(row)
-            omit(kind, severities[kind] ?? severity, count: try Self.count(row["count"]))
+            omit(
+                kind, severity == .accepted ? severity : severities[kind] ?? severity,
+                count: try Self.count(row["count"]))
         }
         for check in json["checks"]?.arrayValue ?? [] where check["outcome"] == "failed" {
             let reason = SecretMask.shown(text: check.string("name"))
@@ -47,6 +47,14 @@ extension Report {
             coverage.rows[place].parameters.record(row["parameters"]?.strings("seen") ?? [])
             coverage.rows[place].requestFields.record(row["requestFields"]?.strings("seen") ?? [])
         }
+    }
+
+    private static func higher(_ own: Double?, _ json: JSON?) throws(MergeError) -> Double? {
+        guard let minimum = json?.doubleValue else { return own }
+        guard (0...100).contains(minimum) else {
+            throw MergeError(description: "expected a minimum coverage of 0 to 100, found \(minimum)")
+        }
+        return max(own ?? 0, minimum)
     }
 
     private static func count(_ json: JSON?) throws(MergeError) -> Int {

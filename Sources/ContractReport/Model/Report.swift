@@ -34,7 +34,7 @@ public struct Report: Sendable {
     private(set) var failedOperations: Set<String> = []
     /// Overrides the severity of a kind of finding, as `--fail-on-ignored` does. Set it before adding findings.
     package var severities: [Finding.Kind: Finding.Severity] = [:]
-    /// The names of differences from the real server that do not fail the run.
+    /// The names of the differences and hazards that do not fail the run.
     package var acceptedDifferences: Set<String> = []
     public private(set) var faultCounts: [Finding.Severity: Int] = [:]
     /// The maximum number of findings that are kept. In a test run the limit applies to each kind separately, so that
@@ -60,6 +60,7 @@ public struct Report: Sendable {
     private var couldNotRun = false
     /// The run fails if ``Coverage/provocablePercentage`` is below this.
     public var minimumCoverage: Double?
+    package var operationGate = OperationGate()
 
     public init(
         kind: Kind, target: String, document: OpenAPIDocument, coverage: Coverage, startedAt: Instant? = nil,
@@ -127,9 +128,9 @@ public struct Report: Sendable {
         return true
     }
 
-    /// Takes back one occurrence of a difference, because the client has shown that it is not affected.
-    package mutating func withdraw(_ difference: Finding) {
-        let finding = judged(difference)
+    /// Takes back one occurrence of a difference or a hazard, because the client has shown that it is not affected.
+    package mutating func withdraw(_ added: Finding) {
+        let finding = judged(added)
         let key = FindingKey(cause: finding.cause.id, kind: finding.kind, severity: finding.severity)
         guard let place = placeByCause[key] else { return }
         faultCounts[finding.severity, default: 0] -= finding.faultCount
@@ -148,9 +149,8 @@ public struct Report: Sendable {
     /// Returns the finding with the severity that this report's options, known deviations and baseline give it.
     private func judged(_ finding: Finding) -> Finding {
         var finding = finding.settled
-        let isAccepted = finding.severity == .accepted || acceptedDifferences.contains(finding.summary?.cause ?? "")
-        finding.severity =
-            finding.kind == .difference && isAccepted ? .accepted : severities[finding.kind] ?? finding.severity
+        let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
+        finding.severity = isAccepted ? .accepted : severities[finding.kind] ?? finding.severity
         guard finding.severity == .violation else { return finding }
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation
@@ -225,8 +225,11 @@ public struct Report: Sendable {
 
     /// Whether the run has failed, which gives exit code 1.
     public var hasFailed: Bool {
-        counts.failed > 0 || counts.contractViolations > 0 || !isCoveredEnough
+        counts.failed > 0 || counts.contractViolations > 0 || !isCoveredEnough || !operationGate.isMet(by: coverage)
     }
+
+    /// Whether the user has asked for a minimum of statuses or of operations.
+    package var hasMinimum: Bool { minimumCoverage != nil || operationGate.minimum != nil }
 
     public var isCoveredEnough: Bool { minimumCoverage.map { coverage.provocablePercentage >= $0 } ?? true }
 }

@@ -52,10 +52,8 @@ extension HTMLReport {
 
     /// For the operations that were called, the parameters and fields that no request had.
     private var unsentInput: String {
-        let rows = report.coverage.rows.compactMap { row -> String? in
-            let names = row.parameters.unseen.map { "?\($0)" } + row.requestFields.unseen
-            guard !row.seen.isEmpty, !names.isEmpty else { return nil }
-            return "<dt>\(Self.text(row.operationID))</dt><dd>\(Self.text(names.joined(separator: ", ")))</dd>"
+        let rows = report.coverage.rows.filter { !$0.unsentInput.isEmpty }.map { row in
+            "<dt>\(Self.text(row.operationID))</dt><dd>\(Self.text(row.unsentInput.joined(separator: ", ")))</dd>"
         }
         return rows.isEmpty ? "" : "<h3>Never sent</h3>\n<dl>\n\(rows.joined(separator: "\n"))\n</dl>"
     }

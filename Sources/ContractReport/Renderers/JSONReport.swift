@@ -30,6 +30,7 @@ public struct JSONReport: Sendable {
                 "omittedFindings": .int(Int64(report.omitted.values.reduce(0, +))),
                 "ignored": .int(Int64(report.total(of: [.ignored]))),
                 "differences": .int(Int64(report.total(of: [.difference]))),
+                "hazards": .int(Int64(report.total(of: [.hazard]))),
                 "uncheckedBodies": .int(Int64(report.uncheckedBodyCount)),
             ],
             "checks": .array(report.checks.map(Self.check)),
@@ -171,7 +172,7 @@ public struct JSONReport: Sendable {
     }
 
     private var coverage: JSON {
-        let coverage = report.coverage
+        let coverage = report.coverage, gate = report.operationGate
         return [
             "percentage": .double(Self.rounded(coverage.percentage)),
             "minimum": report.minimumCoverage.map { .double($0) } ?? .null,
@@ -180,6 +181,9 @@ public struct JSONReport: Sendable {
             ],
             "operations": [
                 "seen": .int(Int64(coverage.seenOperationCount)), "all": .int(Int64(coverage.rows.count)),
+                "minimum": gate.minimum.map(JSON.double) ?? .null,
+                "skipped": .array(gate.skipped.sorted().map(JSON.string)),
+                "notCalled": .array(gate.notCalled(in: coverage).map { .string($0.operationID) }),
             ],
             "fields": [
                 "seen": .int(Int64(coverage.seenFieldCount)), "all": .int(Int64(coverage.documentedFieldCount)),

@@ -63,10 +63,10 @@ package enum PlainText {
         "\(number) \(number == 1 ? one : many)"
     }
 
-    /// Formats a number with one decimal place, rounding down.
-    static func decimal(_ number: Double) -> String {
-        let tenths = (number * 10).rounded(.down)
-        guard let whole = Int(exactly: tenths) else { return "\(number)" }
-        return "\(whole / 10).\(abs(whole % 10))"
+    /// Formats a number with a fixed number of decimal places, rounding down.
+    static func decimal(_ number: Double, places: Int = 1) -> String {
+        let scale = repeatElement(10, count: places).reduce(1, *)
+        guard let whole = Int(exactly: (number * Double(scale)).rounded(.down)) else { return "\(number)" }
+        return "\(whole / scale).\(String(scale + abs(whole % scale)).dropFirst())"
     }
 }

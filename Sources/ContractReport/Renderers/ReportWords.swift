@@ -45,10 +45,28 @@ struct ReportWords {
         return "RED: " + reasons.joined(separator: ", ")
     }
 
-    /// Nil if the coverage is enough.
+    /// Says which minimum of statuses or operations the run has missed, or is nil if it has met them.
     var lowCoverage: String? {
-        guard !report.isCoveredEnough, let least = report.minimumCoverage else { return nil }
-        return "coverage \(percent(report.coverage.provocablePercentage)) is below \(percent(least))"
+        var reasons: [String] = []
+        let coverage = report.coverage, gate = report.operationGate
+        if !report.isCoveredEnough, let minimum = report.minimumCoverage {
+            reasons.append("coverage \(Self.shortfall(coverage.provocablePercentage, minimum))")
+        }
+        if !gate.isMet(by: coverage), let minimum = gate.minimum {
+            let all = gate.required(in: coverage).count, missing = gate.notCalled(in: coverage).map(\.operationID)
+            reasons.append(
+                "\(all - missing.count) of \(all) required operations were called, and "
+                    + Self.shortfall(gate.percentage(in: coverage), minimum)
+                    + "; not called: \(missing.joined(separator: ", "))")
+        }
+        return reasons.isEmpty ? nil : reasons.joined(separator: ", ")
+    }
+
+    /// Shows the minimum as it was given, and the percentage with as many decimal places.
+    private static func shortfall(_ percentage: Double, _ minimum: Double) -> String {
+        let given = "\(minimum)", places = given.drop { $0 != "." }.dropFirst().count
+        return "\(PlainText.decimal(percentage, places: min(max(places, 1), 9))) % is below "
+            + "\(given.hasSuffix(".0") ? given.dropLast(2) : given[...]) %"
     }
 
     /// `3 accepted, 12 known deviations`; nil without any.
@@ -86,6 +104,7 @@ struct ReportWords {
     var caveats: [String] {
         let counts: [(count: Int, one: String, many: String, rest: String)] = [
             (report.total(of: [.ignored]), "ignored input", "ignored inputs", ""),
+            (report.total(of: [.hazard]), "hazard", "hazards", ""),
             (report.uncheckedBodyCount, "body", "bodies", " not checked"),
             (report.uncheckedParts.count, "part", "parts", " of the OpenAPI document not checked"),
         ]

@@ -6,23 +6,22 @@ package struct RunSummary: Sendable {
 
     package init(_ report: Report) { self.report = report }
 
-    /// - Parameters:
-    ///   - prefix: Begins every line that is not indented.
-    ///   - requests: The number of requests served, when it includes more than the API's.
-    package func text(prefix: String, requests: Int? = nil, showsCoverage: Bool) -> String {
+    /// - Parameter prefix: Begins every line that is not indented.
+    package func text(prefix: String, showsCoverage: Bool) -> String {
         let words = ReportWords(report)
         let violations: [Finding.Kind] = [.request, .route, .response]
         let totals = [
-            "\(requests ?? report.exchangeCount) requests served",
+            "\(report.exchangeCount) requests served",
             "\(report.total(of: violations)) contract violations",
         ]
         var lines = [prefix + (totals + words.caveats).joined(separator: ", ")]
         lines += section(prefix + "contract violations:", violations)
         lines += section(prefix + "ignored input:", [.ignored])
         lines += section(prefix + "differences from the real server:", [.difference])
+        lines += section(prefix + "hazards, which pass here and fail in production:", [.hazard])
         if let omitted = words.omitted { lines.append(prefix + omitted) }
         if showsCoverage { lines.append(prefix + words.coverage) }
-        if report.counts.contractViolations > 0 || !report.isCoveredEnough { lines.append(prefix + words.verdict) }
+        if report.counts.contractViolations > 0 || words.lowCoverage != nil { lines.append(prefix + words.verdict) }
         if report.exchangeCount == 0, report.counts.failed == 0 {
             lines.append(prefix + "warning: no requests reached the mocked API, so nothing was checked")
         }
@@ -35,16 +34,16 @@ package struct RunSummary: Sendable {
         var lines = [title]
         for finding in findings.prefix(Self.limitPerSection) {
             let text = FindingText(finding)
-            if finding.kind == .difference, let summary = finding.summary {
-                let count = "\(finding.count)\(finding.severity == .accepted ? ", accepted" : "")"
-                lines.append(PlainText.oneLine("  \(summary.cause) (\(count)): \(summary.message)"))
+            let count = "\(finding.count)\(finding.severity == .accepted ? ", accepted" : "")"
+            if finding.kind != .route, let name = finding.name {
+                lines.append("  \(PlainText.oneLine(name)) (\(count)): \(text.sentence)")
             } else {
                 let place = finding.operationIDs.isEmpty ? text.title : finding.operationIDs.joined(separator: ", ")
-                lines.append("  \(PlainText.short(PlainText.oneLine(place), 100)) (\(finding.count)): \(text.sentence)")
+                lines.append("  \(PlainText.short(PlainText.oneLine(place), 100)) (\(count)): \(text.sentence)")
             }
             if let advice = text.advice { lines.append("    \(advice)") }
             if let source = finding.source { lines.append("    first in \(PlainText.oneLine(source))") }
-            if finding.kind == .difference, finding.severity == .violation, let name = finding.summary?.cause {
+            if finding.severity == .violation, let name = finding.name {
                 lines.append("    to accept it: --accept-difference \(PlainText.oneLine(name))")
             }
         }

@@ -22,7 +22,7 @@ public struct TerminalReport: Sendable {
     public var text: String {
         var lines = [words.title, ""] + findings
         switch length {
-        case .whole: lines += known + skipped(Int.max) + table + [words.coverage] + words.remarks
+        case .whole: lines += [known, skipped(Int.max), table, unsentInput, [words.coverage], words.remarks].joined()
         case .screen:
             lines += skipped(4) + [words.coverage]
             for remarks in [words.remarksOnTheRun, words.remarksOnTheDocument] {
@@ -133,6 +133,13 @@ public struct TerminalReport: Sendable {
     /// Joins the first 20 items. The other report formats list them all.
     private static func list(_ items: [String]) -> String {
         items.prefix(20).joined(separator: "; ") + (items.count > 20 ? "; and \(items.count - 20) more" : "")
+    }
+
+    private var unsentInput: [String] {
+        let lines = report.coverage.rows.filter { !$0.unsentInput.isEmpty }.map { row in
+            PlainText.oneLine("  \(row.operationID): \(row.unsentInput.joined(separator: ", "))")
+        }
+        return lines.isEmpty ? [] : ["Never sent:"] + lines + [""]
     }
 
     private var table: [String] {

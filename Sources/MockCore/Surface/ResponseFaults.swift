@@ -9,7 +9,7 @@ struct ReplacedResponseFault: FaultEffect {
     /// Builds an error response in the format of the requested API.
     typealias ErrorResponse = (_ words: String, _ status: Int) -> HTTPResponse
 
-    let response: @Sendable (ErrorResponse) -> HTTPResponse
+    let response: @Sendable (ErrorResponse, OpenAPIContract.Operation?) -> HTTPResponse
 }
 
 /// A fault that lets the request be processed, and then delays or damages the sending of the response.
@@ -48,8 +48,9 @@ extension Engine {
         let namesOperation = faults.active.contains { $0.rule.place[.operation] != nil }
         let subject = call.faultSubject(namesOperation ? document.operation(of: call) : nil)
         if let met = meet(ReplacedResponseFault.self, subject) {
-            var response = met.effect.response(refuse)
-            response.operation = document.operation(of: call)
+            let operation = document.operation(of: call)
+            var response = met.effect.response(refuse, operation)
+            response.operation = operation
             response.notes.isBeyondTheDocument = true
             return .response(changed(response, subject, met: faults.met))
         }

@@ -1,28 +1,35 @@
 package import WireJSON
 
 extension StateSource {
-    /// With `extends: quickstart`, the seed together with the quickstart world's rows.
+    /// With `extends`, the seed together with the rows of that built-in seed.
     func extended(_ reader: StateReader) throws -> StateSource {
         guard has("extends") else { return self }
-        let seed = try members(keys)
-        guard seed["extends"] == "quickstart" else {
-            throw reader.fail("/extends", "a seed can only extend quickstart")
+        let seed = try members(keys), rows = BuiltInRows()
+        switch seed["extends"]?.stringValue {
+        case "quickstart": return .json(try rows.addingQuickstart(to: seed))
+        case "full":
+            let full = try rows.addingQuickstart(to: JSON.parse(Embedded.full).objectValue ?? [:])
+            return .json(rows.adding(full, to: seed))
+        default: throw reader.fail("/extends", "a seed can only extend quickstart or full")
         }
-        return .json(try QuickstartRows().added(to: seed))
     }
 }
 
-/// Merges the rows of the quickstart world into a seed.
-package struct QuickstartRows {
+/// Merges the rows of a built-in seed into a user's seed.
+package struct BuiltInRows {
     private let nullRemovesField: Bool
 
     /// - Parameter nullRemovesField: Reads a seed as earlier releases did. Their recordings need this.
     package init(nullRemovesField: Bool = false) { self.nullRemovesField = nullRemovesField }
 
+    package func addingQuickstart(to seed: JSONObject) throws -> JSONObject {
+        adding(try JSON.parse(Embedded.quickstart).objectValue ?? [:], to: seed)
+    }
+
     /// The rows come after the seed's own, so that an error's pointer fits the file.
-    package func added(to seed: JSONObject) throws -> JSONObject {
+    fileprivate func adding(_ base: JSONObject, to seed: JSONObject) -> JSONObject {
         var seed = JSONObject(seed.filter { !$0.value.isNull })
-        for (list, baseRows) in try JSON.parse(Embedded.quickstart).objectValue ?? [:] {
+        for (list, baseRows) in base {
             guard let rows = (seed[list] ?? []).arrayValue else { continue }
             seed[list] = .array((baseRows.arrayValue ?? []).reduce(rows, adding))
         }
@@ -34,7 +41,9 @@ package struct QuickstartRows {
 
     /// A row of the seed that has the same ID or API key changes the fields that it names.
     private func adding(to rows: [JSON], _ base: JSON) -> [JSON] {
-        let identities = [["id"], ["apiKey"], ["accountId", "featureId"]]
+        // An account has only one row of AI settings, which has no ID.
+        let isOnlyRow = base["id"] == .none && base["featureId"] == .none
+        let identities = isOnlyRow ? [["accountId"]] : [["id"], ["apiKey"], ["accountId", "featureId"]]
         let same = rows.firstIndex { row in
             identities.contains { keys in keys.allSatisfy { base[$0] != .none && Self.normalised(row[$0]) == base[$0] }
             }

@@ -49,6 +49,9 @@ public struct FaultEntry: Sendable {
 
     public static let all = answers + wire + cluster + ai + tasks + jobs + runs + webhooks + unusualWebhooks
 
+    /// Where the fault `follower` redirects to unless it is given a leader.
+    package static let defaultLeader = "http://127.0.0.1:7080"
+
     static func named(_ name: String) -> FaultEntry? { all.first { $0.name == name } }
 
     var json: JSON {
@@ -63,8 +66,9 @@ public struct FaultEntry: Sendable {
 extension FaultEntry {
     private static let answers: [FaultEntry] = [
         FaultEntry(
-            "status", .answer, ["status": 503, "body": nil, "retryAfter": nil],
-            sees: "The given status and body. The request is not processed.",
+            "status", .answer, ["status": 503, "body": nil, "retryAfter": nil, "documented": nil],
+            sees: "The given status and body. With `documented: true`, the default body is the example that "
+                + "`openapi.json` has for the operation and status. The request is not processed.",
             there: "503 and 500 during cluster failures", instead),
         FaultEntry(
             "slow", .answer, ["delay": "PT1S", "jitter": nil],
@@ -80,7 +84,7 @@ extension FaultEntry {
             sees: "502 with a gateway's HTML error page. The request is not processed.",
             there: "possible behind a gateway"
         ) { _ in
-            ReplacedResponseFault { _ in
+            ReplacedResponseFault { _, _ in
                 HTTPResponse(
                     status: 502, headers: [("Content-Type", "text/html")],
                     body: .text(
@@ -95,11 +99,17 @@ extension FaultEntry {
     ]
 
     private static func instead(_ values: ControlValues) -> any FaultEffect {
-        ReplacedResponseFault { refuse in
+        ReplacedResponseFault { refuse, operation in
             let status = Int(values.number("status") ?? 503)
             var response = refuse("status \(status), injected by a fault", status)
             if let body = values.json["body"], !body.isNull {
                 response.body = body.stringValue.map { .text($0) } ?? .json(body)
+            } else if values.flag("documented") {
+                if let example = operation.flatMap({ APIDocument.example(of: $0, status: status) }) {
+                    response.body = .json(example)
+                } else {
+                    response.notes.hint = "openapi.json has no example of \(status) here, so this is the default body"
+                }
             }
             if [204, 205, 304].contains(status) { response.body = .empty }
             if let seconds = values.number("retryAfter") { response.headers.append(("Retry-After", String(seconds))) }
@@ -148,7 +158,7 @@ extension FaultEntry {
             there: "during an election"
         ) { _ in AdmissionFault.noLeader },
         FaultEntry(
-            "follower", .cluster, ["leader": "http://127.0.0.1:7080"],
+            "follower", .cluster, ["leader": .string(defaultLeader)],
             sees:
                 "Redirects writes to the leader with 302 (301 if the caller is another node); under "
                 + "`--profile server` the body has two JSON documents.",

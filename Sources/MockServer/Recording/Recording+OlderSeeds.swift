@@ -21,6 +21,6 @@ extension Recording {
     private static func writtenOut(_ seed: JSON) -> JSON? {
         guard seed["extends"] == "quickstart", let fields = seed.objectValue else { return nil }
         let own = JSONObject(fields.filter { $0.key != "extends" })
-        return (try? QuickstartRows(nullRemovesField: true).added(to: own)).map(JSON.object)
+        return (try? BuiltInRows(nullRemovesField: true).addingQuickstart(to: own)).map(JSON.object)
     }
 }

@@ -18,6 +18,9 @@ package final class LiveReport: Sendable {
         return report
     }
 
+    /// What `--accept-difference` and a test's option of that name take.
+    package static let acceptableNames = Difference.names + Hazard.allCases.map(\.rawValue)
+
     /// An empty report of a test run, in which every finding is a warning.
     package static func emptyReport() throws(ControlError) -> Report {
         do { return try prepared.get() } catch { throw .ours(error) }
@@ -39,12 +42,16 @@ package final class LiveReport: Sendable {
         }
     }
 
-    func add(_ checked: CheckedExchange, of exchange: RecordedExchange, source: String?) {
-        state.withLock { $0?.add(checked, of: exchange, source: source, bodyLimitBytes: 16 << 10) }
+    func count(_ checked: CheckedExchange, of exchange: RecordedExchange) {
+        state.withLock { $0?.count(checked, of: exchange) }
     }
 
+    func add(_ finding: Finding) { state.withLock { $0?.add(finding) } }
+
+    func withdraw(_ finding: Finding) { state.withLock { $0?.withdraw(finding) } }
+
     func add(failures: [StrictMode.Failure]) {
-        state.withLock { $0?.add(strictFailures: failures.map { StrictFailure($0.finding) }) }
+        state.withLock { $0?.add(strictFailures: failures.map { StrictFailure($0.finding.json) }) }
     }
 
     /// An entry with a negative count takes back what an earlier one has added.
@@ -61,6 +68,14 @@ package final class LiveReport: Sendable {
             }
         }
     }
+}
+
+/// A finding together with the reports that it was added to, for a hazard that a later event can disprove.
+struct ReportedFinding: Sendable {
+    let finding: Finding
+    let reports: [LiveReport]
+
+    func withdraw() { for report in reports { report.withdraw(finding) } }
 }
 
 extension Statistics {

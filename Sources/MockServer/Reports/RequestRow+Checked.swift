@@ -33,8 +33,8 @@ extension RequestRow {
         return checked
     }
 
-    private var isFromContractSuite: Bool {
-        recorded.requestHeaders["User-Agent"] == "scheduler0-mock/\(mockServerVersion)"
+    var isFromContractSuite: Bool {
+        call.headers["User-Agent"] == "scheduler0-mock/\(mockServerVersion)"
     }
 }
 

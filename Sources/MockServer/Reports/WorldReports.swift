@@ -10,19 +10,19 @@ final class WorldReports: WorldObserver {
         var isCounted = true
         var hasBegun = false
         var acceptedDifferences: Set<String> = []
+        var allowsInvalidRequests = false
     }
 
     /// The report of this world's test.
     let own = LiveReport()
     private let world: WorldName
-    private let server: LiveReport
-    private let unclaimed: UnclaimedReports
+    private let server: Statistics
+    private let missingHandlers = MissingHandlers()
     private let test: Mutex<Test>
 
-    init(of world: WorldName, server: LiveReport, unclaimed: UnclaimedReports) {
+    init(of world: WorldName, server: Statistics) {
         self.world = world
         self.server = server
-        self.unclaimed = unclaimed
         test = Mutex(Test(name: world == .default ? nil : "world \(world)"))
     }
 
@@ -30,15 +30,18 @@ final class WorldReports: WorldObserver {
         test.withLock { $0 = Test(name: name ?? $0.name, isCounted: isCounted, hasBegun: true) }
     }
 
-    /// For the rest of the test these differences fail no run.
-    func accept(_ differences: [String]) throws(ControlError) {
-        for difference in differences where !Difference.names.contains(difference) {
-            let guess = Spelling.nearest(to: difference, among: Difference.names)
+    /// For the rest of the test the findings that it accepts fail no run.
+    func accept(as mode: StrictMode) throws(ControlError) {
+        for difference in mode.acceptedDifferences where !LiveReport.acceptableNames.contains(difference) {
+            let guess = Spelling.nearest(to: difference, among: LiveReport.acceptableNames)
             throw ControlError(
                 status: 400, error: "cannot accept the unknown difference \"\(difference)\"",
                 hint: guess.map { "did you mean \($0)?" } ?? "scheduler0-mock differences lists them")
         }
-        test.withLock { $0.acceptedDifferences = Set(differences) }
+        test.withLock {
+            $0.acceptedDifferences = Set(mode.acceptedDifferences)
+            $0.allowsInvalidRequests = mode.allowsInvalidRequests
+        }
     }
 
     func add(_ row: RequestRow) {
@@ -47,7 +50,32 @@ final class WorldReports: WorldObserver {
         let checked = row.checked
         var exchange = row.recorded
         if row.status == 0 { exchange.status = nil }
-        for report in reports { report.add(checked, of: exchange, source: test.name) }
+        for report in reports { report.count(checked, of: exchange) }
+        for finding in checked.findings(exchange, bodyLimitBytes: 16 << 10) { add(finding) }
+        if let finding = row.oldPathFinding(checked.operation) { add(finding) }
+        if !row.isFromContractSuite { server.redirectedWrites.note(row, checked.operation, in: world, report: add) }
+    }
+
+    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {
+        if !reports(of: test.withLock { $0 }).isEmpty { missingHandlers.note(delivery, report: add) }
+    }
+
+    func didReset(in turn: WorldTurn) {
+        missingHandlers.forgetJobs()
+        server.redirectedWrites.stopWaiting(in: world)
+    }
+
+    func willStop(isDeleted: Bool, in turn: WorldTurn) { server.redirectedWrites.stopWaiting(in: world) }
+
+    @discardableResult
+    private func add(_ found: Finding) -> ReportedFinding {
+        let test = test.withLock { $0 }, reports = reports(of: test)
+        var finding = found
+        finding.source = test.name
+        let isAllowed = test.allowsInvalidRequests && [.request, .route].contains(finding.kind)
+        if isAllowed || finding.name.map(test.acceptedDifferences.contains) == true { finding.severity = .accepted }
+        for report in reports { report.add(finding) }
+        return ReportedFinding(finding: finding, reports: reports)
     }
 
     /// Notes the findings for which strict mode has failed this world's test.
@@ -65,8 +93,8 @@ final class WorldReports: WorldObserver {
     private func reports(of test: Test) -> [LiveReport] {
         var reports: [LiveReport] = []
         if own.isStarted { reports.append(own) }
-        if test.isCounted, server.isStarted { reports.append(server) }
-        if !test.hasBegun, let report = unclaimed.report(of: world) { reports.append(report) }
+        if test.isCounted, server.liveReport.isStarted { reports.append(server.liveReport) }
+        if !test.hasBegun, let report = server.unclaimed.report(of: world) { reports.append(report) }
         return reports
     }
 }

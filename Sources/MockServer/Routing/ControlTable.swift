@@ -17,6 +17,7 @@ enum ControlTable {
         "loadTestSeed": .init(.server(TestControl.loadSeed)),
         "resolveTestSettings": .init(.server(TestControl.settings)),
         "judgeTest": .init(.server(TestVerdict.respond)),
+        "checkDecoded": .init(.server(DecodedCheck.respond)),
         "getTestReport": .init(.server(TestControl.testReport)),
         "getTestSummary": .init(.server(TestSummary.respond)),
         "endTest": .init(.server(TestControl.end)),

@@ -33,7 +33,7 @@ final class ServedWorld: Sendable {
 
         requests = RequestLog(in: recipe.logBudget)
         deliveries = DeliveryLog(in: recipe.logBudget)
-        reports = WorldReports(of: name, server: recipe.statistics.liveReport, unclaimed: recipe.statistics.unclaimed)
+        reports = WorldReports(of: name, server: recipe.statistics)
         events = WorldEvents(clock: recipe.clock)
         pending = PendingDeliveries(clock: recipe.clock, events: events)
         recorder = Recorder(

@@ -12,7 +12,7 @@ enum TestSummary {
         let lines = await report(of: world, context.call.parameters)
         let accepted = (try? world.test.setUp())?.strictMode.acceptedDifferences ?? []
         let strictMode = StrictMode(rules: [.strict], acceptedDifferences: accepted)
-        let failures = strictMode.failures(in: world.reports.own.report).map(\.line)
+        let failures = strictMode.failures(in: world.reports.own.report).map(\.finding.line)
         return ControlResponse.json(["text": .string(printable(lines)), "strictFailures": printableList(failures)])
     }
 

@@ -19,13 +19,13 @@ final class RunningTest: Sendable {
 
     /// Leaves out what an earlier verdict has covered, so that a test in a shared world fails only for its own
     /// findings.
-    func takeNew(_ failures: [StrictMode.Failure]) -> [StrictMode.Failure] {
-        let counts = Dictionary(failures.map { ($0.cause, $0.count) }, uniquingKeysWith: +)
+    func takeNew(_ findings: [TestFinding]) -> [TestFinding] {
+        let counts = Dictionary(findings.map { ($0.cause, $0.count) }, uniquingKeysWith: +)
         let before = judged.withLock { judged in
             defer { judged = counts }
             return judged
         }
-        return failures.filter { counts[$0.cause, default: 0] > before[$0.cause, default: 0] }
+        return findings.filter { counts[$0.cause, default: 0] > before[$0.cause, default: 0] }
     }
 }
 

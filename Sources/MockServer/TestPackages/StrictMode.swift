@@ -8,26 +8,28 @@ struct StrictMode: Sendable {
     enum Rule: String, CaseIterable {
         case strict
         case failOnIgnored = "fail-on-ignored"
+        case failOnHazards = "fail-on-hazards"
 
-        var kinds: [Finding.Kind] { self == .strict ? [.difference, .request, .response] : [.ignored] }
+        var kinds: [Finding.Kind] {
+            switch self {
+            case .strict: [.difference, .request, .response]
+            case .failOnIgnored: [.ignored]
+            case .failOnHazards: [.hazard, .route]
+            }
+        }
+
         fileprivate var title: String { self == .strict ? "strict mode" : rawValue }
     }
 
     /// A finding that a rule forbids.
     struct Failure: Sendable {
         let rule: Rule
-        /// The finding as a JSON report has it.
-        let finding: JSON
-
-        var cause: String { finding.shown("cause") }
-        var count: Int64 { finding["count"]?.intValue ?? 1 }
-        var isDifference: Bool { finding.shown("kind") == Finding.Kind.difference.rawValue }
-        var line: String { (isDifference ? "\(cause): " : "") + finding.shown("sentence") }
+        let finding: TestFinding
 
         var json: JSON {
-            var fields: JSONObject = ["rule": .string(rule.rawValue)]
+            var fields: JSONObject = ["rule": .string(rule.rawValue), "name": .string(finding.name ?? "")]
             for name in ["kind", "cause", "sentence", "advice", "source"] {
-                fields.append(name, .string(finding.shown(name)))
+                fields.append(name, .string(finding.json.shown(name)))
             }
             return .object(fields)
         }
@@ -35,22 +37,28 @@ struct StrictMode: Sendable {
 
     var rules: [Rule] = []
     var acceptedDifferences: [String] = []
+    /// Whether the test has switched strict mode off, to send invalid requests on purpose.
+    var allowsInvalidRequests = false
 
-    func failures(in report: Report?) -> [Failure] {
-        guard let report, !rules.isEmpty else { return [] }
-        return (JSONReport(report).partial["findings"]?.arrayValue ?? []).compactMap { finding in
-            guard let rule = rules.first(where: { $0.kinds.map(\.rawValue).contains(finding.shown("kind")) }) else {
-                return nil
-            }
-            let failure = Failure(rule: rule, finding: finding)
-            return failure.isDifference && acceptedDifferences.contains(failure.cause) ? nil : failure
+    /// The findings that the test has not accepted.
+    func findings(in report: Report?) -> [TestFinding] {
+        guard let report, !report.findings.isEmpty else { return [] }
+        return (JSONReport(report).partial["findings"]?.arrayValue ?? []).map(TestFinding.init).filter { finding in
+            !finding.isAccepted && finding.name.map(acceptedDifferences.contains) != true
         }
     }
+
+    /// Returns nil if no rule forbids the finding, which is then a warning.
+    func failure(for finding: TestFinding) -> Failure? {
+        rules.first { $0.kinds.contains { $0 == finding.kind } }.map { Failure(rule: $0, finding: finding) }
+    }
+
+    func failures(in report: Report?) -> [Failure] { rules.isEmpty ? [] : findings(in: report).compactMap(failure) }
 
     /// Returns the lines of the test's failure message. The caller must escape them.
     static func lines(_ failures: [Failure]) -> [String] {
         Rule.allCases.flatMap { rule -> [String] in
-            let lines = failures.filter { $0.rule == rule }.map(\.line)
+            let lines = failures.filter { $0.rule == rule }.map(\.finding.line)
             return lines.isEmpty ? [] : ["the test passed, but \(rule.title) is on:"] + lines
         }
     }
@@ -63,5 +71,7 @@ extension StrictMode {
         let isStrictRun = try environment.isOn(.strict)
         if options["strict"]?.boolValue ?? isStrictRun { rules.append(.strict) }
         if try environment.isOn(.failOnIgnored) { rules.append(.failOnIgnored) }
+        if try environment.isOn(.failOnHazards) { rules.append(.failOnHazards) }
+        allowsInvalidRequests = options["strict"] == false
     }
 }

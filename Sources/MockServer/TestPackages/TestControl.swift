@@ -12,7 +12,7 @@ enum TestControl {
         let world = try await worlds.open(context.name, awaitsSeed: true)
         world.test.begin(setUp)
         world.reports.beginTest(named: name, isCounted: body.flag("counted"))
-        try world.reports.accept(setUp.strictMode.acceptedDifferences)
+        try world.reports.accept(as: setUp.strictMode)
         if body.flag("report") || !setUp.strictMode.rules.isEmpty {
             world.reports.own.start(with: try LiveReport.emptyReport())
         }

@@ -22,6 +22,7 @@ struct TestEnvironment: Sendable {
         case webhookTimeout = "WEBHOOK_TIMEOUT"
         case strict = "STRICT"
         case failOnIgnored = "FAIL_ON_IGNORED"
+        case failOnHazards = "FAIL_ON_HAZARDS"
         case acceptDifference = "ACCEPT_DIFFERENCE"
 
         var name: String { MockVariables.prefix + rawValue }

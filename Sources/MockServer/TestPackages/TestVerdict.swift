@@ -11,8 +11,10 @@ enum TestVerdict {
         }
         let body = context.call.body, setUp = try world.test.setUp()
         let hasPassed = body.text("outcome") == "passed", isUnfinished = body.text("outcome") == "unfinished"
-        let met = isUnfinished ? [] : world.test.takeNew(setUp.strictMode.failures(in: world.reports.own.report))
-        let findings = hasPassed ? met : []
+        let met = isUnfinished ? [] : world.test.takeNew(setUp.strictMode.findings(in: world.reports.own.report))
+        let findings = hasPassed ? met.compactMap(setUp.strictMode.failure) : []
+        // `exec` prints a summary of its own.
+        let notices = setUp.environment.exec == nil ? met.filter { setUp.strictMode.failure(for: $0) == nil } : []
         if !body.flag("expectsFailure") { world.reports.add(failures: findings) }
         var failure = StrictMode.lines(findings), warnings: [String] = []
 
@@ -32,7 +34,7 @@ enum TestVerdict {
         return ControlResponse.json([
             "failed": .bool(hasFailed), "failure": .string(TestSummary.printable(failure)),
             "findings": .array(findings.map(\.json)), "report": .string(TestSummary.printable(report)),
-            "warnings": TestSummary.printableList(warnings),
+            "warnings": TestSummary.printableList(warnings), "notices": .array(notices.map(\.notice)),
             "saveTo": .string(report.isEmpty ? "" : setUp.environment.recordingFolder ?? ""),
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
         ])

@@ -9,8 +9,8 @@ enum Output {
         try? FileHandle.standardError.write(contentsOf: Data("scheduler0-mock: \(message)\n".utf8))
     }
 
-    /// A wrong variable would otherwise be reported by every test.
-    static func warnOnce(_ warning: String) {
-        if warned.withLock({ $0.insert(warning).inserted }) { write("warning: \(warning)") }
+    /// A wrong variable or a difference would otherwise be reported by every test.
+    static func warnOnce(_ warning: String, cause: String? = nil) {
+        if warned.withLock({ $0.insert(cause ?? warning).inserted }) { write("warning: \(warning)") }
     }
 }

@@ -46,7 +46,7 @@ extension TestWorld {
         let profile = variables["SCHEDULER0_MOCK_PROFILE_FILE"].flatMap(FileManager.default.contents)
         return .fields([
             test.isUnique ? "name" : "place": .string(test.name), "command": .strings(test.command),
-            "options": options.json, "seedFollows": .bool(options.seed != nil),
+            "options": options.json, "seedFollows": .bool(options.seed != nil), "report": true,
             "environment": .object(JSONObject(variables.map { ($0.key, .string($0.value)) })),
             "profileFile": profile.map { .string($0.base64EncodedString()) },
         ])

@@ -3,11 +3,17 @@ import Foundation
 
 extension TestWorld {
     private struct Verdict: Decodable {
+        struct Notice: Decodable {
+            let cause: String
+            let text: String
+        }
+
         let failed: Bool
         /// Why the server fails a test that has passed its own assertions.
         let failure: String
         let report: String
         let warnings: [String]
+        let notices: [Notice]
         let saveTo: String
         let keep: Bool
     }
@@ -36,6 +42,7 @@ extension TestWorld {
         let verdict: Verdict = try await control.read("POST", "test/verdict", facts)
         let test = PlainText.oneLine(self.test.name)
         for warning in verdict.warnings { Output.write("warning: \(test): \(warning)") }
+        for notice in verdict.notices { Output.warnOnce("\(test): \(notice.text)", cause: notice.cause) }
         if verdict.failed {
             var lines = ["\(test) failed in \(baseURL)", verdict.report]
             if !verdict.saveTo.isEmpty { lines.append(await saveRecording(in: verdict.saveTo)) }

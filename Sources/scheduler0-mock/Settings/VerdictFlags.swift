@@ -1,23 +1,33 @@
 import ArgumentParser
 import ContractReport
 import MockCore
+import MockServer
 
 /// The options that decide whether a test run passes; `exec` and `report` share them.
 struct VerdictFlags: ParsableArguments {
     @Flag(help: "Exit 1 if the real server would have behaved differently.")
     var failOnDifferences = false
 
-    @Option(help: ArgumentHelp("Do not fail on this difference from the real server. Repeatable.", valueName: "name"))
+    @Option(help: ArgumentHelp("Do not fail on this difference or hazard. Repeatable.", valueName: "name"))
     var acceptDifference: [String] = []
 
     @Flag(help: "Exit 1 if a request violated the OpenAPI document.")
     var strictRequests = false
+
+    @Flag(help: "Exit 1 for an old path, an unknown route, a write lost at a follower, or a missing webhook handler.")
+    var failOnHazards = false
 
     @OptionGroup var ignored: IgnoredInputFlags
 
     @Option(
         help: ArgumentHelp("Exit 1 if coverage of the documented response statuses is lower.", valueName: "percent"))
     var minCoverage: Percentage?
+
+    @Option(help: ArgumentHelp("Exit 1 if a smaller share of the API's operations was called.", valueName: "percent"))
+    var minOperations: Percentage?
+
+    @Option(help: ArgumentHelp("Leave this operation out of --min-operations. Repeatable.", valueName: "id"))
+    var skipOperation: [String] = []
 
     func apply(to report: inout Report, _ environment: Environment) throws(CommandFailure) {
         if try environment.isSet(failOnDifferences, "fail-on-differences") {
@@ -27,22 +37,40 @@ struct VerdictFlags: ParsableArguments {
             report.severities[.request] = .violation
             report.severities[.route] = .violation
         }
+        if try environment.isSet(failOnHazards, "fail-on-hazards") {
+            report.severities[.hazard] = .violation
+            report.severities[.route] = .violation
+        }
         if try ignored.fails(environment) { report.severities[.ignored] = .violation }
         report.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
-        report.acceptedDifferences = Set(try acceptedDifferences(environment))
+        report.operationGate.minimum = try environment.value(minOperations, "min-operations")?.number
+        report.operationGate.skipped = try NameList(
+            option: "skip-operation", noun: "operation", known: report.coverage.rows.map(\.operationID),
+            listedBy: "routes"
+        ).read(skipOperation, environment)
+        report.acceptedDifferences = try NameList(
+            option: "accept-difference", noun: "difference", known: LiveReport.acceptableNames, listedBy: "differences"
+        ).read(acceptDifference, environment)
     }
+}
 
-    /// In the environment the names are separated by commas.
-    func acceptedDifferences(_ environment: Environment) throws(CommandFailure) -> [String] {
-        let listed: String = try environment.value(nil, "accept-difference") ?? ""
-        let given = acceptDifference.isEmpty ? [listed] : acceptDifference
+/// A repeatable option whose values are names from a fixed list. One value may have several, separated by commas.
+private struct NameList {
+    let option: String
+    let noun: String
+    let known: [String]
+    /// The subcommand that prints the names.
+    let listedBy: String
+
+    func read(_ values: [String], _ environment: Environment) throws(CommandFailure) -> Set<String> {
+        let listed: String = try environment.value(nil, option) ?? ""
+        let given = values.isEmpty ? [listed] : values
         let names = given.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(String.init)
-        for name in names where !Difference.names.contains(name) {
-            let guess = Spelling.nearest(to: name, among: Difference.names).map { "did you mean \($0)? " }
-            throw .cannotStart(
-                "--accept-difference: unknown difference \(name); \(guess ?? "")scheduler0-mock differences lists them")
+        for name in names where !known.contains(name) {
+            let guess = Spelling.nearest(to: name, among: known).map { "did you mean \($0)? " } ?? ""
+            throw .cannotStart("--\(option): unknown \(noun) \(name); \(guess)scheduler0-mock \(listedBy) lists them")
         }
-        return names
+        return Set(names)
     }
 }
 

@@ -80,8 +80,7 @@ struct Exec: ParsableCommand {
         }
         Standard.error.write(
             RunSummary(report).text(
-                prefix: "scheduler0-mock exec: ", requests: server.statistics.requestsServed,
-                showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
+                prefix: "scheduler0-mock exec: ", showsCoverage: !destinations.isEmpty || report.hasMinimum))
         if case let worlds = server.statistics.worldsStoppedByQuota, worlds > 0 {
             Standard.error.write(
                 "scheduler0-mock exec: the execution quota stopped jobs in \(PlainText.count(worlds, "world", "worlds")); "
@@ -108,7 +107,7 @@ struct Exec: ParsableCommand {
         var seed: JSON = [:]
         if case .document(let document, _) = options.seed { seed = document }
         let mode = try environment.value(world.clock, "clock"), now = try environment.value(world.now, "now")
-        let command = CommandLine.ownArguments(without: ["--report", "--save", "--min-coverage"])
+        let command = CommandLine.ownArguments(without: ["--report", "--save", "--min-coverage", "--min-operations"])
         let read = environment.variables.filter { $0.key.hasPrefix(Environment.prefix) }.sorted { $0.key < $1.key }
         let variables = JSONObject(read.map { (key: $0.key, value: JSON.string($0.value)) })
         return [

@@ -12,7 +12,7 @@ struct ReportCommand: ParsableCommand {
         discussion: """
             Reads what exec --report json=FILE, pytest --scheduler0-mock-report json=FILE and GET /__admin/report \
             write. A file may hold an array of reports. A failure in any report fails the run; coverage is combined.
-            Without --min-coverage, the highest minimum of the reports applies to the combined coverage.
+            Without --min-coverage or --min-operations, the highest such minimum of the reports applies.
             Exit codes: 0 passed, 1 failed, 2 invalid options or files.
             """)
 
@@ -34,11 +34,17 @@ struct ReportCommand: ParsableCommand {
         var report = try LiveReport.emptyReport()
         report.severities = [:]
         try verdict.apply(to: &report, environment)
-        let givenMinimum = report.minimumCoverage
+        let givenMinimum = report.minimumCoverage, givenOperations = report.operationGate.minimum
+        var reasons: [String] = []
         for path in files {
             do {
                 let json = try InputFile(path: path, kind: .report).json()
-                for part in json.arrayValue ?? [json] { try report.merge(part) }
+                let earlierChecks = report.checks.count, parts = json.arrayValue ?? [json]
+                for part in parts { try report.merge(part) }
+                // The pytest plugin pipes its report in, and pytest has already said why it failed.
+                if path == "/dev/stdin" { continue }
+                reasons += report.checks.dropFirst(earlierChecks).map { "\(path): \($0.fullName)" }
+                if parts.contains(where: { $0["interrupted"] == true }) { reasons.append("\(path): interrupted") }
             } catch let error as Report.MergeError {
                 throw CommandFailure.cannotStart("report: \(path): \(error)")
             } catch {
@@ -48,9 +54,11 @@ struct ReportCommand: ParsableCommand {
         if isDryRun { return }
         report.countStrictFailures()
         report.minimumCoverage = givenMinimum ?? report.minimumCoverage
+        report.operationGate.minimum = givenOperations ?? report.operationGate.minimum
         Standard.error.write(
             RunSummary(report).text(
-                prefix: "scheduler0-mock: ", showsCoverage: !destinations.isEmpty || report.minimumCoverage != nil))
+                prefix: "scheduler0-mock: ", showsCoverage: !destinations.isEmpty || report.hasMinimum))
+        for reason in reasons { Standard.error.write("scheduler0-mock: \(PlainText.oneLine(reason))\n") }
         try ReportFlags.write(report, to: destinations, environment)
         if report.hasFailed || report.isInterrupted { throw CommandFailure.exit(1) }
     }

@@ -14,8 +14,9 @@ from ..errors import MockError
 from ..files import read_bytes
 from ..forwarding import close_receiver
 from ..printing import warn
+from ..sdk import sdk_level
 from ..server import Server
-from ..world import World, sdk_level
+from ..world import World
 from . import run_report
 from .options import EXEC, IS_RERUN, environment_lines, fail, marked
 from .pytest_internals import expects_failure

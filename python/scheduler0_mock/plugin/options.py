@@ -26,27 +26,34 @@ OPTIONS = {
     "binary": "the server executable to use instead of the bundled one",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
-    "accept_difference": "do not fail on this difference from the real server; repeatable",
+    "accept_difference": "do not fail on this difference from the real server, or this hazard; repeatable",
     "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
     "execution_quota": "the runs that an account may make in a month: a number, or unlimited",
     "webhook_timeout": "how long a webhook handler may take: a duration such as 2m, or none (default: 30s)",
     "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
+    "fail_on_hazards": "fail a test for an old path, an unknown route, a lost write or a missing webhook handler",
     "sync_time": "make datetime.now() and time.time() return the time of the test's world; needs time-machine",
     "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
     "min_coverage": "fail the run if the tests saw a smaller percentage of the documented response statuses",
+    "min_operations": "fail the run if the tests called a smaller percentage of the API's operations",
+    "skip_operation": "leave this operation out of that percentage; repeatable",
 }
+#: The options that let findings fail a test.
+GATES = ["strict", "fail_on_ignored", "fail_on_hazards"]
+_SWITCHES = [*GATES, "sync_time"]
 _ON, _OFF = ["1", "true", "yes", "on"], ["0", "false", "no", "off"]
 _KINDS: Dict[str, Dict[str, Any]] = {
-    "strict": {"action": "store_true", "default": None},
-    "fail_on_ignored": {"action": "store_true", "default": None},
-    "sync_time": {"action": "store_true", "default": None},
+    **{name: {"action": "store_true", "default": None} for name in _SWITCHES},
+    "skip_operation": {"action": "append", "metavar": "ID"},
     "accept_difference": {"action": "append", "metavar": "NAME"},
     "report": {"action": "append", "metavar": "FORMAT=FILE"},
 }
 
 _PREFIX = "SCHEDULER0_MOCK_"
 #: These variables are not sent to the server. Only this plugin reads them, so the server would warn about them.
-_OWN_VARIABLES = [_PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "SOURCE"]]
+_OWN_VARIABLES = [
+    _PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "MIN_OPERATIONS", "SKIP_OPERATION", "SOURCE"]
+]
 
 ENVIRONMENT = "scheduler0_mock_environment"
 SCOPED_JOBS = "scheduler0_mock_scoped_jobs"
@@ -170,7 +177,7 @@ def environment_lines(config: pytest.Config) -> List[str]:
 
 def has_gate(config: pytest.Config) -> bool:
     """Whether findings fail the tests of this run."""
-    return is_on(option(config, "strict")) or is_on(option(config, "fail_on_ignored"))
+    return any(is_on(option(config, name)) for name in GATES)
 
 
 def is_on(value: object) -> bool:
@@ -183,7 +190,7 @@ def _is_misspelt(switch: object) -> bool:
 
 def check_switches(config: pytest.Config) -> None:
     """Validates the boolean options, so that a misspelt value does not turn a check off."""
-    values = {name: option(config, name) for name in ["strict", "fail_on_ignored", "sync_time"]}
+    values = {name: option(config, name) for name in _SWITCHES}
     for name, value in {**values, "scoped_jobs": ini_text(config, SCOPED_JOBS)}.items():
         if _is_misspelt(value):
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")

@@ -13,7 +13,7 @@ import pytest
 
 from ..files import real_files
 from ..printing import printable
-from .options import EXEC, accepted_differences, has_gate, is_on, option
+from .options import EXEC, accepted_differences, as_list, has_gate, is_on, option
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
 _SUMMARY = pytest.StashKey[str]()
@@ -82,11 +82,16 @@ def _arguments(config: pytest.Config) -> List[str]:
     if isinstance(reports, str):
         reports = [each.strip() for each in reports.replace("\n", ",").split(",") if each.strip()]
     arguments = [f"--report={each}" for each in reports]
-    if option(config, "min_coverage"):
-        arguments.append(f"--min-coverage={option(config, 'min_coverage')}")
+    arguments += _minimums(config)
+    arguments += [f"--skip-operation={each}" for each in as_list(option(config, "skip_operation"))]
     if is_on(option(config, "fail_on_ignored")):
         arguments.append("--fail-on-ignored")
     return arguments
+
+
+def _minimums(config: pytest.Config) -> List[str]:
+    given = {name: option(config, f"min_{name}") for name in ["coverage", "operations"]}
+    return [f"--min-{name}={value}" for name, value in given.items() if value]
 
 
 def _accepting(config: pytest.Config) -> List[str]:
@@ -122,7 +127,7 @@ def pytest_sessionstart(session: pytest.Session) -> None:
     if arguments and not hasattr(config, "workerinput"):
         code, text = _run(config, [], [*arguments, "--dry-run"])
         if code:
-            reason = re.sub("--(?=report|accept-difference)", "--scheduler0-mock-", text)
+            reason = re.sub("--(?=report|accept-difference|skip-operation|min-)", "--scheduler0-mock-", text)
             # The session will not finish, and the reports of an earlier run must not stay.
             add_failure(config, "pytest", reason)
             _, output = _run(config, config.stash[_PARTS], [each for each in arguments if each.startswith("--report=")])
@@ -165,7 +170,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
         config.workeroutput[_STOPPED_KEY] = config.stash.get(_STOPPED, [])
         return
     arguments = _arguments(config)
-    if _LOST_PART in parts and (has_gate(config) or option(config, "min_coverage")):
+    if _LOST_PART in parts and (has_gate(config) or _minimums(config)):
         session.exitstatus = session.exitstatus or pytest.ExitCode.TESTS_FAILED
         add_failure(config, "pytest", _LOSS)
     if config.getoption("collectonly") or not is_wanted(config) or not (arguments or _is_remarkable(parts)):
@@ -191,7 +196,7 @@ def pytest_terminal_summary(terminalreporter: Any, config: pytest.Config) -> Non
     summary = [config.stash[_SUMMARY]] if _SUMMARY in config.stash else []
     lines = []
     if _LOST_PART in config.stash.get(_PARTS, []):
-        is_failure = has_gate(config) or option(config, "min_coverage")
+        is_failure = has_gate(config) or _minimums(config)
         lines.append(f"scheduler0-mock: {'the run fails' if is_failure else 'warning'}: {_LOSS}")
     if _STOPPED in config.stash:
         noted = config.stash[_STOPPED]

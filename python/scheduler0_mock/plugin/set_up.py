@@ -7,7 +7,7 @@ import pytest
 
 from ..control import members, rfc3339
 from ..server import Server
-from .options import RUN_SETTINGS, SETTINGS, as_list, is_switched_on, run_variables
+from .options import GATES, RUN_SETTINGS, SETTINGS, as_list, is_switched_on, run_variables
 
 
 def options_of_run(config: pytest.Config) -> dict[str, Any]:
@@ -16,7 +16,7 @@ def options_of_run(config: pytest.Config) -> dict[str, Any]:
     Those are read again because a fixture may have set their environment variables.
     """
     fields = config.stash.get(RUN_SETTINGS, {})  # A server can start before pytest is configured.
-    current = run_variables(config, ["strict", "fail_on_ignored", "accept_difference"])
+    current = run_variables(config, [*GATES, "accept_difference"])
     return {source: {**fields.get(source, {}), **variables} for source, variables in current.items()}
 
 

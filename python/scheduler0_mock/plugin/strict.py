@@ -17,12 +17,12 @@ def fail_on(findings: list[Any], explains: bool = False) -> None:
     lines = []
     for name in dict.fromkeys(each["rule"] for each in findings):
         of_rule = [each for each in findings if each["rule"] == name]
-        met = [each["cause" if each["kind"] == "difference" else "sentence"] for each in of_rule]
+        met = [each["name" if each["kind"] in ("difference", "hazard") else "sentence"] for each in of_rule]
         lines.append(f"{', '.join(dict.fromkeys(met))}: the test passed, but --scheduler0-mock-{name} is on")
-    for each in findings if explains else ():
+    for each in [each for each in findings if explains or each["kind"] == "hazard"]:
         lines.append(f"  in {each.get('source') or 'the default world'}: {each['sentence']}")
         lines += [f"      {each['advice']}"] if each.get("advice") else []
-    for cause in dict.fromkeys(each["cause"] for each in findings if each["kind"] == "difference"):
+    for cause in dict.fromkeys(each["name"] for each in findings if each["name"]):
         lines.append(f'To accept {cause}: @pytest.mark.scheduler0_mock(accept_difference="{cause}")')
         lines.append(f"  or --scheduler0-mock-accept-difference {cause}")
     raise pytest.fail.Exception(printable("\n".join(lines)), pytrace=False)

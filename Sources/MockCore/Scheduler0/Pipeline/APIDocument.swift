@@ -17,3 +17,22 @@ public struct APIDocument: Sendable {
         routes = try Routes(contract, handlers: Handlers.all)
     }
 }
+
+extension APIDocument {
+    /// `contract` has no examples. Few servers need them, so the text is parsed again at the first use.
+    private static let source = (try? JSON.parse(Embedded.openapi)) ?? .null
+
+    /// An example of a response's body, or nil if there is none. One with an object in `data` is preferred, because
+    /// the usual error has a string there.
+    static func example(of operation: OpenAPIContract.Operation, status: Int) -> JSON? {
+        func resolved(_ node: JSON?) -> JSON? {
+            guard let reference = node?["$ref"]?.stringValue else { return node }
+            return JSONPointer.value(at: String(reference.dropFirst()), in: source)
+        }
+        guard operation.extensions["x-required-scope"] != .none else { return .none }
+        let responses = source["paths"]?[operation.pathTemplate]?[operation.method.lowercased()]?["responses"]
+        let content = resolved(responses?[String(status)])?["content"]?["application/json"]
+        let examples = (content?["examples"]?.objectValue ?? [:]).compactMap { resolved($0.value)?["value"] }
+        return content?["example"] ?? examples.first { $0["data"]?.objectValue != nil } ?? examples.first
+    }
+}

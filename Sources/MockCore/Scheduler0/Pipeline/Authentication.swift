@@ -1,4 +1,5 @@
 import CivilTime
+import OpenAPIContract
 import Scheduler0API
 
 #if canImport(FoundationEssentials)
@@ -12,6 +13,7 @@ struct Authentication {
     let api: Scheduler0
     let db: Database
     let call: HTTPRequest
+    let operation: OpenAPIContract.Operation
     let now: Instant
 
     func caller() throws -> Caller {
@@ -43,9 +45,13 @@ struct Authentication {
         let named = call.header("X-Account-ID").flatMap(Int64.init(goUnsigned:)) ?? 0
         if named == credential.accountID { return true }
         guard named == 0 || credential.scopes.contains(.admin) else { return false }
-        return !api.follows(
-            .accountHeaderEverywhere, when: .status(401),
-            "the real server accepts this key only with X-Account-ID: \(credential.accountID), and returns 401")
+        let advice = named == 0 ? "Always send X-Account-ID." : "Use the operator login for other accounts."
+        return !api.differences.advising(advice) {
+            api.follows(
+                .accountHeaderEverywhere, when: .status(401),
+                "the real server returns 401 for \(call.method) \(operation.pathTemplate), because it accepts this key "
+                    + "only with X-Account-ID: \(credential.accountID)")
+        }
     }
 
     /// The operator sends an `X-Peer` of `cmd` or `peer`, and the right Basic login (row 3).

@@ -15,6 +15,13 @@ enum OldPaths {
         "/ai-requests-count": AIQuota.handlers(.prompt, renamed: "newAIRequestsCount"),
     ]
 
+    /// Returns the templates of an old path and of the one that replaced it, without the API's prefix.
+    static func successor(of path: String) -> (old: String, new: String)? {
+        if let new = moved[path] { return (path, new) }
+        guard path.hasPrefix("/accounts/"), let suffix = counts.keys.first(where: path.hasSuffix) else { return nil }
+        return ("/accounts/{id}\(suffix)", "/accounts/{id}/ai/usage")
+    }
+
     /// Returns the path to look up in the OpenAPI document, and any handlers, by method, that replace its operation's.
     static func current(_ path: String, prefix: String) -> (path: String, handlers: [String: Handler]?) {
         guard path.hasPrefix(prefix) else { return (path, nil) }

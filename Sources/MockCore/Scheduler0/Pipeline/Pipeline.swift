@@ -102,7 +102,7 @@ extension Scheduler0 {
         let now = engine.clock.now
         var caller = Caller.anonymous
         if !route.isOpen {
-            caller = try Authentication(api: self, db: db, call: call, now: now).caller()
+            caller = try Authentication(api: self, db: db, call: call, operation: route.operation, now: now).caller()
             if let scope = route.scope, !caller.may(scope) { throw Problem.missingScope(scope) }
         }
         if let response = gate(route, call) { return .refused(response) }

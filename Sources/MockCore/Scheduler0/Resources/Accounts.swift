@@ -1,4 +1,5 @@
 import CivilTime
+import OpenAPIContract
 import Scheduler0API
 import WireJSON
 
@@ -177,7 +178,10 @@ enum Accounts {
         let text = request.parameters["id"] ?? ""
         guard let id = Int64(goUnsigned: text) else { throw Problem.accountIDNotAnInteger(text) }
         if let own = request.account?.id, own != id {
-            try request.api.refuse(.accountHeaderEverywhere, .accountMismatch)
+            let call = "\(request.call.method) \(request.operation.pathTemplate)"
+            try request.api.differences.advising("For \(call), use the operator login with X-Account-ID: \(id).") {
+                try request.api.refuse(.accountHeaderEverywhere, .accountMismatch)
+            }
         }
         return id
     }

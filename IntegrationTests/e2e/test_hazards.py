@@ -1,0 +1,111 @@
+"""When a hazard is reported. Fixtures/test-packages checks that each package prints them and can fail on them."""
+
+import json
+
+import pytest
+import requests
+from client_packages import ROOT
+from raw_world import OPERATOR, RawWorld
+
+KEY = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
+DOCUMENT = json.loads((ROOT / "openapi.json").read_text())
+OLD = [
+    (method.upper(), path)
+    for path, item in DOCUMENT["paths"].items()
+    for method in item
+    if "deprecated" in item[method]
+]
+
+
+@pytest.fixture
+def world(scheduler0_mock):
+    scheduler0_mock.call("PUT", "test", {"report": True, "options": {}})
+    return scheduler0_mock
+
+
+def hazards(world):
+    return {each["cause"]: each for each in world.call("GET", "test")["findings"] if each["kind"] == "hazard"}
+
+
+@pytest.mark.parametrize("method, path", [*OLD, ("GET", "/executions-totals"), ("GET", "/accounts/{id}/prompt-count")])
+def test_an_old_path_is_served_and_its_successor_is_named(world, method, path):
+    world.settings(profile="server")
+    assert RawWorld(world.url).send(method, "/api/v1" + path.format(id=123))()[0] != 404
+    finding = hazards(world)[f"old-path {method} {path}"]
+    assert "inferred" in finding["sentence"] and "Its successor is" in finding["advice"]
+    assert ("--api-level" in finding["advice"]) == (path == "/prompt")
+
+
+@pytest.mark.parametrize("fields, count", [(["backupPath"], 1), (["filePath"], 0), (["backupPath", "filePath"], 0)])
+def test_the_old_body_of_a_restore(world, fields, count):
+    RawWorld(world.url).api("POST", "cluster/restore", dict.fromkeys(fields, "none.db"))
+    assert len(hazards(world)) == count
+
+
+@pytest.mark.parametrize("headers", [KEY, {**OPERATOR, "X-Account-ID": "123"}], ids=["302", "301"])
+@pytest.mark.parametrize(
+    "steps, lost",
+    [
+        ("", 1),
+        ("leader", 0),
+        ("follower leader", 0),
+        ("follower follower", 1),
+        ("elected follower", 0),
+        ("bystander", 1),
+        ("other-body", 1),
+        ("get", 1),
+    ],
+)
+def test_a_redirected_write_is_lost_until_it_is_sent_again(world, scheduler0_mock_worlds, headers, steps, lost):
+    def send(target, name="Tea", method="POST"):
+        body = {"name": name, "description": "Leaves", "createdBy": "me"}
+        requests.request(method, f"{target.url}/api/v1/projects", json=body, headers=headers, allow_redirects=False)
+
+    leader = scheduler0_mock_worlds("leader")
+    world.fault("follower", leader=leader.url)
+    actions = {
+        "follower": lambda: send(world),
+        "leader": lambda: send(leader),
+        "elected": world.end_faults,
+        "bystander": lambda: send(scheduler0_mock_worlds("bystander")),
+        "other-body": lambda: send(leader, "Coffee"),
+        "get": lambda: send(leader, method="GET"),
+    }
+    for step in ["follower", *steps.split()]:
+        actions[step]()
+    assert [each["count"] for each in hazards(world).values()] == [1] * lost
+
+
+def test_a_write_is_not_called_lost_if_the_leader_is_another_server(world):
+    world.fault("follower", leader="http://127.0.0.1:1")
+    assert RawWorld(world.url).send("DELETE", "/api/v1/projects/123", {"deletedBy": "me"})()[0] == 301
+    assert not hazards(world)
+
+
+@pytest.mark.parametrize(
+    "statuses, expected",
+    [
+        ([404, 404], [404]),
+        ([405], [405]),
+        ([404, 200, 404], []),
+        ([200, 404], []),
+        ([500], []),
+        ([404, 401], []),
+    ],
+)
+def test_a_handler_is_missing_if_every_webhook_of_a_job_says_so(world, statuses, expected):
+    responses = iter(statuses)
+    world.deliver_to(lambda _: next(responses), "/hooks/due?token=hush")
+    RawWorld(world.url).job("0 0 9 * * *")
+    world.advance(days=len(statuses))
+    assert list(hazards(world)) == [f"missing-handler POST /hooks/due {status}" for status in expected]
+
+
+def test_sinks_and_faults_are_not_missing_handlers(world):
+    RawWorld(world.url).job("0 0 9 * * *")
+    world.sink("quickstart").answer(404)
+    world.advance(days=1)
+    world.deliver_to(lambda _: 200, "/hooks/due")
+    world.fault("webhook-status", status=404)
+    world.advance(days=1)
+    assert ([row.status for row in world.deliveries()], hazards(world)) == ([404, 404], {})

@@ -1,0 +1,74 @@
+package import WireJSON
+
+/// Compares a response of the Scheduler0 API with the value that an SDK has decoded from it.
+package struct DecodedComparison: Sendable {
+    /// A place where the value differs from the response.
+    package struct Mismatch: Sendable {
+        let path: [String]
+        let sent: JSON
+        /// This is nil if the value has no such field or row.
+        let decoded: JSON?
+
+        /// A JSON pointer into the response.
+        package var pointer: String {
+            path.map { "/" + $0.replacing("~", with: "~0").replacing("/", with: "~1") }.joined()
+        }
+
+        /// Whether the SDK has nothing there, as opposed to another value.
+        package var isLost: Bool { decoded?.isUnset ?? true }
+    }
+
+    package private(set) var mismatches: [Mismatch] = []
+    /// The number of the response's values that were found unchanged. Zeros do not count, because they prove nothing.
+    package private(set) var matchCount = 0
+    private var ignored: [FieldPattern]
+
+    /// An SDK may return the whole response or a part of it, so this compares the part that the value matches best.
+    package init(response: JSON, value: JSON, ignoring patterns: [String] = []) {
+        let ignored = patterns.map(FieldPattern.init), parts = ResponsePart.all(of: response, for: value)
+        self = Self(parts[0], value, ignored)
+        for part in parts.dropFirst() {
+            let other = Self(part, value, ignored)
+            if other.matchCount > matchCount { self = other }
+        }
+    }
+
+    private init(_ part: ResponsePart, _ value: JSON, _ ignored: [FieldPattern]) {
+        self.ignored = ignored
+        compare(part.sent, value.isUnset && part.sent.objectValue != nil ? [:] : value, at: part.path)
+        // A call that returns nothing must not pass just because the response has only zeros.
+        if value.isNull, part.sent.objectValue?.isEmpty == false, mismatches.isEmpty {
+            mismatches = [Mismatch(path: part.path, sent: part.sent, decoded: value)]
+        }
+    }
+
+    private mutating func compare(_ sent: JSON, _ decoded: JSON?, at path: [String]) {
+        if ignored.contains(where: { $0.matches(path) }) { return }
+        let value = decoded ?? .null
+        switch (sent, value) {
+        case (.object(let fields), .object(let own)):
+            let byName = Dictionary(own.map { (FieldPattern.normalised($0.key), $0.value) }) { first, _ in first }
+            for (name, field) in fields {
+                var found = own[name] ?? byName[FieldPattern.normalised(name)]
+                // A generic page has one name for the rows of every list, such as `items`.
+                if found == .none, name == sent.nameOfRows { found = own.first { $0.value.arrayValue != nil }?.value }
+                // An SDK that throws on errors has no use for the envelope's flag.
+                if found == .none, path.isEmpty, name == "success" { continue }
+                compare(field, found, at: path + [name])
+            }
+        case (.array(let rows), .array(let own)) where Self.haveSameStrings(rows, own):
+            matchCount += rows.count
+        case (.array(let rows), .array(let own)) where (1..<rows.count + 1).contains(own.count):
+            for (index, row) in rows.enumerated() { compare(row, value[index], at: path + [String(index)]) }
+        case _ where sent.isUnset && value.isUnset: break
+        case _ where sent.isDecoded(as: value): matchCount += 1
+        default: mismatches.append(Mismatch(path: path, sent: sent, decoded: decoded))
+        }
+    }
+
+    /// SDKs keep scopes and tags in sets, which have no order.
+    private static func haveSameStrings(_ sent: [JSON], _ decoded: [JSON]) -> Bool {
+        (sent + decoded).allSatisfy { $0.stringValue != nil }
+            && sent.compactMap(\.stringValue).sorted() == decoded.compactMap(\.stringValue).sorted()
+    }
+}

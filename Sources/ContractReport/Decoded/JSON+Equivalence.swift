@@ -1,0 +1,35 @@
+import CivilTime
+import WireJSON
+
+/// The differences between a response and an SDK's value that lose no information.
+extension JSON {
+    /// Whether this is one of the ways in which languages write "no value".
+    var isUnset: Bool {
+        switch self {
+        case .null: true
+        case .bool(let flag): !flag
+        case .int, .double, .bigNumber: doubleValue == 0
+        // Go's zero time is the start of the year 1, which is still the year 0 west of Greenwich.
+        case .string(let text): text.isEmpty || text.hasPrefix("0001-01-01") || text.hasPrefix("0000-12-31")
+        case .array(let rows): rows.isEmpty
+        case .object(let fields): fields.allSatisfy(\.value.isUnset)
+        }
+    }
+
+    /// Whether `decoded` has the same meaning as this value of a response.
+    func isDecoded(as decoded: JSON) -> Bool {
+        switch (self, decoded) {
+        case (.string(let sent), .string(let own)):
+            if sent.utf8.elementsEqual(own.utf8) { return true }
+            guard let instant = Instant(text: sent, in: .utc) else { return false }
+            return instant == Instant(text: own, in: .utc)
+        // An SDK may parse a string that has a number or JSON in it, and may keep a number as a string.
+        case (.string(let text), _): return (try? JSON.parse(text))?.isEqual(to: decoded) ?? false
+        case (_, .string(let text)): return (try? JSON.parse(text))?.isEqual(to: self) ?? false
+        default: return isEqual(to: decoded)
+        }
+    }
+
+    /// `2.0` equals `2`, but an integer that a float has rounded equals nothing.
+    private func isEqual(to other: JSON) -> Bool { self == other || intValue != nil && intValue == other.intValue }
+}

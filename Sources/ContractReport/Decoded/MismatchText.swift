@@ -1,0 +1,61 @@
+package import WireJSON
+
+/// Describes the mismatches of a `DecodedComparison`, without any secret of the exchange.
+package struct MismatchText {
+    private static let lineLimit = 100
+    /// A value that shares this many consecutive bytes with a secret is not shown.
+    private static let pieceLength = 8
+
+    private let mask: ExchangeMask
+    /// A faulty SDK may cut or move a secret, and masking would no longer recognise it.
+    private var secretPieces: Set<ArraySlice<UInt8>> = []
+
+    package init(_ exchange: RecordedExchange, response: JSON) {
+        mask = ExchangeMask(exchange)
+        collectSecrets(in: response, at: [])
+    }
+
+    /// One line for each field. The same field in further rows of a list is only counted.
+    package func lines(_ mismatches: [DecodedComparison.Mismatch]) -> [String] {
+        let groups = Dictionary(grouping: mismatches.indices) { mismatches[$0].path.map { Int($0) == nil ? $0 : "*" } }
+        let lines = groups.values.sorted { $0[0] < $1[0] }.prefix(Self.lineLimit).map { group in
+            let more = PlainText.count(group.count - 1, "more row", "more rows")
+            return line(mismatches[group[0]]) + (group.count > 1 ? " (and in \(more))" : "")
+        }
+        return lines + (groups.count > lines.count ? ["and \(groups.count - lines.count) more fields"] : [])
+    }
+
+    private func line(_ mismatch: DecodedComparison.Mismatch) -> String {
+        let isSecret = hasSecret(mismatch.sent, at: mismatch.path)
+        let decoded = mismatch.decoded.map { shown($0, isSecret: isSecret || hasSecret($0, at: mismatch.path)) }
+        return "\(mismatch.isLost ? "lost" : "changed") \(mask.shown(mismatch.pointer)): "
+            + "the response has \(shown(mismatch.sent, isSecret: isSecret)), the SDK has \(decoded ?? "nothing")"
+    }
+
+    private func shown(_ value: JSON, isSecret: Bool) -> String {
+        if let rows = value.arrayValue { return rows.isEmpty ? "an empty list" : "a list of \(rows.count)" }
+        if value.objectValue != nil { return value.isUnset ? "an empty object" : "an object" }
+        let isHidden = isSecret && !value.isUnset || Self.pieces(of: value).contains(where: secretPieces.contains)
+        let text = String(decoding: value.serialized(escapingHTML: false), as: UTF8.self)
+        return isHidden ? SecretMask.hidden : PlainText.short(text, 120)
+    }
+
+    private func hasSecret(_ value: JSON, at path: [String]) -> Bool {
+        guard value.arrayValue == nil, value.objectValue == nil else { return false }
+        let text = value.stringValue ?? value.text
+        return mask.shown(text, ofHeader: path.last ?? "") != text
+    }
+
+    private mutating func collectSecrets(in value: JSON, at path: [String]) {
+        for (name, field) in value.objectValue ?? [:] { collectSecrets(in: field, at: path + [name]) }
+        for row in value.arrayValue ?? [] { collectSecrets(in: row, at: path) }
+        guard let text = value.stringValue, hasSecret(value, at: path) else { return }
+        let harmless = Self.pieces(of: .string(mask.shown(text, ofHeader: path.last ?? "")))
+        secretPieces.formUnion(Set(Self.pieces(of: value)).subtracting(harmless))
+    }
+
+    private static func pieces(of value: JSON) -> [ArraySlice<UInt8>] {
+        let bytes = Array((value.stringValue ?? "").lowercased().utf8)
+        return bytes.indices.dropLast(pieceLength - 1).map { bytes[$0..<$0 + pieceLength] }
+    }
+}

@@ -1,0 +1,30 @@
+/// A mistake that a test does not notice, and that fails in production. It is a warning, also in strict mode.
+package enum Hazard: String, CaseIterable, Sendable {
+    case oldPath = "old-path"
+    case lostWrite = "lost-write"
+    case missingHandler = "missing-handler"
+    /// Its findings have the kind `route`, because it is also a violation of the OpenAPI document.
+    case unknownRoute = "unknown-route"
+
+    /// - Parameter subject: Findings about the same subject are grouped.
+    package func finding(about subject: String, _ message: String, advice: String) -> Finding {
+        Finding(.hazard, cause: "\(rawValue) \(subject)", message: message, advice: advice)
+    }
+}
+
+extension Finding.Kind {
+    /// The name by which `--accept-difference` accepts a finding of this kind, or nil if it cannot.
+    package func name(ofCause cause: String) -> String? {
+        switch self {
+        case .difference: cause
+        case .hazard: String(cause.prefix { $0 != " " })
+        case .route: Hazard.unknownRoute.rawValue
+        case .response, .request, .ignored, .sweep: nil
+        }
+    }
+}
+
+extension Finding {
+    /// The name of its difference or hazard, if it is about one.
+    package var name: String? { kind.name(ofCause: summary?.cause ?? "") }
+}

@@ -1,0 +1,34 @@
+package import OpenAPIContract
+import WireJSON
+
+/// A request in a form that older clients send, and that the mock still serves.
+/// Inferred: server-behaviour 1, the last table, and 12; the 2026 server has no handler for these forms.
+package struct OldCall {
+    /// For example, `POST /prompt`.
+    package let form: String
+    /// Names the successor.
+    package private(set) var advice: String
+
+    /// - Parameter operation: The operation of the OpenAPI document that has the request's method and path.
+    package init?(_ call: HTTPRequest, _ operation: OpenAPIContract.Operation?) {
+        guard let operation else {
+            guard let (old, new) = OldPaths.successor(of: call.apiPath) else { return nil }
+            (form, advice) = ("\(call.method) \(old)", "Its successor is \(new).")
+            return
+        }
+        if operation.id == "restoreDatabase" {
+            let names = (try? JSON.parse(call.body))?.objectValue?.keys.map { $0.lowercased() } ?? []
+            guard names.contains("backuppath"), !names.contains("filepath") else { return nil }
+            (form, advice) = ("the field backupPath of POST /cluster/restore", "Its successor is filePath.")
+            return
+        }
+        guard operation.isDeprecated, let id = operation.extensions["x-successor"]?.stringValue,
+            let successor = try? APIDocument.builtIn.get().contract.operation(id: id)
+        else { return nil }
+        form = "\(operation.method) \(operation.pathTemplate)"
+        advice = "Its successor is \(successor.method) \(successor.pathTemplate)."
+        if operation.id == "createJobConfigurations" {
+            advice += " Here the old path returns a list under --api-level 1.0, and an object under 1.2."
+        }
+    }
+}

@@ -1,0 +1,92 @@
+import ContractReport
+import Testing
+import WireJSON
+
+/// The texts are JSON with single quotes.
+@Suite struct DecodedTests {
+    private static let page = "{'total':2,'offset':0,'limit':10,'jobs':[{'id':1,'data':'a'},{'id':2,'data':'b'}]}"
+    private static let secret = "f3a91c7be2d84056a1b9c0de77425e18"
+
+    private func json(_ text: String) throws -> JSON { try JSON.parse(text.replacing("'", with: "\"")) }
+
+    private func mismatches(_ data: String, _ value: String, ignoring: [String] = []) throws -> String {
+        try DecodedComparison(response: ["data": json(data), "success": true], value: json(value), ignoring: ignoring)
+            .mismatches.map { "\($0.isLost ? "lost" : "changed") \($0.pointer)" }.joined(separator: ", ")
+    }
+
+    @Test(arguments: [
+        ("{'retryMax':2,'account_id':3}", "{'AccountID':3,'retry_max':2,'own':7}"),
+        ("{'id':1,'a':null,'b':0,'c':false,'d':'','e':[],'f':'0001-01-01T00:00:00Z'}", "{'id':1}"),
+        ("{'id':1,'a':null,'b':null,'c':null}", "{'id':1,'a':'0001-01-01T00:00:00+00:00','b':{'c':0},'c':0.0}"),
+        ("{'at':'2026-01-01T08:00:00.5Z'}", "{'at':'2026-01-01T09:00:00.500000+01:00'}"),
+        ("{'at':'2026-01-01T08:00:00Z'}", "{'at':'2026-01-01T08:00:00'}"),
+        ("{'id':5000000001,'term':'2','cost':2}", "{'id':'5000000001','term':2,'cost':2.0}"),
+        ("{'id':1,'data':'[1, 2]'}", "{'id':1,'data':[1,2]}"),
+        ("{'scopes':['read','write']}", "{'scopes':['write','read']}"),
+        ("{'id':1,'data':'a'}", "{'success':true,'data':{'id':1,'data':'a'}}"),
+        ("{'id':1,'data':'a','status':'active'}", "{'status':200,'data':{'id':1,'data':'a','status':'active'}}"),
+        ("{'tokens':5}", "5"), ("{'tokens':0}", "0"), ("{'result':{'a':1}}", "{'a':1}"), ("'QmOa'", "'QmOa'"),
+        ("[]", "[]"), ("[]", "{'data':[],'success':true}"), ("null", "null"), ("{'limit':10}", "[]"),
+        (page, "[{'id':1,'data':'a'},{'id':2,'data':'b'}]"), (page, page.replacing("jobs", with: "items")),
+    ])
+    func aValueThatLosesNothingPasses(data: String, value: String) throws {
+        #expect(try mismatches(data, value) == "")
+    }
+
+    @Test(arguments: [
+        ("{'id':1,'retryMax':2}", "{'id':1,'maxRetries':2}", "lost /data/retryMax"),
+        ("{'id':1,'on':true}", "{'id':1,'on':false}", "lost /data/on"),
+        ("{'id':4294967303}", "{'id':7}", "changed /data/id"),
+        ("{'id':9007199254740993}", "{'id':9007199254740992.0}", "changed /data/id"),
+        ("{'id':1,'cost':0.5}", "{'id':1,'cost':1}", "changed /data/cost"),
+        ("{'id':1,'end':null}", "{'id':1,'end':'1970-01-01T00:00:00Z'}", "changed /data/end"),
+        ("{'at':'2026-01-01T08:00:00+01:00'}", "{'at':'2026-01-01T08:00:00'}", "changed /data/at"),
+        ("{'at':'2026-01-01T08:00:00.5Z'}", "{'at':'2026-01-01T08:00:00Z'}", "changed /data/at"),
+        ("{'name':'Tea'}", "{'name':'tea'}", "changed /data/name"),
+        ("{'tags':['a','b']}", "{'tags':['a']}", "lost /data/tags/1"),
+        ("{'tags':['a']}", "{'tags':['a','a']}", "changed /data/tags"),
+        ("{'id':1,'name':'a'}", "null", "lost /data/id, lost /data/name"),
+        ("{'id':1,'name':'a'}", "{}", "lost /data/id, lost /data/name"),
+        ("{'id':1,'name':'a'}", "[]", "lost /data/id, lost /data/name"),
+        ("{'id':1,'name':'a'}", "1", "changed /data"), ("{'rotated':0}", "null", "lost /data"),
+        ("{'id':1}", "{'data':{'id':1},'success':false}", "lost /success"),
+        ("{'id':1}", "{'data':null,'success':true}", "lost /data"),
+        (page, "[]", "lost /data/jobs"), (page, "{'total':2,'limit':10,'items':[]}", "lost /data/jobs"),
+        (page, "[{'id':1,'data':'a'}]", "lost /data/jobs/1"),
+        (page, "[{'id':2,'data':'a'},{'id':1,'data':'b'}]", "changed /data/jobs/0/id, changed /data/jobs/1/id"),
+    ])
+    func aMistakeIsNamed(data: String, value: String, expected: String) throws {
+        #expect(try mismatches(data, value) == expected)
+    }
+
+    @Test(arguments: ["data", "DATA", "jobs/*/data", "/data/jobs/*/data"])
+    func ignoringAFieldHidesNoOther(pattern: String) throws {
+        #expect(try mismatches(Self.page, "[{'id':1},{}]", ignoring: [pattern, "", "/"]) == "lost /data/jobs/1/id")
+    }
+
+    private func lines(_ data: String, _ value: String) throws -> [String] {
+        let response: JSON = try ["data": json(data), "success": true]
+        let exchange = RecordedExchange(
+            method: "GET", url: "http://localhost/api/v1/jobs", requestHeaders: [], requestBody: .whole([]),
+            status: 200, responseHeaders: [], responseBody: .whole(response.serialized()))
+        let comparison = try DecodedComparison(response: response, value: json(value))
+        return MismatchText(exchange, response: response).lines(comparison.mismatches)
+    }
+
+    @Test func theMessageHasBothValuesOnceForEachField() throws {
+        #expect(
+            try lines(Self.page, "[{'id':1},{'id':7}]") == [
+                #"lost /data/jobs/0/data: the response has "a", the SDK has nothing (and in 1 more row)"#,
+                "changed /data/jobs/1/id: the response has 2, the SDK has 7",
+            ])
+    }
+
+    @Test(
+        arguments: ["'apiKey':'\(secret)'", "'data':'token=\(secret)'", "'url':'https://me:\(secret)@host'"],
+        [secret, String(secret.dropFirst(3)), secret.uppercased()])
+    func theMessageHasNoSecretWhereverTheSDKPutsIt(field: String, copy: String) throws {
+        let value = "{'name':'\(copy)','apiKey':'\(copy)x','data':'\(copy)','url':['\(copy)']}"
+        let lines = try lines("{'name':'Tea',\(field)}", value)
+        #expect(lines.count == 2 && !lines.joined().lowercased().contains(Self.secret.suffix(8)), "\(lines)")
+    }
+}
