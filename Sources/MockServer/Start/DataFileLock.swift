@@ -8,21 +8,39 @@ import Sockets
 
 /// Stops a second server from opening the same database: each would run every job and miss the other's writes.
 ///
-/// The lock is on a separate file, which remains after the server exits. Locking the database itself would interfere
-/// with SQLite's own locks, and `sqlite3` should be able to read it while the server runs.
+/// Two locks are taken. One is on a separate file, which remains after the server exits; releases up to 0.2.0 know only
+/// that one. The other is on the database itself, and so holds under any of its names. It covers one byte that SQLite
+/// never locks, so that `sqlite3` can read the database while the server runs.
 final class DataFileLock: Sendable {
-    private let descriptor: CInt
+    /// `F_OFD_SETLK`, which Swift does not import. Such a lock outlasts SQLite's unlocking and closing of the file.
+    #if canImport(Glibc)
+        private static let setOpenFileLock: CInt = 37
+    #else
+        private static let setOpenFileLock: CInt = 90
+    #endif
+
+    private let descriptors: [CInt]
 
     init(_ path: String) throws(StartError) {
-        descriptor = open("\(path)-lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
-        guard descriptor >= 0 else {
+        let inUse = StartError("cannot open the database \(path): another server uses it")
+        let lockFile = open("\(path)-lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
+        guard lockFile >= 0 else {
             throw StartError("cannot open the database \(path): \(NetworkErrorWords.words(errno: errno))")
         }
-        guard flock(descriptor, LOCK_EX | LOCK_NB) == 0 else {
-            close(descriptor)
-            throw StartError("cannot open the database \(path): another server uses it")
+        guard flock(lockFile, LOCK_EX | LOCK_NB) == 0 else {
+            close(lockFile)
+            throw inUse
+        }
+        // If the database cannot be opened, SQLite reports why. Only its owner may read it, because it holds secrets.
+        let database = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        descriptors = [lockFile, database].filter { $0 >= 0 }
+        var byte = flock()
+        (byte.l_type, byte.l_whence, byte.l_start, byte.l_len) = (Int16(F_WRLCK), Int16(SEEK_SET), 1 << 62, 1)
+        // Any other error means that the file system has no such locks.
+        if database >= 0, fcntl(database, Self.setOpenFileLock, &byte) != 0, errno == EAGAIN || errno == EACCES {
+            throw inUse
         }
     }
 
-    deinit { close(descriptor) }
+    deinit { for descriptor in descriptors { close(descriptor) } }
 }
