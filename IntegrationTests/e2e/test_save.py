@@ -116,9 +116,35 @@ def test_a_database_over_the_limit_is_named_with_the_remedy(cli, tmp_path, save)
         said = cli("save", "bug.json", "--url", server.url).stderr
         assert "larger than 64 MiB. 'scheduler0-mock reset'" in said
         assert "incomplete" in cli("replay", "bug.json").stderr
+        (tmp_path / "bug.json").write_text("an earlier recording")
+        refused = cli("save", "bug.json", "--url", server.url)
+        assert (refused.returncode, refused.stdout) == (2, "")
+        assert "bug.json was not replaced" in refused.stderr
+        assert (tmp_path / "bug.json").read_text() == "an earlier recording"
         cli("reset", "--url", server.url, check=True)
         fill(server.world(), 17)
         assert save(server)["start"]["omittedSteps"] > 0
+
+
+def test_an_incomplete_recording_with_steps_goes_only_to_a_new_or_empty_file(cli, tmp_path):
+    (tmp_path / "empty.json").touch()
+    (tmp_path / "default.json").write_text("an earlier recording")
+    # No checkpoint is taken during a sweep's variant, so the steps reach their limit.
+    (tmp_path / "large").write_bytes(b"{]" + b" " * (1 << 19))
+    script = """
+        put() { curl --silent --output /dev/null -X PUT "$SCHEDULER0_BASE_URL/__admin/$1" --data-binary "$2"; }
+        put sweep '{"variant": "webhook-twice"}'
+        for _ in $(seq 66); do put state @large; done
+        for name in new empty default; do
+            scheduler0-mock save $name.json --url "$SCHEDULER0_BASE_URL" >&2; echo $?
+        done
+        false
+    """
+    result = cli("exec", "--save", ".", "--", "sh", "-c", script)
+    assert result.stdout.split()[:3] == ["0", "0", "2"], result.stderr
+    assert (tmp_path / "default.json").read_text() == "an earlier recording"
+    for name in ("new", "empty", "default-2"):
+        assert cli("replay", f"{name}.json", "--until", 3).returncode == 0
 
 
 def test_save_says_when_the_file_does_not_replay(cli, tmp_path):

@@ -16,10 +16,21 @@ struct SaveCommand: ParsableCommand {
 
     @OptionGroup var remote: RemoteFlags
 
+    private static let remedy =
+        "'scheduler0-mock reset' starts a new one from the seed; repeat the steps and save again."
+
+    private var output: OutputFile { OutputFile(path: file, option: "save") }
+
     func run() throws {
         let client = try remote.connect()
         let recording = try waitFor { try await client.send("GET", "recording", timeout: ControlClient.longestWait) }
         let steps = recording.number("stepCount")
+        if let reason = recording["incomplete"]?.stringValue, file != "-", output.hasContents {
+            let otherName = steps > 0 ? " To save the steps that it has, choose another name." : ""
+            throw CommandFailure.cannotStart(
+                "save: \(file) was not replaced: the new recording is incomplete, because \(reason). "
+                    + Self.remedy + otherName)
+        }
         try write(recording.prettyPrinted() + "\n")
         if file != "-" {
             client.print(
@@ -29,10 +40,7 @@ struct SaveCommand: ParsableCommand {
         if let omitted = recording["start"]?["omittedSteps"]?.intValue {
             client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
         }
-        if let problem = Self.problem(of: recording) {
-            client.note(
-                "\(problem). 'scheduler0-mock reset' starts a new one from the seed; repeat the steps and save again.")
-        }
+        if let problem = Self.problem(of: recording) { client.note("\(problem). \(Self.remedy)") }
     }
 
     private func write(_ text: String) throws(CommandFailure) {
@@ -42,7 +50,6 @@ struct SaveCommand: ParsableCommand {
             let isWritten = output.isTerminal ? output.write(text) : output.write(Array(text.utf8))
             guard isWritten else { throw .cannotStart("save: standard output cannot be written") }
         } else {
-            let output = OutputFile(path: file, option: "save")
             try output.prepare()
             try output.write(text)
         }

@@ -16,6 +16,13 @@ struct OutputFile {
     /// For messages: `--report`.
     let option: String
 
+    /// Whether writing would replace the contents of a regular file.
+    var hasContents: Bool {
+        var file = stat()
+        return !Self.isDescriptor(target) && stat(target, &file) == 0 && file.st_mode & S_IFMT == S_IFREG
+            && file.st_size > 0
+    }
+
     /// Finds out before the run, rather than after it, whether the file can be written.
     func prepare(createsFolder: Bool = true) throws(CommandFailure) {
         let files = FileManager.default

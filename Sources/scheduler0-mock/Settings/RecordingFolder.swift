@@ -22,18 +22,23 @@ final class RecordingFolder {
         self.path = path
     }
 
-    /// Returns the path of the file. Names that look alike get a number.
+    /// Returns the path of the file. Names that look alike get a number, and so does an incomplete recording that would
+    /// replace an earlier file.
     func save(_ recording: Recording, as name: String) throws(CommandFailure) -> String {
         let words = name.split { !($0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_")) }
         let stem = words.isEmpty ? "world" : String(words.joined(separator: "-").prefix(150))
         var unique = stem, number = 1
-        while !used.insert(unique.lowercased()).inserted {
+        let json = recording.json, isWhole = json["incomplete"]?.stringValue == nil
+        while !used.insert(unique.lowercased()).inserted || !isWhole && file(unique).hasContents {
             number += 1
             unique = "\(stem)-\(number)"
         }
-        let file = "\(path)\(path.hasSuffix("/") ? "" : "/")\(unique).json"
-        try OutputFile(path: file, option: "--save").write(recording.json.prettyPrinted() + "\n")
-        return file
+        try file(unique).write(json.prettyPrinted() + "\n")
+        return file(unique).path
+    }
+
+    private func file(_ stem: String) -> OutputFile {
+        OutputFile(path: "\(path)\(path.hasSuffix("/") ? "" : "/")\(stem).json", option: "--save")
     }
 
     /// Saves every world of a failed command, and says so.
