@@ -154,3 +154,22 @@ def test_an_advance_lists_the_jobs_that_were_deleted_during_it(scheduler0_mock, 
         scheduler0_mock.load({"executors": [{"id": 456, "webhookUrl": app.url}], "jobs": [{**JOB, "data": "tea"}]})
         rows = re.findall(r"(?m)^(\d) +(\S+) +1 +1 failed .*answered 500", command("advance", "3d"))
     assert rows == [("1", "tea"), ("2", "(deleted)")]
+
+
+def test_a_description_masks_secrets_only_as_text(scheduler0_mock, command):
+    data = "user: ada\npassword: plum7-orchard\nseats: 2"
+    executors = [
+        {"id": 1, "webhookUrl": "/__sink/due?token=plum7-orchard"},
+        {"id": 2, "type": "local", "command": "./run --token=plum7-orchard"},
+    ]
+    scheduler0_mock.load({"executors": executors, "jobs": [{**JOB, "executorId": n, "data": data} for n in (1, 2)]})
+    for text in (command("jobs", 1), command("jobs", 2)):
+        assert ("plum7" in text, "seats: 2" in text, "token=***" in text) == (False, True, True)
+    assert json.loads(command("jobs", 1, "--json"))["job"]["data"] == data
+    assert json.loads(command("jobs", "--json"))["jobs"][0]["data"] == data
+
+
+def test_a_description_finds_executor_1001(scheduler0_mock, command):
+    executors = [{"id": number, "webhookUrl": f"/__sink/tenant-{number}"} for number in range(1, 1002)]
+    scheduler0_mock.load({"executors": executors, "jobs": [{**JOB, "executorId": 1001}]})
+    assert "tenant-1001" in command("jobs", 1)

@@ -19,7 +19,8 @@ struct JobDescription {
     init(_ job: ListedJob, _ client: ControlClient) throws {
         self.job = job
         let id = PercentEncoding.segment(job.id.stringValue ?? job.id.text)
-        let executors = try client.call("GET", "resources")["executors"]?.rows("rows") ?? []
+        let resources = try client.call("GET", "resources?limit=\(ControlClient.mostRows)")
+        let executors = resources["executors"]?.rows("rows") ?? []
         executor = executors.first { $0["id"] == job.json["executorId"] } ?? .null
         forwardedURL = client.forwardedURL(of: job.json)
         nextRuns = try client.call("GET", "jobs/\(id)/schedule?count=\(Self.runCount)").rows("next")
@@ -47,7 +48,7 @@ struct JobDescription {
         let next = nextRuns.map { JSON.object(["at": $0]).date("at") }
         let last = lastRuns.map { "\($0.date("at"))  \(ListedJob.outcome(of: $0))" }
         let sections: KeyValuePairs<String, [String]> = [
-            "Job": [row.shown("id")], "Status": [status], "Data": [row.shown("data")],
+            "Job": [row.shown("id")], "Status": [status], "Data": [row.masked("data")],
             "Schedule": ["\(row.shown("words")) (\(row.shown("timezone")))", row.shown("spec")],
             "From": [row.date("startDate")], "Until": [row.date("endDate")], "Project": [row.shown("projectId")],
             "Executor": executorLines, "Retries": [retries > 0 ? "up to \(retries)" : "none"],
@@ -72,11 +73,12 @@ struct JobDescription {
         guard let id = job.json["executorId"]?.intValue else { return ["none"] }
         let target =
             switch executor.shown("type") {
-            case "webhook_url": "\(executor.shown("webhookMethod")) \(executor.shown("webhookUrl"))"
-            case "local": "local: \(executor.shown("command"))"
-            default: executor.shown("cloudResourceUrl")
+            case "webhook_url": "\(executor.shown("webhookMethod")) \(executor.masked("webhookUrl"))"
+            case "local": "local: \(executor.masked("command"))"
+            default: executor.masked("cloudResourceUrl")
             }
-        return ["\(id) (\(job.json.shown("executor")))", target, forwardedURL.map { "forwarded to \($0)" } ?? ""]
+        let forwarding = forwardedURL.map { "forwarded to \(SecretMask.shown(url: $0))" } ?? ""
+        return ["\(id) (\(job.json.shown("executor")))", target, forwarding]
     }
 
     private static func lines(ofWebhook row: JSON) -> [String] {
@@ -86,5 +88,12 @@ struct JobDescription {
         let attempt = row.number("attempt") > 1 ? ", attempt \(row.number("attempt"))" : ""
         let body = PlainText.short(row["answer"]?.shown("body") ?? "", bodyCharacters)
         return ["\(row.date("at"))  \(result)\(attempt)\(row.faultSuffix)", body].filter { !$0.isEmpty }
+    }
+}
+
+extension JSON {
+    /// Masks a field before its lines are joined, because a line break may be what marks a secret.
+    fileprivate func masked(_ field: String) -> String {
+        PlainText.oneLine(SecretMask.shown(text: self[field]?.stringValue ?? ""))
     }
 }
