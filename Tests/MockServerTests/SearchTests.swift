@@ -64,6 +64,17 @@ struct SearchTests {
         }
     }
 
+    @Test func anAccentIsFoundWhetherOrNotItIsComposed() async throws {
+        try await withServer { server in
+            for data in ["M\u{DC}ller", "MU\u{308}ller", "Mu%CC%88ller", "Muller"] {
+                _ = try await createJob(server, data: data)
+            }
+            for search in ["m\u{FC}ller", "mu\u{308}ller"] {
+                #expect(try await found(server, "requests", search) == [1, 2, 3])
+            }
+        }
+    }
+
     @Test func aSearchWaitsForARowThatMatches() async throws {
         try await withServer { server in
             async let waiting = server.send("GET", "/__admin/requests?search=coffee&atLeast=2&within=PT30S")

@@ -4,8 +4,8 @@
     import Darwin
 #endif
 
-/// Text as a search compares it: in lower case and without JSON's escapes, however often it was quoted. So `müller`
-/// finds `M\u00fcller`, and `"order"` finds the `\"order\"` in a job's data.
+/// Text as a search compares it: in lower case, with composed accents, and without JSON's escapes, however often it was
+/// quoted. So `müller` finds `M\u00fcller`, and `"order"` finds the `\"order\"` in a job's data.
 struct SearchText {
     /// UTF-8 that ends with its only zero byte, as `strstr` takes it. A search reads a whole log, so speed matters.
     private var terminated: [UInt8]
@@ -19,7 +19,8 @@ struct SearchText {
             let text = String(decoding: Self.unescaped(terminated), as: UTF8.self)
             terminated = Array(text.utf8)
             if !Self.lowercaseASCII(&terminated).isASCII {
-                terminated = Array(String(decoding: terminated, as: UTF8.self).lowercased().utf8)
+                // The standard library has no other name for NFC, and Foundation's would link ICU.
+                terminated = String(decoding: terminated, as: UTF8.self).lowercased()._nfcCodeUnits
             }
         }
         terminated.append(0)
