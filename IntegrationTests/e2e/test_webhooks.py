@@ -113,6 +113,35 @@ def test_bare_line_feeds_are_named(world, response):
     assert not succeeded and "bare line feeds" in log
 
 
+@pytest.mark.parametrize(("head", "reason"), [
+    (b"200 OK\r\nContent-Length: 0\r\nContent-Length: 0", "more than one Content-Length"),
+    (b"200 OK\r\nContent-Length: 0\r\nContent-Length: 1", "more than one Content-Length"),
+    (b"200 OK\r\nContent-Length: 0\r\nTransfer-Encoding: chunked", "both Content-Length and Transfer-Encoding"),
+    (b"200 OK\r\nTransfer-Encoding: chunked\r\nContent-Length: 0", "Content-Length beside Transfer-Encoding"),
+    (b"200 OK\r\nContent-Length: 0\t", "a character that is no digit"),
+    (b"200 OK\r\nX-Note: one\r\n two", "a folded line"),
+    (b"200 OK\r\nRequest Id: 7", "a blank in a name"),
+    (b"200 OK\r\nX-Note: one\rtwo", "a bare carriage return"),
+    (b" 200 OK", "one blank and three digits"),
+])
+def test_what_is_wrong_with_a_responses_head_is_named(world, head, reason):
+    with receiver(lambda request: request.wfile.write(b"HTTP/1.1 " + head + b"\r\n\r\n")) as server:
+        succeeded, log = deliver_once(world, server.url)
+    assert not succeeded
+    assert reason in log
+
+
+def test_blanks_around_a_headers_value_are_dropped(world):
+    def respond(request):
+        request.reply(307 if request.path == "/" else 200, headers={"Location": "/moved \t"})
+
+    with receiver(respond) as server:
+        executor = {"id": 1, "webhookUrl": server.url, "webhookSecret": " hu sh\t "}
+        world.load({"executors": [executor], "jobs": [{"spec": "0 0 9 * * *", "executorId": 1}]})
+        assert world.run(1).state == "success"
+    assert [(path, each["X-Webhook-Secret"]) for path, each in server.seen] == [("/", "hu sh"), ("/moved", "hu sh")]
+
+
 def deliver_over_tls(pem, context, host="localhost"):
     with receiver(tls=context) as server, Server(ca_file=pem) as mock:
         succeeded, log = deliver_once(mock.world(), f"https://{host}:{server.server_port}/")

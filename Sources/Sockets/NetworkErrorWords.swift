@@ -23,10 +23,25 @@ public enum NetworkErrorWords {
         case ChannelError.connectTimeout: "it did not accept a connection in time"
         case ChannelError.ioOnClosedChannel: "the connection was closed"
         case let error as IOError: describe(errno: error.errnoCode) ?? error.description
-        case HTTPParserError.invalidEOFState: "the connection was closed before the answer was complete"
-        case let error as HTTPParserError: "it does not speak HTTP/1.1 (\(error))"
+        case let error as HTTPParserError: describe(parsing: error)
         case is NIOSSLError, is BoringSSLError, is NIOSSLExtraError: describe(tls: "\(error)")
         default: "\(error)"
+        }
+    }
+
+    /// SwiftNIO gives some causes the same error, so the message names each of them.
+    private static func describe(parsing error: HTTPParserError) -> String {
+        switch error {
+        case .invalidEOFState: "the connection was closed before the answer was complete"
+        case .unexpectedContentLength: "its response has more than one Content-Length"
+        case .invalidContentLength:
+            "its response has a Content-Length beside Transfer-Encoding, or one with a character that is no digit"
+        case .unknown: "its response has both Content-Length and Transfer-Encoding, or a line that does not end in CRLF"
+        case .invalidHeaderToken:
+            "its response has an invalid header, such as a folded line, a blank in a name or a control character"
+        case .invalidStatus: "its response has an invalid status line: one blank and three digits must follow HTTP/1.1"
+        case .lfExpected: "its response has a bare carriage return (CR); HTTP/1.1 lines must end in CRLF"
+        default: "it does not speak HTTP/1.1 (\(error))"
         }
     }
 

@@ -1,6 +1,7 @@
 import BodyCoding
 import CivilTime
 import MockCore
+import OpenAPIContract
 import Sockets
 
 /// Delivers webhooks over HTTP.
@@ -48,11 +49,13 @@ struct HTTPDeliveryClient: Sendable {
         let clock = WallClock()
         var request = DeliveryRequest(delivery), redirects: [(method: String, host: String)] = []
         for _ in 0..<Self.redirectLimit {
-            let answer = try await client.send(
+            var answer = try await client.send(
                 HTTPClient.Request(
                     request.method, request.url, headers: request.headersOnTheWire, body: request.body,
                     reading: Self.reading),
                 within: limit - clock.uptime)
+            // SwiftNIO leaves the blanks after a value in it.
+            answer.headers = answer.headers.map { ($0.name, String($0.value.trimmingBlanks)) }
             guard let next = try request.following(status: answer.status, location: answer.header("Location")) else {
                 return Delivered(
                     outcome: .answered(status: answer.status), headers: answer.headers,

@@ -146,7 +146,7 @@ struct ParameterReader {
 }
 
 extension StringProtocol {
-    var trimmingBlanks: SubSequence {
+    package var trimmingBlanks: SubSequence {
         let isBlank: (Character) -> Bool = { $0 == " " || $0 == "\t" }
         guard let last = lastIndex(where: { !isBlank($0) }) else { return self[endIndex...] }
         return self[...last].drop(while: isBlank)

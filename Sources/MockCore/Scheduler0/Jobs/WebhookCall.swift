@@ -1,4 +1,5 @@
 import CivilTime
+import OpenAPIContract
 import WireJSON
 
 /// Builds the HTTP request for a webhook executor.
@@ -16,7 +17,8 @@ struct WebhookCall {
         var headers: Headers = [("Content-Type", "application/json")]
         headers.append((Delivery.timeHeader, api.engine.clock.now.rfc3339()))
         if let secret = chosenSecret ?? executor.webhookSecret, !secret.isEmpty {
-            headers.append((Delivery.secretHeader, secret))
+            // Go's client trims the values of headers.
+            headers.append((Delivery.secretHeader, String(secret.trimmingBlanks)))
         }
         let method = executor.webhookMethod.isEmpty ? "POST" : executor.webhookMethod.uppercased()
         // Go's client adds these. Observed by running the 2024 server.
