@@ -1,8 +1,10 @@
 """The completed response decides a webhook's outcome, and the clock waits for the work that follows it."""
 
 import asyncio
+import json
 import threading
 import time
+from datetime import date
 from http import HTTPStatus
 from types import SimpleNamespace
 
@@ -20,7 +22,16 @@ from werkzeug.exceptions import Forbidden, HTTPException
 from scheduler0_mock.receivers.handling import HANDLING
 
 
+def own(name, **attributes):
+    return type(name, (SimpleNamespace,), {})(**attributes)
+
+
 @pytest.mark.parametrize("result, status", [
+    (own("FakeResponse", status_code=401), 401),
+    (own("Response", status=401, body="", headers={}), 401),
+    (own("SurveyResponse", respondent="ada", status=410), 200),
+    ((own("SurveyResponse", status=410), 201), 201),
+    (("invoice", 450), 450),
     (fastapi.Response(status_code=401), 401),
     (flask.Response(status=401), 401),
     (quart.Response(status=401), 401),
@@ -73,6 +84,30 @@ def test_a_function_that_streams_is_run_to_its_end(scheduler0_mock, stream, stat
     assert next_status(scheduler0_mock) == status
     scheduler0_mock.deliver_to(lambda _: stream(LookupError("no card")))
     assert (next_status(scheduler0_mock), "no card" in report(scheduler0_mock)) == (500, True)
+
+
+@pytest.mark.parametrize("result, body", [
+    (({"error": "no thé"}, 422), '{"error": "no thé"}'),
+    (("no tea", 422, {}), "no tea"),
+    ((b"no tea", 422), "no tea"),
+    (["tea"], '["tea"]'),
+    (({"on": date(2026, 1, 2), "row": object()}, 200), '{"on": "2026-01-02", "row": "<object>"}'),
+    (({(1, 2): 3}, 200), "<a dict that is not JSON"),
+    (({"token": "plum7-orchard"}, 401), '{"token": "***"}'),
+    (fastapi.Response("no tea", 422), "no tea"),
+    (flask.Response("no tea", 422), "no tea"),
+    (quart.Response("no tea", 422), "no tea"),
+    (litestar.Response({"tea": 0}, status_code=422), '{"tea": 0}'),
+    (HttpResponse("no tea", status=422), "no tea"),
+    (Forbidden("no tea"), "no tea"),
+    (chunks(None), "half"),
+    (fastapi.responses.StreamingResponse(async_chunks(None)), "half"),
+])
+def test_a_functions_body_is_in_the_delivery_log(scheduler0_mock, result, body):
+    daily(scheduler0_mock)
+    scheduler0_mock.deliver_to(lambda _: result)
+    assert next_status(scheduler0_mock) < 500
+    assert body in json.dumps(scheduler0_mock.call("GET", "deliveries/1")["answer"]["body"], ensure_ascii=False)
 
 
 def after_fastapi(work):

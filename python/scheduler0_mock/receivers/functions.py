@@ -6,10 +6,13 @@ import re
 from collections.abc import AsyncIterator, Awaitable, Iterator
 from typing import Any, Optional
 
+from . import bodies
 from .handling import Handling, Response
 
 #: Where the streaming responses of Starlette, Litestar and Django keep their body.
 _STREAMS = ("body_iterator", "iterator", "streaming_content")
+#: One of these tells a response with a `status` from a record such as `SurveyResponse`.
+_PARTS_OF_RESPONSE = {"headers", "body", "content", "content_type", "text"}
 
 
 def call(function: Any, handling: Handling, headers: Optional[dict[str, str]]) -> Optional[Awaitable[None]]:
@@ -34,23 +37,28 @@ def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
     response = Response(status or _status_of_response(body) or 200)
     if _is_a(body, "werkzeug", "Response") and hasattr(body, "call_on_close"):
         body.make_sequence()  # The test can still read it afterwards.
+        bodies.add(response, bodies.of_response(body))
         handling.respond(response)
         body.close()
         return None
     stream = _stream_of(body)
+    if stream is None:
+        bodies.add(response, bodies.of_response(body) if _is_response(body) else body)
     has_background = _is_a(body, "starlette", "Response") or _is_a(body, "litestar", "Response")
     background = body.background if has_background else None
 
     async def finish() -> None:
         if isinstance(stream, AsyncIterator):
-            async for _ in stream:
+            async for part in stream:
+                bodies.add(response, part)
                 if handling.released.done():
                     break
         handling.respond(response)
         if background is not None:
             await background()
 
-    for _ in stream if isinstance(stream, Iterator) else ():
+    for part in stream if isinstance(stream, Iterator) else ():
+        bodies.add(response, part)
         if handling.released.done():  # The stream may be endless.
             break
     if isinstance(stream, AsyncIterator) or background is not None:
@@ -88,7 +96,9 @@ def _is_response(value: object) -> bool:
 def _status_of_response(value: object) -> Optional[int]:
     if not _is_response(value):
         return None
-    return _valid(getattr(value, "status_code", None)) or _valid(getattr(value, "status", None))
+    if status := _valid(getattr(value, "status_code", None)):
+        return status
+    return None if _PARTS_OF_RESPONSE.isdisjoint(dir(value)) else _valid(getattr(value, "status", None))
 
 
 def _valid(status: object) -> Optional[int]:

@@ -1,5 +1,8 @@
 """The type of the `headers` argument that a handler function receives."""
 
+import importlib
+from contextlib import suppress
+from functools import cache
 from typing import Any
 
 
@@ -29,3 +32,22 @@ class HeaderDict(dict[str, str]):
 
     def copy(self) -> "HeaderDict":
         return HeaderDict(self)
+
+
+def register_with_yaml() -> None:
+    """Lets each dumper write a `HeaderDict` as it writes a `dict`. Dumpers look a value up by its exact type."""
+    dumpers = list(_base_representers())
+    for dumper in dumpers:
+        dumpers += dumper.__subclasses__()
+        if represent := vars(dumper).get("yaml_representers", {}).get(dict):
+            dumper.add_representer(HeaderDict, represent)
+
+
+@cache
+def _base_representers() -> list[Any]:
+    """Imports the libraries that are installed, because a handler may import one only when it is called."""
+    found = []
+    for library in ("yaml", "ruamel.yaml"):
+        with suppress(ImportError):
+            found.append(importlib.import_module(f"{library}.representer").BaseRepresenter)
+    return found

@@ -6,6 +6,7 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 INTERFACES = {"function": "a function", "wsgi": "a WSGI application", "asgi": "an ASGI application"}
+_USUAL_NAMES = {"wsgi": ("environ", "env", "start_response"), "asgi": ("scope", "receive")}
 
 
 class Parameters(NamedTuple):
@@ -23,15 +24,24 @@ class Parameters(NamedTuple):
 
 
 def parameters_of(target: Any) -> Parameters:
-    """Reads the target's first signature that has a required parameter or `headers`.
+    """Reads the target's own signature or, if that has no required parameter and no `headers`, an inherited one.
 
     Some built-in functions have no signature, and get the defaults.
     """
-    found = []
+    signatures = []
     for each in _callables(target):
         with suppress(ValueError, TypeError):
-            found.append(_read(inspect.signature(each)))
+            signatures.append(inspect.signature(each))
+    found = [_read(each) for each in signatures if each is signatures[0] or _can_stand_for(each, signatures[0])]
     return next((each for each in found if each.required or each.has_headers), found[0] if found else Parameters())
+
+
+def _can_stand_for(inherited: inspect.Signature, own: inspect.Signature) -> bool:
+    """A subclass may supply arguments itself, so the number of inherited parameters alone makes no application."""
+    parameters = _read(inherited)
+    if parameters.required > 1:
+        return any(name.strip("_") in _USUAL_NAMES.get(parameters.interface, ()) for name in inherited.parameters)
+    return not parameters.has_headers or any(each.kind is each.VAR_KEYWORD for each in own.parameters.values())
 
 
 def _callables(target: Any) -> Iterator[Any]:

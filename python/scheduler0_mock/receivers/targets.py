@@ -7,7 +7,7 @@ from typing import Any, Optional
 from . import asgi, frameworks, functions, wsgi
 from .addresses import checked_root, split_host
 from .handling import Handling
-from .header_dict import HeaderDict
+from .header_dict import HeaderDict, register_with_yaml
 from .interfaces import INTERFACES, parameters_of
 from .lifespans import given_lifespan
 from .wrappers import layers_of
@@ -50,6 +50,8 @@ class Target:
         #: This is False for a plain function even if it returns a coroutine.
         self.is_async = self.interface == "asgi" or inspect.iscoroutinefunction(target)
         self.sees_headers = not self.is_function or parameters.has_headers
+        if self.is_function and self.sees_headers:
+            register_with_yaml()
         self.layers = [] if self.is_function else layers_of(self.application)
         self.lifespan = None if lifespan is None else given_lifespan(lifespan)
         #: If `scheme` is None, the scheme of the executor's URL is used.
