@@ -155,3 +155,35 @@ def test_unknown_routes(scheduler0_mock, api):
     api("POST", "prompt", PROMPT)
     scheduler0_mock.requests()
     pytest.fail()
+
+
+def test_early_webhook_after_another(scheduler0_mock, api):
+    scheduler0_mock.deliver_to(lambda _: 204)
+    scheduler0_mock.fault("webhook-early")
+    api("POST", "jobs", [SOON, DAILY])
+    scheduler0_mock.run(2)
+    scheduler0_mock.call("POST", "deliveries/1/send")
+    scheduler0_mock.call("PUT", "snapshots/before")
+    scheduler0_mock.call("POST", "snapshots/before/restore")
+    scheduler0_mock.advance(minutes=1)
+    pytest.fail()
+
+
+def test_other_jobs_in_a_checkpoint(scheduler0_mock, api):
+    api("POST", "jobs", [{**DAILY, "data": json.dumps({"order": "1b4e28ba-2fa1-41d2-883f-0016d3cca427"})}])
+    scheduler0_mock.fault("other-jobs", count=2)
+    api("GET", "jobs")
+    api("DELETE", "jobs/9000001", {"deletedBy": "me"})
+    scheduler0_mock.call("PUT", "snapshots/listed")
+    scheduler0_mock.call("POST", "seed/reload")
+    scheduler0_mock.call("POST", "snapshots/listed/restore")
+    api("GET", "jobs")
+    pytest.fail()
+
+
+def test_secret_with_blanks(scheduler0_mock, api):
+    scheduler0_mock.load({"extends": "quickstart", "executors": [{"id": 456, "webhookSecret": " hush "}]})
+    api("POST", "jobs", [DAILY])
+    scheduler0_mock.advance(days=1)
+    scheduler0_mock.sink("quickstart").received()
+    pytest.fail()

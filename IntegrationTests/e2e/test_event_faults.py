@@ -8,9 +8,12 @@ import uuid
 
 import pytest
 import requests
+from raw_world import RawWorld
 from receivers import receiver
 from record_release import LOGIN
 from test_save import fill
+
+from scheduler0_mock import Server
 
 JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "me", "startDate": "2026-01-01T00:00:05Z"}
 
@@ -58,6 +61,47 @@ def test_a_job_that_is_due_at_once_is_sent_early_only_once(world):
     assert len(handled) == 1
 
 
+@pytest.mark.parametrize("quota", [0, 1, 2])
+def test_early_webhooks_stay_within_the_quota(world, quota):
+    world.load({"extends": "quickstart", "accounts": [{"id": 123, "executionCount": quota}]})
+    world.fault("webhook-early")
+    for _ in range(3):
+        create(world)
+    assert len(world.deliveries()) == quota
+    assert world.advance(hours=1).succeeded == len(world.sink("quickstart").received()) == quota
+
+
+def test_a_failed_early_webhook_is_the_first_attempt_also_in_a_snapshot(world):
+    world.sink("quickstart").answer(500, 200)
+    world.fault("webhook-early")
+    create(world, retryMax=1)
+    world.call("PUT", "snapshots/sent")
+    world.call("POST", "snapshots/sent/restore")
+    assert world.advance(hours=1).succeeded == 1
+    rows = [(each.id, each.at.second, each.attempt, each.status) for each in world.deliveries()]
+    assert rows == [(1, 0, 1, 500), (2, 10, 2, 200)]
+
+
+def test_an_early_webhook_is_forgotten_at_a_reset(world):
+    world.fault("webhook-early")
+    create(world)
+    world.reset()
+    create(world)
+    assert world.advance(hours=1).succeeded == len(world.sink("quickstart").received()) == 1
+
+
+def test_an_unanswered_early_webhook_is_sent_again_after_a_restart(tmp_path):
+    server, resume = Server(database=tmp_path / "world.db", now="2026-01-01"), threading.Event()
+    with receiver(lambda request: request.reply() if resume.is_set() else resume.wait()) as app:
+        with server:
+            server.world().load({"executors": [{"id": 456, "webhookUrl": app.url}], "extends": "quickstart"})
+            server.world().fault("webhook-early")
+            create(server)
+        resume.set()
+        with server:
+            assert (server.world().advance(hours=1).succeeded, len(app.seen)) == (1, 2)
+
+
 @contextlib.contextmanager
 def paused_receiver(world):
     """Executor 456 gets no response before the end of the block. Yields an event for the first arrival."""
@@ -87,6 +131,16 @@ def test_early_webhooks_that_overlap_replay(world):
         create(world)
         create(world)
     assert world.advance(hours=1).succeeded == 2
+
+
+def test_a_run_waits_for_its_early_webhook(world):
+    with paused_receiver(world):
+        world.fault("webhook-early")
+        create(world)
+        advance = RawWorld(world.url).send("POST", "/__admin/clock/advance", {"by": "PT1H"})
+        while world.call("GET", "state")["clock"]["now"] != JOB["startDate"]:
+            time.sleep(0.01)
+    assert advance()[1]["succeeded"] == len(world.deliveries()) == 1
 
 
 @pytest.mark.parametrize("fault", ["webhook-twice", "webhook-overlap", "wrong-secret"])

@@ -91,6 +91,10 @@ package final class Engine {
         try db.run("INSERT OR REPLACE INTO world (name, value) VALUES (?, ?)", [name, value])
     }
 
+    package func forget(_ name: String, _ db: Database) throws {
+        try db.run("DELETE FROM world WHERE name = ?", [name])
+    }
+
     package func value(_ name: String, _ db: Database) throws -> String? {
         try db.first("SELECT value FROM world WHERE name = ?", [name]) { $0[0] as String }
     }

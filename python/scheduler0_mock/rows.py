@@ -102,6 +102,8 @@ class Job:
     next: Optional[datetime] = None
     reason: Optional[str] = None
     last: Optional[LastRun] = None
+    #: `active` or `inactive`. It is not compared, so that a `Job` written without it stays equal.
+    status: Optional[str] = field(default=None, compare=False)
 
 
 @dataclass(frozen=True)

@@ -3,7 +3,8 @@ import Scheduler0API
 /// What quirks and faults remember between requests. It is not in the store, so a snapshot keeps a copy.
 struct QuirkState {
     var fewerExecutions = RealQuotaDeficit()
-    var otherJobs = OtherJobs.State()
+    /// The key is the ID of an account.
+    var otherJobs: [Int64: OtherJobs.State] = [:]
     /// Accounts that have paid for a prompt with a token: see `Quirk.promptsCostNoToken`.
     var tokenSpenders: Set<Int64> = []
     /// For each task, the state change to return next in place of the task: see `Quirk.taskEventsFirst`.

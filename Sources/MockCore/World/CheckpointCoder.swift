@@ -99,7 +99,7 @@ package final class CheckpointCoder {
             let state: TaskState = try field("state", of: row) { $0.intValue.flatMap(TaskState.init(rawValue:)) }
             world.scheduler0.quirkState.taskEvents[task] = state
         }
-        world.scheduler0.quirkState.otherJobs = OtherJobs.State(json["otherJobs"] ?? [:])
+        world.scheduler0.quirkState.otherJobs = .init(json: json["otherJobs"] ?? [])
         return try Snapshot(of: world)
     }
 

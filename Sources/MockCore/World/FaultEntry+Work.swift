@@ -119,7 +119,7 @@ extension FaultEntry {
             "webhook-early", .webhook,
             sees: "The webhook of a new job that is due within 10 s arrives before POST /jobs has returned.",
             there: "when the response is slow"
-        ) { _ in EarlyWebhookFault() },
+        ) { EarlyWebhookFault(isInjected: $0.flag("injected")) },
         FaultEntry(
             "webhook-late", .webhook,
             sees:

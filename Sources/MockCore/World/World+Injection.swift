@@ -53,7 +53,7 @@ extension World {
         return Quirk.allCases.filter { chosen.contains($0) || options.quirks[$0.name] == false }.map(\.name)
     }
 
-    package var hasDeletedOtherJobs: Bool { !scheduler0.quirkState.otherJobs.deleted.isEmpty }
+    package var hasDeletedOtherJobs: Bool { scheduler0.quirkState.otherJobs.values.contains { !$0.deleted.isEmpty } }
 
     /// The operation ID of a request to either API, and its method and path template.
     package func route(of call: HTTPRequest) -> (operation: String, route: String)? {

@@ -11,17 +11,6 @@ extension World {
         return (try? engine.store.access { db in try DueWebhook(api: scheduler0, db: db).all(of: jobs) }) ?? []
     }
 
-    /// The webhook that `webhook-early` sends before this response. The world does not await it.
-    package func earlyWebhook(before response: HTTPResponse) -> Delivery? {
-        guard engine.faults.current(EarlyWebhookFault.self, at: engine.clock.now) != nil else { return nil }
-        for var delivery in dueWebhooks(after: response) {
-            guard let met = engine.meet(EarlyWebhookFault.self, delivery.faultSubject) else { continue }
-            delivery.cause.faults.append(met.name)
-            return delivery
-        }
-        return nil
-    }
-
     /// The highest `retryMax` among the delivery's jobs.
     package func retryMax(of delivery: Delivery) -> Int64 { jobs(of: delivery).map { $0.retryMax }.max() ?? 0 }
 

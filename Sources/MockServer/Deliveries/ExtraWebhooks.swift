@@ -1,17 +1,9 @@
 import CivilTime
 import MockCore
-import WireJSON
 
-/// Sends the webhooks that a fault adds or moves forward. It lives inside the world's actor.
+/// Sends the copies of a webhook that a fault adds. It lives inside the world's actor.
 final class ExtraWebhooks {
-    /// The longest that an API response waits for an early webhook. There is a limit because a correct handler may wait
-    /// for a lock that the application holds until it has that response.
-    private static let longestHold = Duration.milliseconds(1_500)
-
     private let clock: WallClock
-    /// The webhooks that were sent early, by their jobs. Each stands in for the first delivery of its run.
-    private var early: [[JSON]: (delivery: Delivery, outcome: Task<Delivered, Never>)] = [:]
-    private var unansweredEarly: Set<Delivery.ID> = []
 
     init(clock: WallClock) { self.clock = clock }
 
@@ -36,47 +28,6 @@ final class ExtraWebhooks {
         }
         return delivered
     }
-
-    /// Returns when the receiver has responded, or after `longestHold`. The delivery then continues in the background.
-    func sendEarly(_ due: Delivery, through world: isolated WorldActor) async {
-        var urgent = due.twin.setting(Delivery.urgentHeader, to: "true")
-        // The world has given it no ID, and a recording needs a different one for each webhook under way.
-        while !unansweredEarly.insert(urgent.id).inserted { urgent.id -= 1 }
-        let delivery = urgent
-        let (ends, end) = AsyncStream<Void>.makeStream()
-        let outcome = Task {
-            defer {
-                unansweredEarly.remove(delivery.id)
-                end.finish()
-            }
-            return await ExtraWebhooks.send(delivery, through: world)
-        }
-        early[due.cause.jobs] = (due, outcome)
-        let limit = Task {
-            try await Task.sleep(for: ExtraWebhooks.longestHold)
-            end.finish()
-        }
-        for await _ in ends {}
-        limit.cancel()
-    }
-
-    func wasSentEarly(_ delivery: Delivery) -> Bool {
-        early[delivery.cause.jobs]?.delivery.cause.runAt == delivery.cause.runAt
-    }
-
-    /// Delivers the webhook of a run, unless it was sent early. Returns it as the log is to show it.
-    func complete(
-        _ delivery: Delivery, sinkResponse: SinkResponse?, through world: isolated WorldActor
-    ) async -> (Delivery, Delivered) {
-        guard wasSentEarly(delivery), let sent = early.removeValue(forKey: delivery.cause.jobs) else {
-            return (delivery, await deliver(delivery, sinkResponse: sinkResponse, through: world))
-        }
-        var logged = delivery
-        logged.cause.faults += sent.delivery.cause.faults
-        return (logged, await sent.outcome.value)
-    }
-
-    func forgetEarlyOutcomes() { early = [:] }
 
     /// The run has succeeded if either copy has: a handler may well reject the one that loses.
     private func overlap(
@@ -117,7 +68,7 @@ extension WorldTurn {
 
 extension Delivery {
     /// - Parameter value: Nil removes the header.
-    fileprivate func setting(_ header: String, to value: String?) -> Delivery {
+    func setting(_ header: String, to value: String?) -> Delivery {
         var changed = self
         changed.headers.removeAll { $0.name == header }
         if let value { changed.headers.append((name: header, value: value)) }
@@ -131,7 +82,7 @@ extension Delivery {
     }
 
     /// A copy with its own ID, so that a recording can tell it from the original while both are under way.
-    fileprivate var twin: Delivery {
+    var twin: Delivery {
         var twin = self
         twin.id += 1 << 40
         return twin

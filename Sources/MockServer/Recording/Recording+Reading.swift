@@ -19,6 +19,7 @@ extension Recording {
         let start = file["start"]
         self.init(world: try file.text("world"), options: try Self.options(start), began: try start.instant("wall"))
         revision = json["revision"] == .none ? 0 : try file.number("revision")
+        options.replayedRevision = revision
         awaitsSeed = start.json["awaitsSeed"] == true
         if start.json["lastDeliveryId"] != .none {
             lastDeliveryID = Int64(min(try start.number("lastDeliveryId"), 1 << 53))

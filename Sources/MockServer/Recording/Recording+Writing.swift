@@ -21,6 +21,8 @@ extension Recording {
 
     private func file(start unmasked: JSONObject) -> JSON {
         let (start, steps) = withoutSecrets(start: unmasked)
+        // A world that replays an older recording follows that release's rules, and so must a replay of this one.
+        let revision = min(revision, options.replayedRevision ?? revision)
         return [
             "format": .string(Self.format), "version": .int(Self.version), "server": .string(mockServerVersion),
             "revision": .int(Int64(revision)), "world": .string(world),

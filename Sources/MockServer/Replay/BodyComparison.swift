@@ -1,3 +1,4 @@
+import MockCore
 import UserInput
 import WireJSON
 
@@ -37,8 +38,10 @@ enum BodyComparison {
         switch (recorded, replayed) {
         case (.object(let old)?, .object(let new)?):
             return (old.keys + new.keys.filter { old[$0] == nil }).flatMap { key -> [BodyDifference] in
-                // What the mock derives from a secret differs for its stand-in.
-                let isDerived = SecretName.hidesContents(key.utf8) && old[key]?.kindName == new[key]?.kindName
+                // What the mock derives from a secret differs for its stand-in. So does an imitation of its form.
+                let isImitation = key == "data" && recorded?.isOtherJob == true
+                let isDerived =
+                    (isImitation || SecretName.hidesContents(key.utf8)) && old[key]?.kindName == new[key]?.kindName
                 return isDerived || ignored.contains(key) ? [] : differences(old[key], new[key], at: path + [key])
             }
         case (.array(let old)?, .array(let new)?):

@@ -17,7 +17,6 @@ struct Correction {
     private static let idleReason = "a job that stays idle after a pause is no longer called ended"
     private static let prompts = "some prompts that were refused get a schedule"
     private static let renumbered = "deliveries are numbered in the order in which they start"
-    private static let otherData = "the values in other people's jobs keep their form"
     private static let keptSink = "a sink keeps its webhooks under any of its URLs"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
@@ -34,9 +33,6 @@ struct Correction {
         Correction(revision: 1, "POST /__admin/sentence", .status, prompts),
         Correction(revision: 2, "GET /__admin/deliveries", .body("/deliveries/*/url"), keptSink),
         Correction(revision: 2, "GET /__admin/deliveries/*", .body("/url"), keptSink),
-        Correction(revision: 2, "GET /api/v1/jobs", .text("other-9000"), otherData),
-        Correction(revision: 2, "GET /api/v1/jobs/*", .text("other-9000"), otherData),
-        Correction(revision: 2, "PUT /api/v1/jobs/*", .text("other-9000"), otherData),
         Correction(revision: 2, "GET /__admin/jobs", .body("/jobs/*/reason"), idleReason),
         Correction(revision: 2, "PUT /__admin/jobs/*", .body("/reason"), idleReason),
         Correction(revision: 2, "GET /__admin/jobs/*/schedule", .body("/reason"), idleReason),

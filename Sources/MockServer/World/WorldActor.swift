@@ -18,6 +18,7 @@ actor WorldActor {
     private let polls = LongPolls()
     private let moves: ClockMoves
     private let extraWebhooks: ExtraWebhooks
+    private let earlyWebhooks = EarlyWebhooks()
     private var deliveries = DeliveryQueue()
     private var alarm = Alarm()
     private var numbers: DeliveryNumbers
@@ -41,10 +42,10 @@ actor WorldActor {
     /// After changing the world through this, call ``worldChanged()``.
     var turn: WorldTurn { WorldTurn(world: world, wall: wall, deliveryNumbers: numbers) }
     var hasWaitingRequests: Bool { polls.hasWaiters }
-    var openDeliveryCount: Int { deliveries.openCount }
+    var openDeliveryCount: Int { deliveries.openCount + earlyWebhooks.waitingRuns }
     /// The thread for a large world's requests, which may be slow. With nil they run on their connection's thread.
     nonisolated var lane: LongWork? { chosenLane.withLock(\.self) }
-    private var isStopped: Bool { moves.stopResponse != nil }
+    var isStopped: Bool { moves.stopResponse != nil }
 
     // MARK: Requests
 
@@ -56,9 +57,7 @@ actor WorldActor {
         } afterTimeout: {
             world.giveUp(request, after: $0, wall: wall)
         }
-        if let early = world.earlyWebhook(before: response) {
-            await extraWebhooks.sendEarly(hooks.middleware.prepare(early, in: turn), through: self)
-        }
+        if let early = world.earlyWebhook(before: response) { await earlyWebhooks.send(early, through: self) }
         return hooks.finish(input, response, in: turn)
     }
 
@@ -184,10 +183,13 @@ actor WorldActor {
 
     // MARK: Webhooks
 
+    /// The webhook as the middleware wants it to be sent.
+    func prepared(_ delivery: Delivery) -> Delivery { hooks.middleware.prepare(delivery, in: turn) }
+
     /// Sends a webhook that a response waits for, and reports it unless the world was replaced meanwhile (ID 0).
     func deliverNow(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> CompletedDelivery {
         let generation = world.generation, start = clock.uptime, number = numbers.next()
-        let delivery = hooks.middleware.prepare(delivery, in: turn)
+        let delivery = prepared(delivery)
         let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
         guard world.generation != generation else { return report(delivery, delivered, since: start, number: number) }
         numbers.close(number)
@@ -229,19 +231,21 @@ actor WorldActor {
         if deliveries.generation != world.generation {
             deliveries.generation = world.generation
             deliveries.drop { !world.awaits($0) }
-            extraWebhooks.forgetEarlyOutcomes()
+            earlyWebhooks.reload(from: world)
             numbers.drop { !world.awaits($0) }
         }
-        let launched = world.takeDeliveries()
+        let launched = world.takeDeliveries().filter { !earlyWebhooks.settleIfLogged($0, in: self) }
         numbers.launch(launched)
         deliveries.append(launched)
         while !isStopped, let next = deliveries.popStartable() {
-            let delivery = hooks.middleware.prepare(next, in: turn), start = clock.uptime
-            let sinkResponse = extraWebhooks.wasSentEarly(delivery) ? nil : world.handToSink(delivery, wall: wall)
+            let delivery = prepared(next), start = clock.uptime
+            let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
             let task = Task {
-                let (sent, delivered) = await extraWebhooks.complete(
-                    delivery, sinkResponse: sinkResponse, through: self)
-                settle(sent, delivered, since: start)
+                if let early = earlyWebhooks.takeUnlogged(for: delivery) {
+                    return settle(early.row, await early.outcome.value, since: start)
+                }
+                let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
+                settle(delivery, delivered, since: start)
             }
             deliveries.started(delivery, task)
         }

@@ -25,7 +25,8 @@ package struct Secret {
         }
     }
 
-    private var isAddress: Bool {
+    /// Whether it has the form of an e-mail address.
+    package var isAddress: Bool {
         let parts = value.utf8.split(separator: UInt8(ascii: "@"))
         return parts.count == 2 && parts[1].contains(UInt8(ascii: ".")) && parts.joined().allSatisfy(\.beginsName)
     }
@@ -64,5 +65,17 @@ package final class SecretWalk {
     package static func masked(_ text: String, as name: SecretName? = nil) -> String {
         var known = KnownSecrets()
         return known.collect(in: Array(text.utf8), as: name) ? known.masker.rewrite(text, as: name) : text
+    }
+
+    /// The text with other values for its secrets and their repetitions. A login keeps its user.
+    package static func replacingSecrets(in text: String, with value: @escaping (Secret) -> String?) -> String {
+        let replacement: (Secret) -> String? = { $0.form == .login ? nil : value($0) }
+        var known = KnownSecrets()
+        let collector = SecretWalk { secret in
+            if secret.isSecretAnywhere, let new = replacement(secret) { known.add(secret.value, replacement: new) }
+            return nil
+        }
+        _ = collector.rewrite(text)
+        return SecretWalk(known: known, replacement: replacement).rewrite(text)
     }
 }

@@ -5,12 +5,15 @@ import WireJSON
 /// The fault `webhook-early`.
 struct EarlyWebhookFault: FaultEffect {
     static let conditions: [FaultCondition] = [.job, .executor]
+
+    /// Whether a sweep has switched it on. The test then has to see the delivery log that it expects.
+    let isInjected: Bool
 }
 
 /// Finds a new job's webhook that can overtake the response to `POST /jobs`. It changes nothing.
 struct DueWebhook {
     /// A slow response or commit can take this long.
-    private static let dueWithin = Span.seconds(10)
+    static let dueWithin = Span.seconds(10)
 
     let api: Scheduler0
     let db: Database

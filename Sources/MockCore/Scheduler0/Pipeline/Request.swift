@@ -13,6 +13,8 @@ struct Request {
     let now: Instant
     let db: Database
     let api: Scheduler0
+    /// This is false if a control operation has made the request. Faults are meant for the application only.
+    var meetsFaults = true
 
     func has(_ quirk: Quirk) -> Bool { api.quirks.contains(quirk) }
 

@@ -138,7 +138,7 @@ enum Jobs {
 
     private static func isDeletedByFault(_ id: Int64, _ request: Request) throws -> Bool {
         var subject: FaultSubject { request.call.faultSubject(request.operation).merging([.job: [.int(id)]]) { $1 } }
-        guard request.api.engine.meet(GoneJobFault.self, subject) != nil else { return false }
+        guard request.meetsFaults, request.api.engine.meet(GoneJobFault.self, subject) != nil else { return false }
         try remove(id, by: "someone-else", request)
         return true
     }

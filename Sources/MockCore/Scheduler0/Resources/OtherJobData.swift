@@ -1,14 +1,32 @@
 import CivilTime
+import UserInput
 import WireJSON
 
 /// Makes the data of another person's job: the same shape and forms, with values that identify someone else.
+///
+/// Masking cannot recognise a secret that was altered or has lost its name. So the data's secrets are replaced first,
+/// and nothing is kept of a generated ID either: it may be known as a secret from elsewhere.
 struct OtherJobData {
     /// A token with a digit and this many characters is a generated ID, such as a UUID, a ULID or a hash.
     private static let shortestGeneratedID = 16
+    private static let blankUUID = "00000000-0000-4000-8000-000000000000"
 
     let id: Int64
 
-    func resembling(data: String) -> String { (try? JSON.parse(data)).map { resembling($0).text } ?? resembling(data) }
+    func resembling(data: String) -> String {
+        let data = SecretWalk.replacingSecrets(in: data, with: Self.placeholder)
+        return (try? JSON.parse(data)).map { resembling($0).text } ?? resembling(data)
+    }
+
+    /// A value of the secret's kind, because an application may parse `resetToken` or `auth.expires`.
+    private static func placeholder(for secret: Secret) -> String? {
+        let text = secret.value, url = URLParts(text)
+        // A time is never altered, and so stays under the name that gets it masked.
+        if isTime(text) { return nil }
+        if isUUID(text[...]) { return blankUUID }
+        if let scheme = url.scheme, url.authority != nil { return "\(scheme)://other.invalid/" }
+        return secret.isAddress ? "other@example.com" : String(repeating: "1", count: text.utf8.count)
+    }
 
     private func resembling(_ value: JSON) -> JSON {
         if let object = value.objectValue {
@@ -20,11 +38,13 @@ struct OtherJobData {
     }
 
     private func resembling(_ text: String) -> String {
-        if Self.isAboutTime(text) { return text }
+        if Self.isTime(text) || Instant(rfc3339: "\(text.prefix(10))T00:00:00Z") != nil { return text }
         if let scheme = URLParts(text).scheme, URLParts(text).authority != nil {
             return "\(scheme)://other-\(id).invalid/"
         }
-        if let at = text.lastIndex(of: "@"), at != text.startIndex { return "other-\(id)\(text[at...])" }
+        if let at = text.lastIndex(of: "@"), at != text.startIndex, text[at...].contains("." as Character) {
+            return "other-\(id)\(text[at...])"
+        }
         let tokens = Self.runs(in: text[...]) { $0.isLetter || $0.isNumber || $0 == "-" }
         let changed = tokens.map(resembling(token:)).joined()
         return text.contains(where: \.isNumber) ? changed : "\(changed.isEmpty ? "other" : changed)-\(id)"
@@ -33,16 +53,37 @@ struct OtherJobData {
     /// `order-17` becomes `other-9000001`.
     private func resembling(token: Substring) -> String {
         if token.count >= Self.shortestGeneratedID, token.contains(where: \.isNumber) {
-            return "\(token.dropLast(String(id).count))\(id)"
+            return "\(Self.blank(generatedID: token).dropLast(String(id).count))\(id)"
         }
         return Self.runs(in: token) { [$0.isLetter, $0.isNumber] }.map { run in
             run.allSatisfy(\.isNumber) ? String(id) : run.allSatisfy(\.isLetter) ? "other" : String(run)
         }.joined()
     }
 
+    /// Keeps the length, the hyphens, a UUID's version, and words before a whole ID, as in `order-<UUID>`.
+    private static func blank(generatedID token: Substring) -> String {
+        let uuid = token.suffix(blankUUID.count)
+        let words = token.split(separator: "-", omittingEmptySubsequences: false).prefix {
+            $0.allSatisfy(\.isLetter) && !$0.allSatisfy(\.isHexDigit)
+        }
+        let label = words.map { "\($0)-" }.joined()
+        let kept = token.count - label.count >= shortestGeneratedID ? label : ""
+        var blank = Array(kept) + token.dropFirst(kept.count).map { $0 == "-" ? $0 : "0" }
+        if isUUID(uuid), let version = uuid.dropFirst(14).first, version != "0" {
+            let start = blank.count - uuid.count
+            (blank[start + 14], blank[start + 19]) = (version, "8")
+        }
+        return String(blank)
+    }
+
+    private static func isUUID(_ text: Substring) -> Bool {
+        text.count == blankUUID.count && zip(text, blankUUID).allSatisfy { $1 == "-" ? $0 == $1 : $0.isHexDigit }
+    }
+
     /// Dates, times of day and time zones identify nobody, and have to parse.
-    private static func isAboutTime(_ text: String) -> Bool {
-        let instants = ["\(text.prefix(10))T00:00:00Z", "2026-01-01T\(text)Z", "2026-01-01T\(text):00Z"]
+    private static func isTime(_ text: String) -> Bool {
+        let time = text.replacingScalars([" ": "T"])
+        let instants = [time, "\(time)Z", "\(time)T00:00:00Z", "2026-01-01T\(time)Z", "2026-01-01T\(time):00Z"]
         let isZone = text == "UTC" || text.contains { $0 == "/" } && Zone(identifier: text) != nil
         return isZone || instants.contains { Instant(rfc3339: $0) != nil }
     }

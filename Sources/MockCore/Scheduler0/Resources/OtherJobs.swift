@@ -1,7 +1,7 @@
 import CivilTime
 import OpenAPIContract
 import Scheduler0API
-import WireJSON
+package import WireJSON
 
 /// The fault `other-jobs`.
 struct OtherJobsFault: RequestFaultEffect {
@@ -20,7 +20,7 @@ struct OtherJobsFault: RequestFaultEffect {
 struct OtherJobs {
     enum List: String, CaseIterable { case jobs, executions }
 
-    /// What the fault remembers between requests.
+    /// What the fault remembers of one account between requests.
     struct State {
         /// One of the account's own rows for each list.
         /// The invented rows resemble it, so that a client can parse their data.
@@ -28,13 +28,20 @@ struct OtherJobs {
         var deleted: Set<Int64> = []
     }
 
-    private static let firstID: Int64 = 9_000_001
+    fileprivate static let author: JSON = "someone-else"
+    fileprivate static let firstID: Int64 = 9_000_001
+    /// The key of the one state that `OldRule.accountsShareOtherJobs` has.
+    fileprivate static let anyAccount: Int64 = 0
 
     let request: Request
 
+    private var account: Int64 {
+        request.api.options.follows(.accountsShareOtherJobs) ? Self.anyAccount : request.account?.id ?? Self.anyAccount
+    }
+
     private var state: State {
-        get { request.api.quirkState.otherJobs }
-        nonmutating set { request.api.quirkState.otherJobs = newValue }
+        get { request.api.quirkState.otherJobs[account] ?? State() }
+        nonmutating set { request.api.quirkState.otherJobs[account] = newValue }
     }
 
     /// One page of a list. Under the fault, the other rows come before the account's own, whatever the order.
@@ -65,18 +72,20 @@ struct OtherJobs {
     func delete(_ id: Int64) throws -> Bool { try find(id).map { _ in state.deleted.insert(id).inserted } == true }
 
     private func meet(where applies: (OtherJobsFault) -> Bool) -> OtherJobsFault? {
-        request.api.engine.meet(OtherJobsFault.self, request.call.faultSubject(request.operation), where: applies)?
-            .effect
+        guard request.meetsFaults else { return nil }
+        var subject: FaultSubject { request.call.faultSubject(request.operation) }
+        return request.api.engine.meet(OtherJobsFault.self, subject, where: applies)?.effect
     }
 
     private func ids(of fault: OtherJobsFault) -> [Int64] {
-        (Self.firstID..<Self.firstID + fault.count).filter { !state.deleted.contains($0) }
+        let deleted = state.deleted
+        return (Self.firstID..<Self.firstID + fault.count).filter { !deleted.contains($0) }
     }
 
     private func job(_ id: Int64) throws -> JSON {
         var job = try (state.models[.jobs] ?? plainJob()).objectValue ?? [:]
         job["id"] = JSON.int(id)
-        job["createdBy"] = JSON.string("someone-else")
+        job["createdBy"] = Self.author
         if let project = request.call.query("projectId").flatMap({ Int64($0) }), project != 0 {
             job["projectId"] = JSON.int(project)
         }
@@ -104,18 +113,32 @@ struct OtherJobs {
     }
 }
 
-/// The state as a recording's checkpoint has it.
-extension OtherJobs.State {
-    init(_ json: JSON) {
-        deleted = Set(json["deleted"]?.arrayValue?.compactMap(\.intValue) ?? [])
-        for list in OtherJobs.List.allCases { models[list] = json[list.rawValue] }
+extension JSON {
+    /// Whether this is a job that `other-jobs` has invented.
+    package var isOtherJob: Bool {
+        self["createdBy"] == OtherJobs.author && self["id"]?.intValue ?? 0 >= OtherJobs.firstID
+    }
+}
+
+/// The accounts' states as a recording's checkpoint has them. Up to 0.2.0 it had one object instead of a list.
+extension [Int64: OtherJobs.State] {
+    init(json: JSON) {
+        self = [:]
+        for row in json.arrayValue ?? [json] {
+            var state = OtherJobs.State(deleted: Set(row["deleted"]?.arrayValue?.compactMap(\.intValue) ?? []))
+            for list in OtherJobs.List.allCases { state.models[list] = row[list.rawValue] }
+            self[row["accountId"]?.intValue ?? OtherJobs.anyAccount] = state
+        }
     }
 
     var json: JSON {
-        var object: JSONObject = ["deleted": .array(deleted.sorted().map(JSON.int))]
-        for list in OtherJobs.List.allCases {
-            if let model = models[list] { object.append(list.rawValue, model) }
+        let rows = sorted { $0.key < $1.key }.map { account, state -> JSON in
+            var row: JSONObject = ["accountId": .int(account), "deleted": .array(state.deleted.sorted().map(JSON.int))]
+            for list in OtherJobs.List.allCases {
+                if let model = state.models[list] { row.append(list.rawValue, model) }
+            }
+            return .object(row)
         }
-        return .object(object)
+        return .array(rows)
     }
 }
