@@ -250,3 +250,11 @@ def test_export_replaces_only_secrets_elsewhere_and_says_where(scheduler0_mock, 
     assert seed["executors"][0]["webhookUrl"] == "/__sink/executor-7/ada@shop.invalid/REMOVED"
     repetitions = re.findall(r"note: (.*): repetitions of secrets in the (\w+)", result.stderr)
     assert repetitions == [("executor 7", "webhookUrl"), ("job 3", "data")]
+
+
+@pytest.mark.parametrize("message", ["no postgres://app:plum7-orchard@db", "refused\npassword: plum7-orchard"])
+def test_a_verdict_masks_a_handlers_error_and_keeps_its_stack(scheduler0_mock, message):
+    errors = [{"text": f"Error: {message}\n    at connect (db.js:7:3)\n  [cause]: plum7-orchard is wrong"}]
+    report = scheduler0_mock.call("POST", "test/verdict", {"outcome": "failed", "handlerErrors": errors})["report"]
+    assert "at connect (db.js:7:3)" in report
+    assert "plum7" not in report

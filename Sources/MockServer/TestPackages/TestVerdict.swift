@@ -1,6 +1,7 @@
 import CivilTime
 import MockCore
 import SweepPlanner
+import UserInput
 import WireJSON
 
 /// `POST test/verdict`: whether a test has failed, and everything that its package has to print and do.
@@ -42,7 +43,13 @@ enum TestVerdict {
 
     private static func describe(handlerError error: ControlValues) -> [String] {
         let count = error.number("count") ?? 1
-        let lines = (error.text("text") ?? "").replacing("\t", with: "    ").split(whereSeparator: \.isNewline)
+        // Node indents its stack, which would otherwise be masked as the continuation of a secret in the message.
+        let frame = "\n    at "
+        let parts = (error.text("text") ?? "").split(separator: frame, omittingEmptySubsequences: false)
+        var secrets = KnownSecrets()
+        for part in parts { secrets.collect(in: Array(part.utf8)) }
+        let text = parts.map { secrets.masker.rewrite(String($0)) }.joined(separator: frame)
+        let lines = text.replacing("\t", with: "    ").split(whereSeparator: \.isNewline)
         return ["the webhook handler failed\(count > 1 ? ", \(count) times" : ""):"] + lines.map { "  | \($0)" }
     }
 }
