@@ -61,6 +61,13 @@ def test_an_application_can_parse_ids_and_secrets(scheduler0_mock):
     assert data["auth"] == {"user": "other-9000001@example.com", "url": "https://other-9000001.invalid/"}
 
 
+def test_labels_and_domains_stay_but_not_what_could_be_a_password(scheduler0_mock):
+    own = ["appointment-1234567890", "ada@localhost", "correct-horse-battery-7", "p@ssw0rd"]
+    assert json.loads(invented_data(scheduler0_mock, json.dumps(own))) == [
+        "appointment-0009000001", "other-9000001@localhost", "0000000-00000-009000001", "other@other9000001other",
+    ]
+
+
 def test_each_account_has_its_own_other_jobs(scheduler0_mock):
     invented_data(scheduler0_mock, "ada@shop.example")
     first, second = RawWorld(scheduler0_mock.url), RawWorld(scheduler0_mock.url, 456)

@@ -42,7 +42,9 @@ struct OtherJobData {
         if let scheme = URLParts(text).scheme, URLParts(text).authority != nil {
             return "\(scheme)://other-\(id).invalid/"
         }
-        if let at = text.lastIndex(of: "@"), at != text.startIndex, text[at...].contains("." as Character) {
+        if let at = text.lastIndex(of: "@"), at != text.startIndex,
+            text[at...].contains("." as Character) || text[at...] == "@localhost"
+        {
             return "other-\(id)\(text[at...])"
         }
         let tokens = Self.runs(in: text[...]) { $0.isLetter || $0.isNumber || $0 == "-" }
@@ -67,7 +69,9 @@ struct OtherJobData {
             $0.allSatisfy(\.isLetter) && !$0.allSatisfy(\.isHexDigit)
         }
         let label = words.map { "\($0)-" }.joined()
-        let kept = token.count - label.count >= shortestGeneratedID ? label : ""
+        // Words before anything shorter may be most of a passphrase.
+        let rest = token.dropFirst(label.count)
+        let kept = rest.count >= (rest.contains(where: \.isLetter) ? shortestGeneratedID : 7) ? label : ""
         var blank = Array(kept) + token.dropFirst(kept.count).map { $0 == "-" ? $0 : "0" }
         if isUUID(uuid), let version = uuid.dropFirst(14).first, version != "0" {
             let start = blank.count - uuid.count
