@@ -45,6 +45,9 @@ func begin(t reporter, test identity, options []Options) (*World, error) {
 		return nil, err
 	}
 	w.isSwept = w.options.Variant != "" || os.Getenv("SCHEDULER0_SWEEP") != ""
+	if w.isSwept {
+		w.checkStacks()
+	}
 	warn(response.Warnings...)
 	login := response.Login
 	w.APIKey, w.APISecret, w.AccountID = login.APIKey, login.APISecret, login.AccountID.String()

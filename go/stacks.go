@@ -1,6 +1,7 @@
 package scheduler0mock
 
 import (
+	"regexp"
 	"runtime"
 	"runtime/debug"
 	"strings"
@@ -21,9 +22,17 @@ func stackHas(text string) bool { return strings.Contains(string(debug.Stack()),
 // currentGoroutine returns the words that this goroutine's stack begins with, such as "goroutine 7 ".
 func currentGoroutine() string {
 	start := make([]byte, 64)
-	name, _, _ := strings.Cut(string(start[:runtime.Stack(start, false)]), "[")
-	return name
+	return string(goroutineName.Find(start[:runtime.Stack(start, false)]))
 }
+
+func canSeePanics() (can bool) {
+	defer func() { can = isPanicking(); _ = recover() }()
+	panic("a probe")
+}
+
+func canNameGoroutines() bool { return currentGoroutine() != "" }
+
+var goroutineName = regexp.MustCompile(`^goroutine \d+ `)
 
 // stackOf returns the stack of another goroutine, or nothing if it has ended.
 func stackOf(goroutine string) string {

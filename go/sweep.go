@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strings"
 )
@@ -30,7 +31,7 @@ func (w *World) MustSucceed(name string, failure error) error {
 		return nil
 	}
 	call := object{"name": name}
-	if _, isForWebhook := w.unanswered.Load(currentGoroutine()); isForWebhook {
+	if _, isForWebhook := w.unanswered.Load(currentGoroutine()); isForWebhook && canNameGoroutines() {
 		call["caller"] = describeLines(handlerFrames())
 	}
 	var response struct{ Fails bool }
@@ -80,6 +81,17 @@ func (r watchedResponse) Hijack() (net.Conn, *bufio.ReadWriter, error) {
 
 func (r watchedResponse) Unwrap() http.ResponseWriter { return r.ResponseWriter }
 
+// checkStacks tells a sweep what it has lost if this version of Go prints its stacks in another way.
+func (w *World) checkStacks() {
+	const why = ": this Go's stack traces are unknown."
+	if !canSeePanics() {
+		w.Call("POST", "sweep/self-check", object{"message": "Noticing that a test panics" + why, "lost": "firstFailure"}, nil)
+	}
+	if !canNameGoroutines() {
+		w.Call("POST", "sweep/self-check", object{"message": "Failing the calls of MustSucceed" + why}, nil)
+	}
+}
+
 // reportFirstFailure tells a sweep that what follows is not the test going on. t.Error has no hook, so each call asks.
 func (w *World) reportFirstFailure() {
 	test, isTest := w.t.(interface{ Failed() bool })
@@ -92,34 +104,38 @@ func (w *World) reportFirstFailure() {
 
 // describePanic returns the header X-Mock-Handler. It has to be called while the handler's panic is being recovered.
 func describePanic(problem any) string {
-	_, isAccident := problem.(runtime.Error)
-	description := object{"kind": "application", "message": fmt.Sprintf("panic: %.200s", fmt.Sprint(problem))}
-	if frames := handlerFrames(); len(frames) > 0 {
-		description["location"] = describeLines(frames[:1])
-		isInFake := len(frames) > 1 && isTestFile(frames[0]) && !isTestFile(frames[1])
-		description["isCrash"] = isAccident && !isInFake
+	types, origin, frames := []string{fmt.Sprintf("%T", problem)}, "raise", []object{}
+	if _, isFromRuntime := problem.(runtime.Error); isFromRuntime {
+		types, origin = []string{"runtime.Error"}, "operation"
 	}
-	text, _ := json.Marshal(object{"error": description})
+	for _, frame := range handlerFrames() {
+		frames = append([]object{{"file": filepath.Base(frame.File), "line": frame.Line}}, frames...)
+	}
+	message := fmt.Sprintf("panic: %.200s", fmt.Sprint(problem))
+	text, _ := json.Marshal(object{"errors": []object{{"message": message, "types": types, "frames": frames, "origin": origin}}})
 	return url.PathEscape(string(text))
 }
 
-func isTestFile(frame runtime.Frame) bool { return strings.HasSuffix(frame.File, "_test.go") }
-
-// handlerFrames returns this goroutine's stack, innermost first, without this package and the HTTP server.
+// handlerFrames returns this goroutine's stack, innermost first, without this package and other libraries.
 func handlerFrames() (own []runtime.Frame) {
 	counters := make([]uintptr, 64)
-	frames := runtime.CallersFrames(counters[:runtime.Callers(1, counters)])
+	frames := runtime.CallersFrames(counters[:runtime.Callers(0, counters)])
+	callers, _ := frames.Next()
 	here, more := frames.Next()
+	// With -trimpath this folder is ".", and only the runtime and the HTTP server are recognised.
+	standardLibrary := filepath.Dir(filepath.Dir(callers.File)) + "/"
 	for more {
 		var frame runtime.Frame
 		frame, more = frames.Next()
 		isOurs := filepath.Dir(frame.File) == filepath.Dir(here.File)
-		if !isOurs && !strings.HasPrefix(frame.Function, "runtime.") && !strings.HasPrefix(frame.Function, "net/http.") {
+		if !isOurs && !strings.HasPrefix(frame.File, standardLibrary) && !libraryFile.MatchString(frame.File) {
 			own = append(own, frame)
 		}
 	}
 	return own
 }
+
+var libraryFile = regexp.MustCompile(`^(runtime|net/http)/|/pkg/mod/|/vendor/[^/]+\.[^/]+/`)
 
 // describeLines names the innermost frames, beginning with the outermost of them.
 func describeLines(frames []runtime.Frame) string {

@@ -1,19 +1,27 @@
 // A world for each test. index.d.ts documents what is exported.
 "use strict";
+const process = require("node:process");
 const { begin } = require("./begin.js");
 const { Ending } = require("./ending.js");
 const { closeAtExit, judgeAtExit } = require("./exit.js");
-const { followRunner, runningTest } = require("./jest-and-mocha.js");
+const { canReadRunner, followRunner, runningTest, testFiles } = require("./jest-and-mocha.js");
 const { describePlace } = require("./names.js");
 const { closeWithTest, describeContext, isContext, judgeWithTest, watchTest } = require("./node-test.js");
-const { watchAllTests } = require("./node-test-internals.js");
+const { canReadTests, watchAllTests } = require("./node-test-internals.js");
+const { ownFrames } = require("./sweep.js");
 const { MockError } = require("./transport.js");
 
 /** @type {typeof import("./index.d.ts").newWorld} */
 async function newWorld(first, second) {
-  if (isContext(first)) return (await open(first, second)).world;
-  if (first && second) throw new TypeError("the first of newWorld's two arguments must be a context of node:test");
-  return (await open(undefined, first ?? second)).world;
+  const context = isContext(first) ? first : undefined;
+  if (!context && first && second) {
+    throw new TypeError("the first of newWorld's two arguments must be a context of node:test");
+  }
+  const { world, sweep } = await open(context, context ? second : first ?? second);
+  // Only a test's own context tells of a failure without the runner's internals.
+  if (context ? !context.after : process.env.NODE_TEST_CONTEXT) await sweep.checkRunner("node:test", canReadTests);
+  else if (!context) await sweep.checkRunner("Jest or Mocha", canReadRunner);
+  return world;
 }
 
 /** @type {typeof import("./index.d.ts").withWorld} */
@@ -38,6 +46,7 @@ async function withWorld(body, options) {
  * @param {import("./index.d.ts").Options} [options]
  */
 async function open(context, { name, ...options } = {}) {
+  const opening = new Error();
   const running = context ? undefined : runningTest();
   const known = context ? describeContext(context) : running?.identity;
   const { world, handlers, sweep, hasChecks } = await begin(name ? { name } : known ?? describePlace(), options);
@@ -57,6 +66,7 @@ async function open(context, { name, ...options } = {}) {
     judgeAtExit(ending);
   }
   watchAllTests(sweep);
+  await sweep.begin(() => [...testFiles(), ...ownFrames(opening).map(({ file }) => file)]);
   return { world, ending, sweep };
 }
 

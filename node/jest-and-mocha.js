@@ -1,11 +1,14 @@
 // Jest and Mocha give a test no context. Hooks that are added when the package is loaded tell its name and its end.
 "use strict";
+const process = require("node:process");
 const { testName } = require("./names.js");
 
 /**
  * @typedef {object} Runner
  * @property {() => { test: object, identity: import("./names.js").Identity } | undefined} runningTest
  * @property {() => Map<object, unknown>} failures The error of each test and hook that has failed so far.
+ * @property {() => string[]} files The test files that the runner has loaded.
+ * @property {() => boolean} isReadable Whether the runner's internal state is as we know it.
  */
 
 const HOOK_LIMIT_MS = 30_000;
@@ -19,6 +22,15 @@ const runner = jestRunner() ?? mochaRunner();
 /** The test that calls this, if the runner can tell. */
 function runningTest() {
   return runner?.runningTest();
+}
+
+/** Any other runner is taken to start the test file itself, as `node:test` does. */
+function testFiles() {
+  return (runner?.files() ?? [process.argv[1]]).filter(Boolean);
+}
+
+function canReadRunner() {
+  return runner ? runner.isReadable() : !process.env.JEST_WORKER_ID;
 }
 
 /**
@@ -69,7 +81,7 @@ function jestRunner() {
   // Jest has no public way for a library to learn that a test has failed.
   const key = Object.getOwnPropertySymbols(globalThis).find((symbol) => symbol.description === "JEST_STATE_SYMBOL");
   const state = key && globalThis[key];
-  if (!state?.rootDescribeBlock) return undefined;
+  if (!state?.rootDescribeBlock?.hooks || !state.rootDescribeBlock.children) return undefined;
   // A hook that is added while tests run is an error.
   if (!state.hasStarted && globalThis.afterAll) {
     for (const hook of ["beforeEach", "afterEach", "afterAll"]) {
@@ -89,8 +101,10 @@ function jestRunner() {
       if (!test || !testPath || testsIn(state.rootDescribeBlock).some((each) => each.concurrent)) return undefined;
       return { test, identity: { name: testName(test, testPath, currentTestName) } };
     },
+    files: () => [globalThis.expect?.getState?.().testPath],
+    isReadable: () => "currentlyRunningTest" in state && testsIn(state.rootDescribeBlock).every((test) => test.errors),
     failures() {
-      const failed = testsIn(state.rootDescribeBlock).filter((test) => test.errors.length > 0);
+      const failed = testsIn(state.rootDescribeBlock).filter((test) => test.errors?.length > 0);
       // Jest pairs an error with the test's place.
       return new Map(failed.map((test) => [test, test.errors.flat().find(Boolean)]));
     },
@@ -124,10 +138,13 @@ function mochaRunner() {
     const own = [...suite.tests, ...hooks].filter((each) => each.state === "failed");
     return [...own.map((each) => [each, each.err ?? "failed"]), ...suite.suites.flatMap(failuresIn)];
   }
+  const filesIn = (suite) => [...suite.tests.map((each) => each.file), ...suite.suites.flatMap(filesIn)];
   return {
+    files: () => root ? filesIn(root) : [],
+    isReadable: () => !root || typeof root.getHooks === "function",
     runningTest: () => test && { test, identity: { name: testName(test, test.file ?? "", test.fullTitle()) } },
     failures: () => new Map(root ? failuresIn(root) : []),
   };
 }
 
-module.exports = { followRunner, runningTest };
+module.exports = { canReadRunner, followRunner, runningTest, testFiles };

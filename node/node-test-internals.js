@@ -24,6 +24,12 @@ function isTodo(t) {
   return tests.some((test) => test.isTodo && test.signal === t.signal);
 }
 
+/** Whether the runner's objects have been found, and have the fields that this package reads. */
+function canReadTests() {
+  const fields = ["error", "passed", "isTodo", "finished", "signal"];
+  return tests.some((test) => fields.every((name) => name in test) && test.root?.name === "<root>");
+}
+
 /**
  * Has a sweep told of the next test that fails, since any test may share the world.
  * @param {import("./sweep.js").SweepFacts} sweep
@@ -39,4 +45,4 @@ function watchAllTests(sweep) {
   });
 }
 
-module.exports = { collectTests, isTodo, watchAllTests };
+module.exports = { canReadTests, collectTests, isTodo, watchAllTests };

@@ -3,7 +3,7 @@
 const process = require("node:process");
 const { closeAtExit, closeIfOpen, failProcess } = require("./exit.js");
 const { relativePath, testName } = require("./names.js");
-const { collectTests, isTodo } = require("./node-test-internals.js");
+const { canReadTests, collectTests, isTodo } = require("./node-test-internals.js");
 
 /** @typedef {import("node:test").TestContext} TestContext */
 /** @typedef {import("./ending.js").Ending} Ending */
@@ -30,11 +30,13 @@ function isRoot(t) {
 /** @param {TestContext} t @returns {import("./names.js").Identity} */
 function describeContext(t) {
   const file = relativePath(process.argv[1] ?? "");
-  if (isRoot(t)) return { name: file, command: ["node", ...nodeOptions(), "--test", file] };
+  // `--test` starts a second process, so a file that was run without it is rerun without it.
+  const node = ["node", ...nodeOptions(), ...process.env.NODE_TEST_CONTEXT ? ["--test"] : []];
+  if (isRoot(t)) return { name: file, command: [...node, file] };
   const title = t.fullName ?? t.name;
   // A subtest runs only if the tests around it do.
   const patterns = [...new Set([...title.split(" > "), t.name])].map((part) => `--test-name-pattern=${exactly(part)}`);
-  const command = ["node", ...nodeOptions(), "--test", ...patterns, file];
+  const command = [...node, ...patterns, file];
   // A test and its hooks may get different contexts, but they share the signal.
   return { name: testName(t.signal ?? t, file, title), command };
 }
@@ -80,7 +82,10 @@ function judgeWithTest(t, ending) {
  */
 function watchTest(t, sweep) {
   sweep.watch(() => ({ error: !t.passed && !isTodo(t) && (t.error?.cause ?? t.error) }));
-  t.afterEach?.(() => sweep.reportFirstFailure());
+  t.afterEach?.(async () => {
+    await sweep.checkRunner("node:test", canReadTests);
+    await sweep.reportFirstFailure();
+  });
 }
 
 /**

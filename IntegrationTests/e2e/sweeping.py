@@ -10,9 +10,8 @@ SWEEP = "--scheduler0-mock-sweep"
 
 def run_pytest(folder, *arguments, **variables):
     command = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", *arguments]
-    return subprocess.run(
-        command, cwd=folder, env={**os.environ, **variables}, capture_output=True, text=True, check=False, timeout=300
-    )
+    environment = {**os.environ, "COLUMNS": "400", **variables}  # The summary is wrapped to the terminal's width.
+    return subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True, timeout=300)
 
 
 def paste(command, folder, **variables):
@@ -23,9 +22,8 @@ def paste(command, folder, **variables):
 def findings(output):
     """The pairs of cause and test name in a summary."""
     blocks = re.findall(r"^\d+\. .*\[(\S+)\]\n((?:   .*\n)+)", output, re.MULTILINE)
-    return {
-        (cause, test) for cause, block in blocks for test in re.findall(r"(?:Test|Also in): .*?::(test_\w+)", block)
-    }
+    names = re.compile(r"^   (?:Test:|Also in:)? +\S+::(test_\w+)", re.MULTILINE)
+    return {(cause, test) for cause, block in blocks for test in names.findall(block)}
 
 
 def causes(output):

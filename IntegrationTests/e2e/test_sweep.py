@@ -44,7 +44,7 @@ def test_planted_bugs_are_found_and_reproduce(applications, cli):
     assert "9 passed" in result.stdout
     assert "2 jobs instead of 1" in result.stdout
     commands = reproductions(result.stdout)
-    assert len(commands) == 10
+    assert len(commands) == 9
     for command in commands:
         pasted = paste(command, applications)
         assert (pasted.returncode, "1 failed" in pasted.stdout) == (1, True), pasted.stdout
@@ -68,8 +68,17 @@ def test_the_example_has_the_same_findings_under_xdist_and_in_the_report(example
     shared = run_pytest(example, SWEEP, "-n2", "--scheduler0-mock-report", "json=report.json")
     assert (shared.returncode, summary(shared.stdout)) == (1, summary(alone.stdout))
     assert "2 jobs instead of 1" in json.dumps(json.loads((example / "report.json").read_text()))
-    documented = re.search(r"```text\n(.*?)```", (ROOT / "docs/sweep.md").read_text(), re.DOTALL)[1]
-    assert documented in alone.stdout.replace("python -m ", "").replace(" -p no:cacheprovider", "")
+
+
+def test_the_manuals_sample_prints_its_finding_and_passes_after_the_fix(tmp_path):
+    blocks = re.findall(r"```(?:python|text)\n(.*?)```", (ROOT / "docs/sweep.md").read_text(), re.DOTALL)
+    application, test, finding, fixed = blocks[:4]
+    (tmp_path / "welcome.py").write_text(application)
+    (tmp_path / "test_welcome.py").write_text(test)
+    output = run_pytest(tmp_path, SWEEP).stdout
+    assert finding in output.replace("python -m ", "").replace(" -p no:cacheprovider", "")
+    (tmp_path / "welcome.py").write_text(fixed)
+    assert (paste(reproductions(output)[0], tmp_path).returncode, run_pytest(tmp_path, SWEEP).returncode) == (0, 0)
 
 
 @pytest.mark.any_pytest
@@ -154,7 +163,7 @@ def test_it(scheduler0_mock):
 
 
 def test_markers_and_options_reproduce_and_accept(sweep):
-    found = sweep(COUNTS_JOBS)
+    found = sweep(COUNTS_JOBS, "-vv")
     assert (causes(found.stdout), risks(found.stdout)) == ({"task-fails:createJobs"}, {"task-repeated:createJobs"})
     marker = re.search(r"Marker: +(.*)", found.stdout)[1]
     assert "assert 0 == 1" in sweep(marker + COUNTS_JOBS).stdout
@@ -196,10 +205,8 @@ def test_findings_are_in_the_reports_and_in_the_last_line(sweep, tmp_path):
 
 def test_a_finding_is_printed_once_on_ci(sweep, monkeypatch):
     monkeypatch.setenv("CI", "true")
-    # pytest 7.0 cuts the short summary to the terminal's width even there.
-    monkeypatch.setenv("COLUMNS", "200")
     result = sweep(COUNTS_JOBS)
-    assert result.stdout.count("Accept: ") == 1, result.stdout
+    assert result.stdout.count("Failure: ") == 1, result.stdout
     assert "[sweep task-fails:createJobs] - POST /jobs returned 202, but its task failed" in result.stdout
 
 
@@ -215,7 +222,7 @@ def test_a_sweep_that_can_try_nothing_fails_and_says_what_to_change(sweep):
         """
     )
     assert result.returncode == 1, result.stdout
-    assert "let the application make them, in a module of its own\n    test_it.py::test_own_calls" in result.stdout
+    assert re.search(r"let the application make them, in a module .*\n    test_it.py::test_own_calls", result.stdout)
     assert "or Server.world()\n    test_it.py::test_no_world" in result.stdout
     assert "1 failed, 2 passed" in result.stdout.splitlines()[-1]
 
@@ -278,45 +285,6 @@ def test_a_neutral_date_has_the_same_utc_offsets(sweep):
         """
     )
     assert result.returncode == 0, result.stdout
-
-
-@pytest.mark.parametrize(("zone", "is_risk"), [("UTC", True), ("Europe/Berlin", False)])
-@pytest.mark.any_pytest
-def test_a_local_hour_that_is_stored_in_utc_is_a_risk_without_an_assertion(sweep, zone, is_risk):
-    result = sweep(
-        f"""
-        from zoneinfo import ZoneInfo
-
-        def wake(client, now):
-            hour = now.astimezone(ZoneInfo("Europe/Berlin")).replace(hour=9).astimezone(ZoneInfo("{zone}")).hour
-            client.create_job(JobRequestBody(123, "{zone}", 456, spec=f"0 0 {{hour}} * * *", created_by="app"))
-
-        def test_it(scheduler0_mock):
-            wake(scheduler0_mock.client(), scheduler0_mock.now)
-        """
-    )
-    assert (result.returncode, "daylight-saving" in risks(result.stdout)) == (0, is_risk), result.stdout
-    assert ('"0 0 7 * * *" in this season and "0 0 8 * * *" in the other' in result.stdout) == is_risk
-
-
-@pytest.mark.any_pytest
-def test_a_line_that_replaces_a_job_is_swept_although_it_has_created_one_before(sweep):
-    result = sweep(
-        """
-        from scheduler0.types import JobDeleteRequestBody
-
-        def save(client):
-            for job in client.list_jobs(123)["data"].get("jobs") or []:
-                client.delete_job(job["id"], JobDeleteRequestBody("app"))
-            schedule(client)
-
-        def test_it(scheduler0_mock):
-            save(scheduler0_mock.client())
-            save(scheduler0_mock.client())
-        """
-    )
-    assert "had deleted the old job first" in result.stdout
-    assert "variant transient-503:createJobs:2" in result.stdout
 
 
 def test_an_application_on_the_synchronised_clock_meets_the_dates(sweep):

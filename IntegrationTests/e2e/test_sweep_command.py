@@ -2,6 +2,7 @@
 
 import re
 import subprocess
+from pathlib import Path
 
 import pytest
 
@@ -46,6 +47,7 @@ def test_each_use_of_a_world_is_judged_alone(cli, tmp_path, next_test, world):
     ("arguments", "code", "message"),
     [
         (["--", "false"], 2, "fails without any variant"),
+        (["--rules", "--", "true"], 2, "runs no command"),
         (["--", "true"], 2, "nothing to sweep"),
         (["--", "mkdir", "once"], 2, "flaky"),
         (["--variant", "response-lost:createJob", "--", "true"], 2, "unknown variant"),
@@ -101,3 +103,7 @@ def test_a_name_and_not_the_wording_makes_a_hidden_error_a_finding(cli, words, i
     result = cli("sweep", "--budget=1", "--skip=response-lost", "--", "sh", "-c", script)
     assert causes(result) == ["transient-503:createJobs"] * is_named, result.stdout
     assert ("name the test with PUT /__admin/test" in result.stdout) != is_named
+
+
+def test_the_page_of_rules_is_up_to_date(cli):
+    assert cli("sweep", "--rules").stdout == (Path(__file__).parents[2] / "docs/sweep-rules.md").read_text()

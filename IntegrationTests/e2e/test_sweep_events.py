@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 from sweeping import SWEEP, causes, findings, paste, reproductions, risks, run_pytest
 
+EACH_LINE = r"(?s:.*)orders.py:\d+ via orders.py:\d+ via orders.py:\d+"
+
 
 @pytest.fixture
 def service(tmp_path):
@@ -34,7 +36,7 @@ def test_the_correct_service_has_no_findings(service):
         ("no-secret-check", "test_remind", {"wrong-secret"}, "accepted a webhook with a wrong secret"),
         ("first-page", "test_cancel", {"other-jobs"}, "Read pages"),
         ("first-page", "test_history", {"other-jobs"}, "Read pages"),
-        ("error-is-empty", "test_cancel", {"transient-503:listJobs"}, "did not report the error"),
+        ("error-is-empty", "test_cancel", {"transient-503:listJobs"}, "did not report the error" + EACH_LINE),
         ("gives-up-silently", "test_cancel", {"outage:listJobs"}, "gave up, and did not report the error"),
     ],
 )
@@ -42,7 +44,7 @@ def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, bug
     limit = [f"{SWEEP}-timeout", "2"] if bug == "polls-forever" else []
     result = run_pytest(service, f"suite.py::{test}", SWEEP, "--scheduler0-mock-save", "saved", *limit, BUG=bug)
     assert (result.returncode, causes(result.stdout)) == (1, expected), result.stdout
-    assert words in result.stdout
+    assert re.search(words, result.stdout)
     for command in reproductions(result.stdout):
         pasted = paste(command, service, BUG=bug)
         assert (pasted.returncode, "1 failed" in pasted.stdout) == (1, True), pasted.stdout
@@ -66,11 +68,6 @@ def test_a_risk_is_listed_and_does_not_fail_the_run(service, bug, test, cause, w
     assert (result.returncode, findings(result.stdout)) == (0, set()), result.stdout
     assert cause in risks(result.stdout)
     assert words in result.stdout
-
-
-def test_a_finding_names_each_line_that_led_to_the_call(service):
-    result = run_pytest(service, "suite.py::test_cancel", SWEEP, BUG="error-is-empty")
-    assert re.search(r"Call: +orders.py:\d+ via orders.py:\d+ via orders.py:\d+\n", result.stdout), result.stdout
 
 
 def test_a_profile_file_stands_for_the_real_server(service):

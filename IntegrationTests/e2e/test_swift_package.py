@@ -88,6 +88,10 @@ def test_a_sweep_fails_a_handlers_declared_call_and_sees_what_it_throws(tests, t
     assert "OutOfTea" in output
 
 
+def test_a_variant_fails_a_declared_call_without_a_sweep(tests, tmp_path):
+    assert "with 1 test" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", "declaredCallUnderVariant")
+
+
 def test_a_sweep_finds_the_examples_bugs_and_passes_the_fix(tmp_path):
     example = tmp_path / "example"
     shutil.copytree(ROOT / "Examples/swift-invoices", example, ignore=shutil.ignore_patterns(".*"))

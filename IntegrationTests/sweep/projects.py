@@ -26,6 +26,18 @@ PLUGINS = {
     "gym": ["pytest_django.plugin"],
     "rentroll": ["pytest_django.plugin"],
 }
+KINDS = """
+    response-lost transient-503 outage retry-after task-fails task-fails-late task-unfinished task-repeated job-gone
+    webhook-early webhook-twice webhook-overlap wrong-secret delivery-fails webhook-new-field webhook-late other-jobs
+    dependency-fails real-server daylight-saving month-end leap-day
+""".split()
+
+
+def only(*causes):
+    """Returns the option that skips every other kind of variant."""
+    kinds = {cause.partition(":")[0] for cause in causes}
+    assert kinds <= set(KINDS)
+    return f"{SWEEP}-skip={','.join(kind for kind in KINDS if kind not in kinds)}"
 
 
 def bugs(application):

@@ -1,43 +1,7 @@
 """The checks of a webhook handler, on correct and faulty code in several styles. Each project is swept once."""
 
-import re
-import shlex
-
-from projects import SWEEP, Sweep
-
-HEADER = """
-import asyncio, dataclasses, functools, queue, sys, time
-from unittest.mock import AsyncMock, Mock
-import pytest
-import app
-
-pytestmark = pytest.mark.scheduler0_mock(now="2026-01-05T08:00:00Z")
-
-def add_job(world):
-    world.call("POST", "jobs", {"spec": "0 0 9 * * *", "startDate": "2026-01-05T09:00:00Z", "retryMax": 2})
-"""
-OTHER_EVENTS = f"{SWEEP}-skip=webhook-twice,webhook-overlap,delivery-fails,real-server"
-
-
-def sweep(folder, application, tests, *arguments):
-    (folder / "app.py").write_text(application)
-    (folder / "test_it.py").write_text(HEADER + tests)
-    return Sweep(folder, *arguments)
-
-
-def rules(result, cause):
-    """For each test that has variants of this cause, their rules."""
-    found = {}
-    for row in result.rows:
-        if row["variant"].startswith(cause):
-            found.setdefault(re.search(r"(\w+)\]?$", row["test"])[1], []).append(row["rule"])
-    return found
-
-
-def assert_first_finding_reproduces(result, run_pytest):
-    command = next(row["command"] for row in result.rows if row["outcome"] == "finding")
-    assert "1 failed" in run_pytest(*shlex.split(command)[3:]).stdout
-
+from cases import CANCEL, HEADER, OTHER_EVENTS, assert_first_finding_reproduces, rules, sweep
+from projects import SWEEP, only
 
 SENDERS = """
 import threading
@@ -101,6 +65,38 @@ def test_it(scheduler0_mock, name):
     assert_first_finding_reproduces(result, run_pytest)
 
 
+def test_a_dependency_may_fail_by_its_result(tmp_path):
+    application = """
+import requests
+def ignores(url, webhook): requests.post(url)
+def checks(url, webhook): requests.post(url).raise_for_status()
+async def post(url): return requests.request("POST", url)
+async def ignores_none(url, webhook): await post(url)
+async def checks_none(url, webhook): return 200 if await post(url) else 502
+"""
+    tests = """
+import requests
+
+@pytest.mark.parametrize("name", ["ignores", "checks", "ignores_none", "checks_none"])
+def test_it(scheduler0_mock, name):
+    busy, provider = requests.Response(), scheduler0_mock.sink("mail")
+    busy.status_code = 503
+    with pytest.raises(TypeError, match="either error= or returns="):
+        scheduler0_mock.must_succeed(requests, "post", error=OSError, returns=busy)
+    scheduler0_mock.must_succeed(requests, "post", returns=busy)
+    scheduler0_mock.must_succeed(app, "post", returns=None)
+    scheduler0_mock.deliver_to(functools.partial(getattr(app, name), provider.url))
+    add_job(scheduler0_mock)
+    scheduler0_mock.advance(days=1)
+    assert len(provider.received()) == 1
+"""
+    result = sweep(tmp_path, application, tests, only("dependency-fails"))
+    assert rules(result, "dependency-fails") == {
+        **dict.fromkeys(["ignores", "ignores_none"], ["failure-acknowledged"]),
+        **dict.fromkeys(["checks", "checks_none"], ["test-passed"]),
+    }, result.output
+
+
 def test_a_dependency_may_be_any_kind_of_callable_and_is_put_back(tmp_path):
     (tmp_path / "mail.py").write_text("def send(): return 1")
     application = """
@@ -155,15 +151,8 @@ def test_it(scheduler0_mock, kind):
     assert list(rules(result, "dependency-fails").values()) == [["failure-acknowledged"]] * 9, result.output
 
 
-def test_a_lost_run_is_a_finding_only_after_an_accident(tmp_path, run_pytest):
-    application = """
-from contextlib import suppress
-from scheduler0.types import JobDeleteRequestBody
-
-def cancel(client):
-    with suppress(OSError):
-        client.delete_job(1, JobDeleteRequestBody("app"))
-
+def test_a_lost_run_is_a_finding_only_after_a_programming_error(tmp_path, run_pytest):
+    application = CANCEL + """
 def missing_key(fake, webhook): return {}[webhook["job"]["id"]]
 def own_raise(fake, webhook): raise KeyError(webhook["job"]["id"])
 def status(fake, webhook): return 404
@@ -185,7 +174,7 @@ def test_it(scheduler0_mock, name):
         "status": ["handler-refused"],
         "in_fake": ["handler-raised"],
     }, result.output
-    assert "Failure:   app.py:9: KeyError: 1" in result.output
+    assert "Handler:   app.py:9\n   Failure:   app.py:9: KeyError: 1" in result.output
     assert_first_finding_reproduces(result, run_pytest)
 
 
@@ -208,8 +197,7 @@ def test_it(scheduler0_mock, name):
 
 def test_the_summary_explains_a_comparison_and_a_profiler(tmp_path):
     tests = """
-import cProfile
-cProfile.Profile().enable()
+sys.setprofile(lambda *event: None)
 
 def test_it(scheduler0_mock):
     sent, message = [], ("+4470001", "Reminder: your appointment is on 8 January")
@@ -338,3 +326,25 @@ def test_it(scheduler0_mock, web, style):
     shown = dict.fromkeys(["page", "redirect", "flash"], ["result-changed"])
     assert rules(result, "transient-503") == {**shown, "silent": ["error-hidden"]}, result.output
     assert "can hide a failure: web\n" in result.output
+
+
+def test_an_aiohttp_application_is_refused_with_a_remedy_that_works(tmp_path, run_pytest):
+    (tmp_path / "app.py").touch()
+    (tmp_path / "test_it.py").write_text(HEADER + """
+from aiohttp import test_utils, web
+
+async def due(request): return web.Response()
+
+def test_it(scheduler0_mock):
+    async def main():
+        application = web.Application()
+        application.router.add_post("/due", due)
+        with pytest.raises(TypeError, match="TestServer"):
+            scheduler0_mock.deliver_to(application, "/due")
+        async with test_utils.TestServer(application) as server:
+            scheduler0_mock.deliver_to(str(server.make_url("")), "/due")
+            add_job(scheduler0_mock)
+            return await scheduler0_mock.advance_async(days=1)
+    assert asyncio.run(main()).succeeded == 1
+""")
+    assert "1 passed" in run_pytest().stdout

@@ -48,6 +48,7 @@ def finds_the_bug(tmp_path, run_pytest):
             result.stdout + result.stderr
         )
         assert (result.returncode, "(4 reruns)" in result.stdout) == (1, True), result.stdout
+        assert "self-check" not in result.stdout and "Another plugin" not in result.stdout
 
     return check
 
@@ -70,3 +71,35 @@ def test_the_finding_is_the_same_beside_another_plugin(finds_the_bug, source, pl
 def test_allure_gets_one_result(finds_the_bug, tmp_path):
     finds_the_bug(PLAIN + '    __import__("allure").attach("text")\n', "allure_pytest.plugin", "--alluredir", "out")
     assert len(list((tmp_path / "out").glob("*-result.json"))) == 1
+
+
+def test_each_private_interface_that_has_changed_is_named(tmp_path, run_pytest):
+    (tmp_path / "conftest.py").write_text("""
+import asyncio.selector_events, sys, types, unittest.mock
+import _pytest.junitxml, django.db.transaction
+from _pytest.runner import call_and_report
+
+_pytest.junitxml.LogXML.__name__ = "Writer"
+del asyncio.selector_events.BaseSelectorEventLoop._accept_connection, django.db.transaction.Atomic
+sys.modules["pytest_check"] = sys.modules["pyfakefs.pytest_plugin"] = types.ModuleType("other")
+unittest.mock.Mock = lambda wraps=None: types.SimpleNamespace(side_effect=None)
+sys._current_frames = dict
+
+def pytest_runtest_makereport(item, call):
+    if call.excinfo and not vars(item).get("was_retried"):
+        item.was_retried = True
+        call_and_report(item, "call", log=False)
+""")
+    (tmp_path / "shop.py").write_text(SHOP)
+    (tmp_path / "test_shop.py").write_text(f"import shop\n{PLAIN}test_one.is_hypothesis_test = True")
+    result = run_pytest(*SWEEP, "--junitxml=out.xml")
+    names = ["asyncio servers", "lifespan", "unittest.mock", "pytest-check", "atomic()", "Hypothesis", "pyfakefs"]
+    names += ["--junitxml lacks", "Another plugin repeated", "no findings in 1 variant of 1 test, 1 risk"]
+    assert [name for name in names if name not in result.stdout] == [], result.stdout
+
+
+def test_a_rename_in_pytest_breaks_no_run_that_does_not_need_it(tmp_path, run_pytest):
+    (tmp_path / "renamed.py").write_text("import sys\nsys.modules['_pytest.skipping'] = None")
+    (tmp_path / "test_it.py").write_text("def test_it(scheduler0_mock): pass")
+    result = run_pytest("--scheduler0-mock-strict", PYTEST_ADDOPTS="-prenamed -pscheduler0_mock.pytest_plugin")
+    assert result.returncode == 0, result.stdout + result.stderr

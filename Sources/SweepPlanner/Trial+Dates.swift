@@ -28,7 +28,7 @@ extension Trial {
         return false
     }
 
-    /// The start from which this trial has shown that the test names its dates.
+    /// If this trial has shown that the test has fixed dates, returns a start date from which on it will fail.
     func firstFailingDate(of variant: Variant, _ verdict: Verdict, among runs: [TestRun]) -> Int64? {
         guard case .start(_, let start) = variant, verdict.outcome == .tiedToDates else { return nil }
         if runs.contains(where: { $0.trace.rejectedClockMoves > passing.rejectedClockMoves }) {
@@ -57,7 +57,7 @@ extension Trial {
         }
     }
 
-    /// A test that passes again on a later date does not name its dates. It may only need a working day.
+    /// A test that passes again on a later date has no fixed dates. It may only need a working day.
     private func isKnownToFail(on start: Instant) -> Bool {
         let passes = earlier.filter { $0.outcome == .passed }.compactMap { result -> Int64? in
             guard case .start(_, let date)? = try? Variant(id: result.variant, catalogue) else { return nil }
@@ -75,7 +75,7 @@ extension Trial {
 
     private func neutralDates(of event: CalendarEvent, around start: Instant) -> [Instant] {
         let zones = Set(passing.jobs.map(\.timezone)).compactMap { Zone(identifier: $0) }
-        // On its own start a test passes, whether or not it names its dates.
+        // The test's usual start proves nothing, because even a test with fixed dates passes there.
         return event.neutralDates(around: start, length: length, zones: zones).map {
             $0 == began ? $0 - Span.days(7) : $0
         }

@@ -1,6 +1,6 @@
 /// Finds the quirks of the real server under which a test fails.
 extension Trial {
-    /// Each one costs a search.
+    /// Naming a quirk costs a bisection, so a test names only this many.
     private static let mostQuirksPerTest = 3
 
     func quirkResults() throws(MissingRun) -> [VariantResult] {
@@ -10,8 +10,8 @@ extension Trial {
         var found: [VariantResult] = []
         repeat {
             guard let culprits = try smallestFailingSet(among: candidates) else {
-                let verdict: Verdict = try run(nil).hasFailed ? .flaky : .failedOnce
-                return found.isEmpty ? [result(remaining, verdict, try run(remaining))] : found
+                let rule: TrialRule = try run(nil).hasFailed ? .flaky : .failedOnce
+                return found.isEmpty ? [result(remaining, rule.verdict, try run(remaining))] : found
             }
             found += try results(of: .realServer(quirks: culprits))
             candidates.removeAll(where: culprits.contains)
@@ -27,7 +27,7 @@ extension Trial {
         return rerun.hasFailed || passing.failedWebhooks == 0 && !rerun.trace.lostRuns.isEmpty
     }
 
-    /// The likeliest first: those that the passing run was warned of, then those that never warn.
+    /// The quirks to try, likeliest first: those that the passing run was warned of, then those that never warn.
     private var candidateQuirks: [String] {
         let met = Set(passing.calls.flatMap { $0.quirks ?? [] }), fixed = Set(passing.fixedQuirks ?? [])
         let open = catalogue.quirks.filter { !fixed.contains($0.name) }
@@ -54,11 +54,5 @@ extension Trial {
             if try fails(0) { return needed }
         }
         return nil
-    }
-
-    /// The first call of the application that was warned of one of the variant's quirks.
-    func callMeetingQuirk(of variant: Variant) -> Trace.Request? {
-        guard case .realServer(let quirks?, _) = variant else { return nil }
-        return passing.applicationCalls.first { $0.meets(quirks) }
     }
 }

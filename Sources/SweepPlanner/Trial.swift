@@ -1,6 +1,8 @@
 import CivilTime
 
 /// Asks for the runs that the rules need in order to judge one variant, and checks that a failure repeats.
+///
+/// A front end, which is the pytest plugin or the `sweep` command, makes those runs.
 package struct Trial {
     /// Either `next` or `result` is set.
     package struct Step: Codable, Sendable {
@@ -13,14 +15,14 @@ package struct Trial {
         package var others: [VariantResult]?
     }
 
-    /// Interrupts the judgement until the front end has made this run. Nil is the plain test.
+    /// Interrupts the judgement until the front end has made this run. A nil variant asks for a plain run.
     struct MissingRun: Error { let variant: Variant? }
 
     /// How often a race is tried before it counts as passed, and again to see a failure repeat.
     private static let raceTries = 3
 
     private let planned: Variant
-    private let runs: [TestRun]
+    let runs: [TestRun]
     let passingRun: TestRun
     let passing: Trace
     let earlier: [VariantResult]
@@ -28,7 +30,7 @@ package struct Trial {
     let catalogue: FaultCatalogue
 
     /// - Parameters:
-    ///   - runs: Those that earlier steps of this trial asked for.
+    ///   - runs: The runs that earlier steps of this trial asked for.
     ///   - earlier: The results of the test's earlier variants.
     package init(
         _ variant: Variant, passing: TestRun, runs: [TestRun], earlier: [VariantResult] = [],
@@ -48,11 +50,11 @@ package struct Trial {
             let results = try results()
             return Step(result: results.first, others: results.count > 1 ? Array(results.dropFirst()) : nil)
         } catch {
-            return Step(next: error.variant?.id ?? "", watchesSteps: error.variant?.requestEvent != nil)
+            return Step(next: error.variant?.id ?? "", watchesSteps: error.variant?.needsSteps == true)
         }
     }
 
-    /// The run of that variant with this index. A busy machine can cause one timeout, so it counts only if it repeats.
+    /// Returns one of the variant's runs, or asks for it. A single timeout is ignored, as a busy machine can cause one.
     func run(_ variant: Variant?, _ index: Int = 0) throws(MissingRun) -> TestRun {
         var made = runs.filter { $0.variant == variant?.id ?? "" }
         if made.count(where: \.hasTimedOut) == 1 { made.removeAll(where: \.hasTimedOut) }
@@ -61,10 +63,10 @@ package struct Trial {
     }
 
     private func results() throws(MissingRun) -> [VariantResult] {
-        if let verdict = verdictWithoutRun { return [VariantResult(planned, verdict)] }
+        if let rule = ruleWithoutRun { return [VariantResult(planned, rule.verdict)] }
         if case .realServer(nil, _) = planned { return try quirkResults() }
         let results = try results(of: planned)
-        // A retry hides what the application does when it gives up.
+        // The application has survived one 503 by retrying, so an outage has to show what it does when it gives up.
         guard results[0].outcome == .passed, results[0].wasRetried == true, let outage = planned.outage,
             !skipped.contains(outage)
         else { return results }
@@ -72,8 +74,8 @@ package struct Trial {
         return worse.isEmpty ? results : worse + results.dropFirst()
     }
 
-    /// What the test's earlier variants have settled already.
-    private var verdictWithoutRun: Verdict? {
+    /// The rule that makes a rerun unnecessary, given the results of the test's earlier variants.
+    private var ruleWithoutRun: TrialRule? {
         switch planned {
         case .start(let event, let start): return isWorthRunning(on: start, event) ? nil : .namesItsDates
         case .request(Variant.retryAfter, let operation, let number):
@@ -85,7 +87,7 @@ package struct Trial {
 
     /// The result for the test, and one for its handler if that lost a run.
     func results(of variant: Variant) throws(MissingRun) -> [VariantResult] {
-        // Where threads take turns, luck matters less.
+        // The pytest plugin makes threads take turns, so a race needs fewer tries there.
         let tries = variant != .test(.webhookOverlap) ? 1 : passingRun.steps == nil ? Self.raceTries : 2
         var index = 0
         while index + 1 < tries, try !run(variant, index).hasFailed, try run(variant, index).trace.isApplied {
@@ -103,18 +105,18 @@ package struct Trial {
         let first = try run(variant, index), verdict = try self.verdict(of: variant, first)
         let lacksSteps = verdict.outcome == .reported && passingRun.steps != nil && first.steps == nil
         // The plugin of 0.1.0 watches a test's steps only in a repeated run.
-        guard verdict.needsRepeat || lacksSteps && variant.requestEvent != nil else { return (verdict, first) }
+        guard verdict.needsRepeat || lacksSteps && variant.needsSteps else { return (verdict, first) }
         // Webhooks of one instant are sent at once, so any variant that leaves a second job can start a race.
         let mayRace = variant.isRace || Set(first.trace.runs).count < first.trace.runs.count
         for repetition in 1...(mayRace ? Self.raceTries + 1 : 1) {
             let again = try run(variant, index + repetition)
             guard again.hasFailed else { continue }
             let final = try self.verdict(of: variant, again)
-            if final.outcome == .finding, try run(nil).hasFailed { return (.flaky, again) }
+            if final.outcome == .finding, try run(nil).hasFailed { return (TrialRule.flaky.verdict, again) }
             return (final, again)
         }
-        guard mayRace, try !run(nil).hasFailed else { return (.flaky, first) }
-        return (.failedOnce, first)
+        guard mayRace, try !run(nil).hasFailed else { return (TrialRule.flaky.verdict, first) }
+        return (TrialRule.failedOnce.verdict, first)
     }
 
     private func verdict(of variant: Variant, _ run: TestRun) throws(MissingRun) -> Verdict {
@@ -125,7 +127,7 @@ package struct Trial {
 
     private func control(of variant: Variant, _ failed: TestRun) throws(MissingRun) -> Facts.Control {
         if case .start(let event, let start) = variant { return try dateControl(failed, event, start) }
-        // Without calls of its own, the test cannot be spared anything.
+        // The control run turns the quirk off for the test's own calls. Without such calls it would change nothing.
         if case .realServer = variant, passing.testCalls.isEmpty { return .fails }
         return try run(variant.control).failure == nil ? .passes : .fails
     }
@@ -140,28 +142,10 @@ package struct Trial {
         guard var verdict = found, verdict.outcome == .finding || verdict.outcome == .risk else { return nil }
         if verdict.needsRepeat {
             if try run(nil).trace.hasRaisingHandler { return nil }
-            if try run(variant, 1).trace.lostRuns.first?.ending != lost.ending { verdict = .failedOnce }
+            if try run(variant, 1).trace.lostRuns.first?.ending != lost.ending {
+                verdict = TrialRule.failedOnce.verdict
+            }
         }
-        var result = self.result(check, verdict, first)
-        result.failure = lost.failure.withoutSecrets
-        return result
-    }
-
-    func result(_ variant: Variant, _ verdict: Verdict, _ run: TestRun) -> VariantResult {
-        let trace = run.trace, call = trace.calls.first(where: \.isFaulted)
-        var result = VariantResult(variant, verdict)
-        result.run = runs.lastIndex { $0.variant == run.variant && $0.hasFailed == run.hasFailed }
-        result.wasRetried = call.map { trace.repeats($0, unlike: passing) }
-        result.failsFrom = firstFailingDate(of: variant, verdict, among: runs)
-        guard [.finding, .risk, .reported, .unnoticed].contains(verdict.outcome) else { return result }
-        result.event = variant.words(route: call?.route, catalogue)
-        result.reason = verdict.reason
-        result.remedy = variant.remedy(route: call?.route, catalogue)
-        let caller = call?.caller ?? trace.failedDependency?.call.caller ?? callMeetingQuirk(of: variant)?.caller
-        result.caller = caller == "application" ? nil : caller
-        result.failure = run.failure?.withoutSecrets
-        let neutral = runs.first { $0.isOnNeutralDate && !$0.hasFailed }?.trace
-        result.differences = WorldComparison(trace, passing: passing, neutral: neutral, variant).differences
-        return result
+        return result(check, verdict, first)
     }
 }

@@ -4,9 +4,9 @@ package struct VariantResult: Codable, Sendable {
         case passed, finding, risk, flaky, tiedToDates, countsRequests, notReached
         /// The application noticed the failure and reported it.
         case reported = "notRetried"
-        /// The test looks at a moment that the event has to move.
+        /// The test depends on when a webhook arrives, which the event changes.
         case tiedToTiming
-        /// The world shows a mistake that no assertion notices. Listed among the risks, without a reproduction.
+        /// The world shows a mistake that no assertion notices. It is listed among the risks, without a reproduction.
         case unnoticed
         /// A webhook to a host that the passing run did not call was not sent.
         case withheld
@@ -21,16 +21,21 @@ package struct VariantResult: Codable, Sendable {
     /// What the application did wrong, or why this is only a risk.
     var reason: String?
     var remedy: String?
+    /// The lines of the application that made the API call or the declared call.
     var caller: String?
+    /// The lines of the webhook handler, or else its method and path.
+    var handler: String?
+    /// The ID of the variant under which the test fails. It is nil unless this is a finding or a risk that has one.
+    package internal(set) var reproduction: String?
     var failure: TestFailure?
     var differences: [String]?
     /// The index, among the trial's runs, of the one that shows this result.
     package var run: Int?
     /// For later trials: whether the application sent the failed request again.
     var wasRetried: Bool?
-    /// For later trials: the start from which the test fails because it names its dates.
+    /// For later trials: the start from which the test fails because it has fixed dates.
     var failsFrom: Int64?
-    /// Set by the front end: what to paste, and where recordings were saved.
+    /// The front end sets the command, the marker and the paths of the recordings.
     package var command: String?
     var marker: String?
     package var recordings: [String]?
@@ -40,8 +45,9 @@ package struct VariantResult: Codable, Sendable {
         cause = variant.cause
         outcome = verdict.outcome
         rule = verdict.rule
+        if isReproducible { reproduction = variant.id }
     }
 
     /// Whether a run under this variant fails.
-    package var isReproducible: Bool { outcome == .finding || outcome == .risk }
+    var isReproducible: Bool { outcome == .finding || outcome == .risk }
 }

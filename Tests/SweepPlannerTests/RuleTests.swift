@@ -78,6 +78,11 @@ import Testing
         } unless: {
             $0.event = .unavailable
         },
+        Case(.reportRepeated, .responseLost, .risk) {
+            $0.request.resentSameRows = true
+        } unless: {
+            $0.request.retryStatus = 200
+        },
         Case(.retryNoticed, .unavailable, .risk) {
             $0.request.retryStatus = 200
         } unless: {
@@ -140,15 +145,24 @@ import Testing
 
     static let webhooks: [Case] = [
         Case(.forgeryAccepted, .wrongSecret, .finding) { ($0.violation, $0.failure) = ("accepted", nil) },
-        Case(.forgeryNoticed, .wrongSecret, .risk, not: .duplicateWebhook),
-        Case(.threadConflict, .duplicateWebhook, .risk) { $0.hasThreadConflict = true },
-        Case(.notIdempotent, .duplicateWebhook, .finding, not: .taskRepeated),
+        Case(.forgeryNoticed, .wrongSecret, .risk, not: .repeatedWebhook),
+        Case(.threadConflict, .overlappingWebhooks, .risk) {
+            $0.hasThreadConflict = true
+        } unless: {
+            $0.event = .repeatedWebhook
+        },
+        Case(.repeatRefused, .repeatedWebhook, .risk) {
+            ($0.failure, $0.webhook.wasRepeatRefused, $0.hasMoreFailedWebhooks) = (nil, true, true)
+        } unless: {
+            $0.hasMoreFailedWebhooks = false
+        },
+        Case(.notIdempotent, .repeatedWebhook, .finding, not: .taskRepeated),
         Case(.newFieldRefused, .newField, .risk) {
             ($0.violation, $0.hasMoreFailedWebhooks) = ("refused", true)
         } unless: {
             $0.hasMoreFailedWebhooks = false
         },
-        Case(.newFieldNoticed, .newField, .passed, not: .duplicateWebhook),
+        Case(.newFieldNoticed, .newField, .passed, not: .repeatedWebhook),
         Case(.retryNotAwaited, .earlyWebhook, .tiedToTiming) {
             $0.webhook.wasAccepted = false
         } unless: {
@@ -200,14 +214,18 @@ import Testing
     ]
 
     static let handlers: [Case] = [
-        Case(.handlerFailsAnyway, .unavailable, .passed) { ($0.lostRun, $0.handlerFailsAnyway) = (.accident, true) },
-        Case(.handlerFailsOnNeutralDate, .date, .tiedToDates) { ($0.lostRun, $0.control) = (.accident, .fails) },
-        Case(.handlerAccident, .unavailable, .finding) {
-            $0.lostRun = .accident
-        } unless: {
-            $0.lostRun = .deliberateError
+        Case(.handlerFailsAnyway, .unavailable, .passed) {
+            ($0.lostRun, $0.handlerFailsAnyway) = (.programmingError, true)
         },
-        Case(.handlerRaised, .unavailable, .risk) { $0.lostRun = .deliberateError },
+        Case(.handlerFailsOnNeutralDate, .date, .tiedToDates) {
+            ($0.lostRun, $0.control) = (.programmingError, .fails)
+        },
+        Case(.handlerAccident, .unavailable, .finding) {
+            $0.lostRun = .programmingError
+        } unless: {
+            $0.lostRun = .otherError(nil)
+        },
+        Case(.handlerRaised, .unavailable, .risk) { $0.lostRun = .otherError(nil) },
         Case(.handlerRefused, .unavailable, .risk) { $0.lostRun = .errorStatus },
     ]
 
@@ -220,6 +238,28 @@ import Testing
         #expect(verdict?.rule == row.rule.name)
         #expect(verdict?.outcome == row.outcome)
         #expect(row.rule.verdict(on: row.counterexample) == nil)
+    }
+
+    @Test(arguments: all.filter { $0.facts.event != .rareRequestFault })
+    func theManualGivesARulesOutcome(_ row: Case) { #expect(row.rule.outcome == row.outcome) }
+
+    @Test(arguments: [
+        (FailedSelfCheck.Observation.callers, "duplicate-created", "not-idempotent"),
+        (.callers, "first-page-only", "calendar-bug"), (.callers, "relies-on-documentation", "test-passed"),
+        (.returns, "error-hidden", "duplicate-created"), (.returns, "error-reported", "retry-rejected"),
+        (.returns, "task-read-once", "failure-acknowledged"), (.errorOrigin, "calendar-bug", "not-idempotent"),
+        (.errorOrigin, "error-reported", "duplicate-created"), (.firstFailure, "error-hidden", "error-reported"),
+        (.threads, "early-webhook-mishandled", "forgery-accepted"),
+    ])
+    func onlyAVerdictThatNeedsALostFactBecomesARisk(
+        _ lost: FailedSelfCheck.Observation, _ needs: String, _ doesNotNeed: String
+    ) throws {
+        let rules = try [needs, doesNotNeed].map { name in
+            var facts = try #require(Self.all.first { $0.rule.name == name }).facts
+            facts.unobserved = [lost]
+            return Rule.precedence.verdict(on: facts) { .passes }?.rule
+        }
+        #expect(rules == ["self-check-failed", doesNotNeed])
     }
 
     @Test func everyRuleHasACaseAndANameOfItsOwn() {

@@ -101,6 +101,7 @@ import Testing
     @Test(arguments: [
         "dependency-fails:Mailer.send", "dependency-fails:send:2", "handler-crashes:transient-503:listJobs:3",
         "handler-crashes:leap-day@2028-02-29T00:00:00Z", "real-server-for-application:a+b", "webhook-late",
+        "webhook-twice:expect-2xx",
     ])
     func anIDIsReadAsItIsPrinted(_ id: String) throws { #expect(try Variant(id: id, Self.catalogue).id == id) }
 

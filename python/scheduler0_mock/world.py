@@ -9,7 +9,7 @@ from urllib.parse import quote
 
 from . import control, missing_path
 from .control import Duration, Instant, iso8601, members, query, rfc3339
-from .dependencies import declare
+from .dependencies import RAISES, declare
 from .errors import MockError, ServerError
 from .files import read_bytes, real_files
 from .forwarding import RECEIVERS, forward
@@ -252,12 +252,13 @@ class World:
         """
         forward(self, target, path, secret, interface=interface, lifespan=lifespan, host=host, root_path=root_path)
 
-    def must_succeed(self, owner: Any, name: str, error: Any = None) -> None:
+    def must_succeed(self, owner: Any, name: str, error: Any = None, *, returns: Any = RAISES) -> None:
         """Tells a sweep that the handler must not acknowledge a webhook when `owner.name()` has raised `error`.
 
+        With `returns`, the failed call returns that value instead of raising.
         `owner` is an object, a class or a module. A plain run is unaffected.
         """
-        declare(self.url, owner, name, error)
+        declare(self.url, owner, name, error, returns)
 
     def fault(self, name: str, **parameters: Any) -> Fault:
         """Switches a fault of the catalogue on: `fault("status", status=503, times=1, where={"path": "/jobs"})`."""

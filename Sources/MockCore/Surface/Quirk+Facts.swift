@@ -119,7 +119,8 @@ extension Quirk {
         case .retryMaxThree:
             QuirkFacts(
                 [43], "retryMax can be up to 15.",
-                server: "A value above 3 is rejected with 400 unless the account has feature 1.",
+                server: "A retryMax above 3 is rejected with 400 unless the account has feature 1 "
+                    + "(increased_retry_max_by_five), which allows more retries.",
                 instead: "Send a retryMax of at most 3, or add feature 1 to the account.")
         case .specImmutable:
             QuirkFacts(

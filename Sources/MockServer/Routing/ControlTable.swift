@@ -109,6 +109,7 @@ enum ControlTable {
         "getSweepProgress": .init(.turn(SweepControl.progress), isObserved: false),
         "endSweepRun": .init(.turn(SweepControl.endRun), isObserved: false),
         "reportFirstFailure": .init(.turn(SweepControl.noteFailure), isObserved: false),
+        "reportFailedSelfCheck": .init(.turn(SweepControl.noteFailedSelfCheck), isObserved: false),
         "reportDependency": .init(.turn(SweepControl.noteDependency), isObserved: false),
         "planSweep": .init(.server(SweepControl.plan)),
         "judgeSweepVariant": .init(.server(SweepControl.judge)),

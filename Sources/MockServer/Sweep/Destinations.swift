@@ -63,7 +63,7 @@ extension Delivery {
     /// The host that the webhook goes to, or nil if the user has forwarded it.
     fileprivate var outsideHost: String? { isForwarded ? nil : URLParts(url).address }
 
-    fileprivate var route: String {
+    var route: String {
         let path = URLParts(url).path
         return "\(method) \(path.isEmpty ? "/" : path)"
     }

@@ -28,8 +28,18 @@ enum SweepControl {
     }
 
     static func noteFailure(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        guard context.call.body.has("kind") || context.call.body.has("types") else {
+            throw ControlError(
+                status: 400, error: "a failure needs either kind or types",
+                hint: #"for example {"kind": "test", "message": "no job"}"#)
+        }
         let failure: TestFailure = try checked { try context.call.body.json.decoded() }
         context.world.sweep.run.withLock { $0?.noteFailure(failure, in: turn) }
+        return .response(ControlResponse.done)
+    }
+
+    static func noteFailedSelfCheck(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
+        context.world.sweep.note(try checked { try context.call.body.json.decoded() })
         return .response(ControlResponse.done)
     }
 

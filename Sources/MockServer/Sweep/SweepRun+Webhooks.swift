@@ -1,11 +1,13 @@
 import CivilTime
+import ContractReport
 import MockCore
-import OpenAPIContract
 import SweepPlanner
 import WireJSON
 
 /// What a run remembers of its webhooks.
 struct SweptWebhooks {
+    fileprivate static let mostNamedHandlers = 10
+
     /// The rows of the delivery log that the sweep has caused. The test does not see them.
     fileprivate(set) var hiddenRows: Set<Int64> = []
     /// Whether the test is running a job outside its schedule.
@@ -16,23 +18,11 @@ struct SweptWebhooks {
     fileprivate var latestRuns: [[JSON]: Int] = [:]
     /// The delivery that the variant made fail, and the number of advances before it.
     fileprivate var failed: (jobs: [JSON], stops: Int)?
+    fileprivate var copies = CopyCheck()
 
     var isAnyBeingHandled: Bool { !pending.isEmpty }
 
     fileprivate var pendingRuns: [Int] { pending.values.filter { !$0.isCopy }.compactMap { latestRuns[$0.cause.jobs] } }
-}
-
-/// What a test package says of its handler, as JSON in a header of the webhook's response.
-private struct HandlerFacts: Decodable {
-    /// Whether it only collects webhooks, as a sink does.
-    var collects: Bool?
-    var seesHeaders: Bool?
-    var error: TestFailure?
-
-    static func of(_ delivered: Delivered) -> HandlerFacts {
-        let text = delivered.headers.first { $0.name.lowercased() == "x-mock-handler" }?.value
-        return text.flatMap { try? JSON.parse(PercentEncoding.decoded($0[...])).decoded() } ?? HandlerFacts()
-    }
 }
 
 extension SweepRun {
@@ -46,6 +36,7 @@ extension SweepRun {
     }
 
     mutating func didSend(_ input: WorldInput, _ delivered: Delivered) {
+        if HandlerFacts.of(delivered).hasThreadConflict { trace.hasThreadConflict = true }
         guard let delivery = webhooks.pending.removeValue(forKey: input.id), isSentEarly(delivery) else { return }
         trace.chosenDelivery?.wasAccepted = delivered.outcome.succeeded
     }
@@ -79,15 +70,30 @@ extension SweepRun {
         }
         if stage.didSend(delivery) { webhooks.hiddenRows.insert(completed.id) }
         if stage.variant == .test(.deliveryFails) { followFailedDelivery(completed, in: world) }
-        let handler = HandlerFacts.of(completed.delivered)
+        let response = CopyCheck.Response(completed), handler = response.handler
         if delivery.isForSink || handler.collects == true {
             trace.sinkWebhooks += 1
             return
         }
         if outcome.succeeded { trace.webhooks += 1 } else { trace.failedWebhooks += 1 }
         if outcome.succeeded, delivery.hasSecret, handler.seesHeaders != false { trace.hasSecret = true }
-        trace.violation = violation(by: delivery, completed.delivered) ?? trace.violation
-        if !delivery.isCopy { addAttempt(delivery, outcome, error: handler.error, in: world) }
+        if !delivery.isInProcess { trace.hasURLTarget = true }
+        if stage.variant == .test(.newField), delivery.isForHandler, !outcome.succeeded {
+            trace.violation = "the handler refused the webhook (\(outcome))"
+        }
+        webhooks.copies.note(response, to: delivery, under: stage.variant, in: &trace)
+        if !delivery.isCopy { addAttempt(delivery, response, in: world) }
+        noteHandler(of: delivery, response)
+    }
+
+    /// Remembers the handlers that a result may be about: those that failed, or got a webhook that the variant changed.
+    private mutating func noteHandler(of delivery: Delivery, _ response: CopyCheck.Response) {
+        let isAffected = delivery.isCopy || !delivery.cause.faults.isEmpty || !response.outcome.succeeded
+        guard isAffected, delivery.fault?.end == nil, trace.handlers.count < SweptWebhooks.mostNamedHandlers else {
+            return
+        }
+        let name = response.handler.location ?? SecretMask.shown(text: delivery.route)
+        if !trace.handlers.contains(name) { trace.handlers.append(name) }
     }
 
     private mutating func followFailedDelivery(_ completed: CompletedDelivery, in world: World) {
@@ -101,27 +107,14 @@ extension SweepRun {
         }
     }
 
-    private func violation(by delivery: Delivery, _ delivered: Delivered) -> String? {
-        // A redirect to a login page ends with a 200 too, but for a GET.
-        let outcome = delivered.outcome, keptMethod = delivered.redirects.allSatisfy { $0.method == delivery.method }
-        return switch stage.variant {
-        case .test(.wrongSecret)? where delivery.isCopy && outcome.succeeded && keptMethod:
-            "the handler accepted a webhook with \(delivery.hasSecret ? "a wrong" : "no") secret (\(outcome))"
-        case .test(.newField)? where delivery.isForHandler && !outcome.succeeded:
-            "the handler refused the webhook (\(outcome))"
-        default: nil
-        }
-    }
-
-    private mutating func addAttempt(
-        _ delivery: Delivery, _ outcome: DeliveryOutcome, error: TestFailure?, in world: World
-    ) {
+    private mutating func addAttempt(_ delivery: Delivery, _ response: CopyCheck.Response, in world: World) {
         guard let index = webhooks.latestRuns[delivery.cause.jobs] else { return }
         var run = trace.handlerRuns[index]
         run.attempts += 1
-        run.outcome = outcome.description
-        run.wasAccepted = outcome.succeeded
-        if let error { run.errors.append(error) }
+        run.outcome = response.outcome.description
+        run.status = response.status
+        run.wasAccepted = response.outcome.succeeded
+        if let error = response.error { run.errors.append(error) }
         let wasChanged = delivery.copies == .overlapping || stage.variant == .test(.newField)
         if wasChanged || !delivery.cause.faults.isEmpty { run.metInjectedFailure = true }
         run.isExhausted = !run.wasAccepted && !webhooks.isRunByHand && run.attempts > world.retryMax(of: delivery)

@@ -16,7 +16,8 @@ struct SweepRun {
     /// What a test does after its first failure says nothing about the application.
     private(set) var traceAtFailure: Trace?
 
-    private let checksHandler: Bool
+    /// The variant as it was asked for. Unlike the stage's, it may add a check of the handler.
+    private let variant: Variant?
     /// The calls without a response, by the ID of their input: their index in the trace, and the time when they came.
     private var open: [Int: (index: Int, began: Instant)] = [:]
     /// The request that got Retry-After, until the next call comes.
@@ -25,7 +26,7 @@ struct SweepRun {
     init(_ variant: Variant?, sessionIndex: Int?, in turn: WorldTurn) {
         self.sessionIndex = sessionIndex
         stage = VariantStage(variant?.base, in: turn)
-        checksHandler = variant != variant?.base
+        self.variant = variant
         trace.start = turn.now.milliseconds
         trace.startsFrozen = turn.world.isClockFrozen
         trace.setsFaults = turn.world.hasOtherFaults
@@ -47,7 +48,11 @@ struct SweepRun {
         if stage.variant?.fault == Variant.test(.otherJobs).fault, turn.world.hasDeletedOtherJobs {
             trace.violation = "the application deleted jobs that it had not created"
         }
-        if checksHandler, let lost = trace.lostRuns.first {
+        if variant == .checkingRepeat, let failure = trace.refusedRepeat {
+            trace.violation =
+                "the handler responded to a repeated webhook with an error: \(failure.withoutSecrets.text)"
+        }
+        if case .checkingHandler? = variant, let lost = trace.lostRuns.first {
             trace.violation = "the handler failed every attempt of a run: \(lost.failure.withoutSecrets.text)"
         }
         return trace
@@ -92,7 +97,18 @@ struct SweepRun {
         // Any JSON reader can hold 32 bits.
         call.digest = hasher.finalize() & 0xFFFF_FFFF
         if webhooks.isAnyBeingHandled { call.isInWebhook = true }
+        if operation == OperationID.reportExecutions { call.reportedRows = Self.reportedRows(in: request) }
         return call
+    }
+
+    private static func reportedRows(in request: HTTPRequest) -> [Int]? {
+        (try? JSON.parse(request.body))?.arrayValue?.prefix(Trace.limit).map { row in
+            // The server ignores the case of field names.
+            let fields = (row.objectValue ?? [:]).filter {
+                ["jobid", "uniqueid", "state"].contains($0.key.lowercased())
+            }
+            return Set(fields.map { "\($0.key.lowercased())=\($0.value.text)" }).hashValue & 0xFFFF_FFFF
+        }
     }
 
     private mutating func describe(_ control: ControlCall, _ effect: ControlProperties.Effect) -> Trace.Request? {

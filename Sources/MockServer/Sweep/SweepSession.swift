@@ -38,6 +38,7 @@ extension FaultCatalogue {
         FaultEntry.all.map { Fault(name: $0.name, operations: $0.operations) },
         quirks: Quirk.allCases.map {
             QuirkEntry(
-                name: $0.name, summary: $0.facts.server, remedy: $0.facts.instead, isReported: $0.facts.isReported)
+                name: $0.name, summary: "Documented: \($0.facts.documents) Real server: \($0.facts.server)",
+                remedy: $0.facts.instead, isReported: $0.facts.isReported)
         })
 }

@@ -25,6 +25,7 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
     private let recorder: Recorder
     private let announcement = Mutex<Announcement?>(nil)
     private let destinations: Mutex<Destinations>
+    private let failedSelfChecks = Mutex<[FailedSelfCheck]>([])
     private let isStopped = Atomic(false)
 
     init(of name: WorldName, session: SweepSession?, recorder: Recorder) {
@@ -53,12 +54,18 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
         turn.world.endInjection()
         if ended.stage.variant != nil { recorder.append(.variant(""), in: turn) }
         turn.world.injectQuirks([])
+        trace.failedSelfChecks = failedSelfChecks.withLock { $0 }
         trace.fixedQuirks = turn.world.fixedQuirks
         guard let index = ended.sessionIndex else { return trace }
         let announced = announcement.withLock { $0 }
         if announced?.setsClock == true { trace.setsClock = true }
         session?.end(index, trace, hasFailed: announced?.hasFailed)
         return trace
+    }
+
+    /// Adds the check to every later trace of this world.
+    func note(_ check: FailedSelfCheck) {
+        failedSelfChecks.withLock { if !$0.contains(check), $0.count < Trace.limit { $0.append(check) } }
     }
 
     /// Withholds webhooks to other hosts, until the current run ends.

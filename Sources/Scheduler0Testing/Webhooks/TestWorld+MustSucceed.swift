@@ -13,11 +13,11 @@ extension TestWorld {
     /// Only calls that a handler makes before its response count, with those of the tasks that inherit its task-local
     /// values. A sweep tells calls apart by `name`, `fileID` and `line`.
     ///
-    /// - Throws: `error`, or else a ``Failure``, once in a sweep's rerun.
+    /// - Throws: `error`, or else a ``Failure``, once in a sweep's rerun or under the option `variant`.
     public func mustSucceed(
         _ name: String, error: (any Error)? = nil, fileID: String = #fileID, line: Int = #line
     ) async throws {
-        guard TestServer.isSweeping else { return }
+        guard TestServer.isSweeping || options.variant != nil else { return }
         let caller = await receiver.isCalledByHandler ? "\(fileID):\(line)" : nil
         let facts = JSON.fields(["name": .string(name), "caller": caller.map(JSON.string)])
         let response: JSON

@@ -73,8 +73,13 @@ actor WebhookReceiver {
         } catch {
             let text = "\(type(of: error)): \(error)"
             errorCounts[text, default: 0] += 1
-            let facts: JSON = ["error": ["kind": "application", "message": .string(PlainText.short(text, 500))]]
-            let headers = TestServer.isSweeping ? [("X-Mock-Handler", PercentEncoding.segment(facts.text))] : []
+            // A Swift error has no stack, and is always thrown on purpose.
+            let raised: JSON = [
+                "message": .string(PlainText.short(text, 500)), "origin": "raise",
+                "types": [.string(String(reflecting: type(of: error)))],
+            ]
+            let facts: JSON = ["errors": [raised]]
+            let headers = [("X-Mock-Handler", PercentEncoding.segment(facts.text))]
             return HTTPResponse(status: 500, headers: headers, body: .text(text))
         }
     }

@@ -1,6 +1,6 @@
 extension TestFailure {
     /// Finds the first failure in the output of any test runner: lines that the passing run did not print.
-    /// They are only shown. What the rules need comes from `reported`, the failure as the test's package saw it.
+    /// Those lines are only shown. The rules use `reported`, which is the failure as the test's package saw it.
     package init(exitCode: Int32, output: String, passingOutput: String, reported: TestFailure?) {
         let usual = Set(Self.lines(passingOutput).map(Self.withoutNumbers))
         let new = Self.lines(output).filter { line in
@@ -17,6 +17,7 @@ extension TestFailure {
         self.init(kind: kind, message: text.isEmpty ? "exit code \(exitCode)" : text)
         isCrash = reported?.isCrash
         isInvalidValue = reported?.isInvalidValue
+        diagnosis = reported?.diagnosis
     }
 
     /// 128 plus SIGILL, SIGTRAP, SIGABRT or SIGSEGV.
@@ -24,7 +25,7 @@ extension TestFailure {
 
     /// How TAP, Node, Go, Jest, pytest, Mocha and Swift Testing begin to report a failure.
     private static let headings = ["not ok", "✖", "--- FAIL", "●", "E  ", "1) ", "✘"]
-    /// Stack frames and bookkeeping.
+    /// Lines that begin like this are stack frames or a runner's bookkeeping.
     private static let noise = ["at ", "duration_ms", "location:", "failureType:", "error: |", "FAIL\t", "Node.js v"]
 
     private static func lines(_ output: String) -> [String] {

@@ -3,9 +3,9 @@ package struct WorldUse: Sendable {
     /// What a test has said of itself in `PUT /__admin/test`.
     package struct Test: Sendable {
         package let name: String
-        /// Runs only this test; empty when the test does not know how.
+        /// A command that runs only this test. It is empty if the test's package knows none.
         let command: [String]
-        /// Make any command that begins as `command` does run only this test.
+        /// Arguments that select this test when they are appended to a command with the same first two words.
         let arguments: [String]
         /// The causes that this test accepts.
         package let accept: [String]
@@ -27,7 +27,7 @@ package struct WorldUse: Sendable {
     package let world: String
     package let test: Test?
     package var trace = Trace()
-    /// Nil unless the test has said how it ended.
+    /// This is nil unless the test has said how it ended.
     package var hasFailed: Bool?
 
     package init(world: String, test: Test?) {

@@ -5,8 +5,8 @@ extension Trace {
     /// An advance to a fixed date is rejected once that date lies in the past.
     var rejectedClockMoves: Int { calls.count { $0.effect == .runsJobs && $0.status == 400 } }
 
-    /// The application made the same schedules, and they are valid on every day. The test's period just contains
-    /// another number of their runs.
+    /// Whether the application made the same schedules, which are valid on every day, and the test's period merely
+    /// contains another number of their runs.
     func differsOnlyInPeriod(from neutral: Trace, at event: CalendarEvent) -> Bool {
         guard !jobs.isEmpty, patterns == neutral.patterns, jobs.allSatisfy({ isValidEveryDay($0, at: event) }) else {
             return false
@@ -43,7 +43,7 @@ extension Trace {
         return offsets(runs).filter { $0 <= laterStops.last ?? 0 } == laterRuns && planned.allSatisfy(known.contains)
     }
 
-    /// Whole minutes since the start, in order. A running clock adds a few milliseconds of its own.
+    /// Returns the sorted times as whole minutes since the start, which hides the drift of a running clock.
     func offsets(_ times: [Int64]) -> [Int64] { times.map { ($0 &- start) / 60_000 }.sorted() }
 
     /// The times of day of past and next runs, as `09:00`.
@@ -55,7 +55,7 @@ extension Trace {
             })
     }
 
-    /// Two UTC specs that differ only by one hour, from runs that began at the same time of day.
+    /// Finds two UTC specs that differ only by one hour, in runs that began at the same time of day.
     func specAnHourApart(from other: Trace) -> (own: String, other: String)? {
         guard (start &- other.start).isMultiple(of: Span.days(1).milliseconds) else { return nil }
         let specs = [self, other].map { Set($0.jobs.filter { $0.timezone == "UTC" }.map(\.spec)) }

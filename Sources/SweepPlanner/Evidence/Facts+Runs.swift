@@ -6,16 +6,18 @@ extension Facts {
         eventOccurred = trace.isApplied
         failure = run.failure?.kind
         violation = trace.violation
+        unobserved = Set(trace.failedSelfChecks.compactMap(\.lost))
+        if run.failure?.diagnosis?.rule == .originUnknown { unobserved.insert(.errorOrigin) }
         request = RequestEvidence(variant, run, passing: passingRun)?.facts ?? Request()
         webhook = Webhook(trace, passing: passing)
         lostRun = trace.lostRuns.first?.ending
-        handlerFailsAnyway = passing.hasRaisingHandler || lostRun != .accident && !passing.lostRuns.isEmpty
+        handlerFailsAnyway = passing.hasRaisingHandler || lostRun != .programmingError && !passing.lostRuns.isEmpty
 
         endedInLoop = trace.endsInLoop(unlike: passing)
         failedOnRequestLog = endsOnChangedRequestLog(trace, passing: passing)
         failedAfterReading = trace.calls.last.map { !$0.isFromApplication && $0.effect != .runsJobs } == true
         mayShareWorld = run.mayShareWorld == true
-        hasThreadConflict = run.hasThreadConflict == true
+        hasThreadConflict = trace.hasThreadConflict == true || run.hasThreadConflict == true
         hasExtraJob = trace.jobCount > passing.jobCount
         hasMoreFailedWebhooks = trace.failedWebhooks > passing.failedWebhooks
         hasWithheldWebhook = !trace.withheld.isEmpty
@@ -36,7 +38,7 @@ extension Facts {
         return switch event {
         case .otherJobs: true
         // A handler may repeat a harmless request for the second copy.
-        case .duplicateWebhook:
+        case .repeatedWebhook, .overlappingWebhooks:
             trace.hasSameWorld(as: passing) && trace.applicationCalls.count > passing.applicationCalls.count
         default: trace.hasSameWorld(as: passing)
         }
@@ -57,7 +59,8 @@ extension Facts.Event {
             case .request(Variant.jobGone, _, _): .jobGone
             case .request(Variant.webhookEarly, _, _): .earlyWebhook
             case .request: .rareRequestFault
-            case .test(.webhookTwice), .test(.webhookOverlap): .duplicateWebhook
+            case .test(.webhookTwice), .checkingRepeat: .repeatedWebhook
+            case .test(.webhookOverlap): .overlappingWebhooks
             case .test(.wrongSecret): .wrongSecret
             case .test(.deliveryFails): .deliveryFails
             case .test(.newField): .newField
@@ -74,7 +77,7 @@ extension Facts.Event {
 
 extension Facts.Webhook {
     fileprivate init(_ trace: Trace, passing: Trace) {
-        self.init()
+        self.init(wasRepeatRefused: trace.refusedRepeat != nil)
         if let delivery = trace.chosenDelivery {
             wasAccepted = delivery.wasAccepted
             mayBeRetried = delivery.retryMax > 0

@@ -7,7 +7,7 @@ struct RequestEvidence {
     private let trace: Trace
     private let passing: Trace
     private let faulted: Trace.Request
-    /// The index of that call among the application's.
+    /// The index of the faulted call among the application's.
     private let rank: Int
     private let later: [Trace.Request]
     /// What followed the same call in the passing run.
@@ -42,7 +42,7 @@ struct RequestEvidence {
             lookedAtTask: lookedAtTask, onlyPassesTaskOn: steps != nil && !preceding.contains(where: \.isWrite),
             mayFollowFailure: trace.failure?.isNoticedLate == true && later.allSatisfy(\.isFromApplication),
             failedItsWebhook: faulted.isInWebhook == true && trace.failedWebhooks > passing.failedWebhooks,
-            wasLeftOutOfRetry: wasLeftOutOfRetry)
+            wasLeftOutOfRetry: wasLeftOutOfRetry, resentSameRows: resentSameRows)
     }
 
     // MARK: The calls around the fault
@@ -59,7 +59,8 @@ struct RequestEvidence {
         return Array(later.filter(\.isFromApplication).prefix(max(0, steps.calls.upperBound - rank - 1)))
     }
 
-    /// The same request again. A command's test may send it twice anyway, so there it has to be an additional one.
+    /// The application's repetition of the faulted request. In a command the test itself may send it twice, so
+    /// there it counts only if the passing run sent fewer.
     private var retry: Trace.Request? {
         let sent = trace.calls.count { $0.route == faulted.route }
         let usual = passing.calls.count { $0.route == faulted.route }
@@ -112,14 +113,22 @@ struct RequestEvidence {
         return webhookWasRetried && !wasRepeated && !tookEffect
     }
 
-    // MARK: What the test was told
+    private var resentSameRows: Bool {
+        func rows(_ calls: [Trace.Request]) -> [Int] { calls.flatMap { $0.reportedRows ?? [] } }
+        let lost = Set(rows([faulted])), usual = rows(passing.calls)
+        // A worker that gives all its runs one ID repeats that ID without resending anything.
+        guard !lost.isEmpty, Set(usual).count == usual.count else { return false }
+        return lost.isSubset(of: rows(later.filter(\.succeeded))) && Set(rows(trace.calls)).count <= usual.count
+    }
+
+    // MARK: What the application reported to the test
 
     private var signal: Facts.Signal {
         let signal = steps?.signal(alsoAt: isTaskFailure ? taskReads : []) ?? signalWithoutSteps
         return signal == .error && isCrash ? .crash : signal
     }
 
-    /// A trace ends at the test's first failure. So a test that goes on after the fault has not been told of it.
+    /// A trace ends at the test's first failure. So a test that goes on after the fault has not seen an error.
     private var signalWithoutSteps: Facts.Signal {
         if isTaskFailure, !lookedAtTask { return .asUsual }
         return (isCommand ? commandWentOn : testWentOn) ? .asUsual : .error

@@ -1,10 +1,10 @@
-/// What the application told the test after a fault, compared with what it told it in the passing run.
+/// Compares what the application returned to the test after a fault with what it returned in the passing run.
 struct StepEvidence {
     typealias Signal = Facts.Signal
 
     private let steps: [TestStep]
     private let usual: [String: TestStep]
-    /// Of the step during which the fault occurred.
+    /// The index of the step during which the fault occurred.
     private let index: Int
 
     /// - Parameter call: The index of the faulted call among those of the application.
@@ -32,7 +32,7 @@ struct StepEvidence {
 
     private func signal(of step: TestStep) -> Signal {
         let before = usual[step.key]
-        if step.crashed == true { return .crash }
+        if step.crashed == true || step.uncaught.map(ErrorTypes.programming.contains) == true { return .crash }
         if step.raised == true || step.exitCode ?? 0 != 0 { return .error }
         if let status = step.status, status >= 500 || status != before?.status {
             return status == 404 ? .notFound : status >= 400 ? .error : .changed
@@ -41,7 +41,8 @@ struct StepEvidence {
         return hasOtherFlags(step, countingNull: true) ? .changed : .asUsual
     }
 
-    /// The result itself has the empty name. Whether it is null says something only of the call that met the fault.
+    /// The flag with the empty name says whether the whole result is null. That is a sign of failure only in the
+    /// call that met the fault, since a later read may return null because the work was lost.
     private func hasOtherFlags(_ step: TestStep, countingNull: Bool) -> Bool {
         guard let before = usual[step.key], before.raised != true, let flags = before.flags else { return false }
         return (step.flags ?? [:]).contains { name, value in

@@ -32,7 +32,7 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
             return Instant.epoch + Span.days(Int64(days)) + Span.hours(hour ?? 0)
         }
         return switch self {
-        // The next month is the shortest.
+        // January is chosen because the month after it is the shortest.
         case .monthEnd: at(1, 31)
         case .leapDay: at(2, 29)
         case .europeSpring: at(3, 25, sundayHour: 1)
@@ -75,14 +75,14 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
 
     /// Dates near `start`, with the same weekday and time of day, from which a test of that length misses the event.
     ///
-    /// - Parameter zones: Those of the test's jobs.
+    /// - Parameter zones: The time zones of the test's jobs.
     func neutralDates(around start: Instant, length: Span, zones: [Zone]) -> [Instant] {
         func offsets(from date: Instant) -> [Int] {
             zones.flatMap { [$0.offsetSeconds(at: date), $0.offsetSeconds(at: date + length)] }
         }
         func weeks(_ count: Int64) -> Instant {
             let date = start + Span.days(7 * count)
-            // In some zone, such a day is one that not every month has.
+            // In some time zone, a day this near the month's end is one of the 29th to 31st.
             let isNearMonthEnd = !(2...27).contains(Zone.utc.civil(at: date).date.day)
             return isNearMonthEnd ? date + Span.days(7 * count.signum()) : date
         }

@@ -13,7 +13,7 @@ package struct FaultCatalogue: Sendable {
 
     package struct QuirkEntry: Sendable {
         let name: String
-        /// What the real server does.
+        /// What the documentation says, and what the real server does instead.
         let summary: String
         let remedy: String
         /// Whether the mock warns when it would have changed an outcome.
@@ -45,7 +45,7 @@ package struct FaultCatalogue: Sendable {
         case .work(let fault, _) where Variant.TestEvent(rawValue: fault) != nil: false
         case .work: fault(of: variant).map { $0.operations == nil } == true
         case .realServer(let names, _): (names ?? []).allSatisfy { quirk($0) != nil }
-        case .test, .start, .dependency: true
+        case .test, .start, .dependency, .checkingRepeat: true
         case .checkingHandler(let base): allows(base)
         }
     }

@@ -3,7 +3,7 @@ import CivilTime
 /// The variants to try for one test: a pure function of what its passing run did.
 package struct Plan: Codable, Sendable {
     package static let defaultBudget = 200
-    /// Without a stack, a loop cannot be told from different lines.
+    /// This limits the calls without a stack, where a loop cannot be told from different lines.
     private static let mostRequestsPerOperation = 5
     private static let duplicates: [Variant.TestEvent] = [.webhookTwice, .webhookOverlap]
 
@@ -15,7 +15,10 @@ package struct Plan: Codable, Sendable {
     package private(set) var notSwept: String?
     /// Whether the test used a mocked API or ran a job.
     package private(set) var usesMock = false
+    /// The kinds of which the budget has left out at least one variant.
+    private(set) var cutKinds: [String] = []
     let coverage: HandlerCoverage
+    let failedSelfChecks: [FailedSelfCheck]
 
     /// - Parameters:
     ///   - all: Also plan every fault of the catalogue at every call and run.
@@ -23,6 +26,7 @@ package struct Plan: Codable, Sendable {
     package init(_ passing: TestRun, all: Bool, budget: Int, skipping: Causes = Causes(), _ catalogue: FaultCatalogue) {
         let trace = passing.trace
         coverage = HandlerCoverage(trace)
+        failedSelfChecks = trace.failedSelfChecks
         usesMock = trace.calls.contains { !$0.isControl } || trace.jobCount > 0 || trace.fired > 0
         guard usesMock else {
             notSwept = "it makes no API call and has no job"
@@ -60,21 +64,32 @@ package struct Plan: Codable, Sendable {
         let planned = possible.filter { !skipping.contains($0) }
         skip(possible.count - planned.count, "you asked to skip their cause")
         if planned.isEmpty, !possible.isEmpty { notSwept = "you asked to skip all of its variants" }
-        variants = planned.prefix(max(0, budget)).map(\.id)
-        skip(planned.count - variants.count, "over the budget of \(budget) variants per test")
+        keep(planned, within: max(0, budget), kindsFirst: all)
         skip(trace.omittedCalls, "the call comes after the first \(Trace.limit) of its test")
+    }
+
+    /// - Parameter kindsFirst: Spend the budget on one variant of each kind before any repetition.
+    private mutating func keep(_ planned: [Variant], within budget: Int, kindsFirst: Bool) {
+        var kinds: Set<String> = []
+        let firsts = kindsFirst ? planned.filter { kinds.insert($0.kind).inserted } : []
+        let kept = Set((firsts + planned.filter { !firsts.contains($0) }).prefix(budget))
+        variants = planned.filter(kept.contains).map(\.id)
+        skip(planned.count - kept.count, "over the budget of \(counted(budget, "variant")) per test")
+        cutKinds = Set(planned.filter { !kept.contains($0) }.map(\.kind)).sorted()
     }
 
     private mutating func skip(_ count: Int, _ reason: String) { if count > 0 { skipped[reason] = count } }
 
     private static func obstacle(in trace: Trace) -> String {
         if trace.setsFaults { return "it sets its own faults; add a test without any" }
-        return trace.applicationCalls.isEmpty
-            ? "it makes every API call itself; let the application make them, in a module of its own"
-            : "none of the application's calls succeeds; add a test in which they do"
+        guard trace.applicationCalls.isEmpty else {
+            return "none of the application's calls succeeds; add a test in which they do"
+        }
+        return "it makes every API call itself; let the application make them, in a module of its own "
+            + "(to sweep the SDK itself in pytest, pass --scheduler0-mock-source scheduler0)"
     }
 
-    /// A call, and which one of its operation it is.
+    /// A call, with its position among the calls of the same operation.
     private struct Point {
         let call: Trace.Request
         let number: Int
@@ -84,7 +99,7 @@ package struct Plan: Codable, Sendable {
         /// Calls of one line that differ in this can fail in different ways.
         var kind: String { "\(call.hasRows == true) \(call.createsDueJob == true) \(replacesJob)" }
 
-        /// Equal for the calls of one line of the application; nil when its stack is unknown.
+        /// The lines of the application that made the call, or nil if its stack is unknown.
         var line: String? { call.caller == "application" ? nil : call.caller }
 
         func variant(_ event: String) -> Variant { .request(event: event, operation: call.operation, number: number) }
@@ -101,7 +116,7 @@ package struct Plan: Codable, Sendable {
         }
     }
 
-    /// The first successful call of each line, and its first of each other kind.
+    /// Chooses the calls that get faults: for each line, the first successful call of each `kind`.
     private static func sites(among points: [Point]) -> (sites: [Point], omitted: Int) {
         var seen: Set<[String]> = []
         var requests: [[String]: Int] = [:]
@@ -142,12 +157,11 @@ package struct Plan: Codable, Sendable {
         if trace.hasSecret == true { events.append(.wrongSecret) }
         let createsJobs = calls.contains { $0.operation == OperationID.createJobs }
         if trace.webhooks > 0 || trace.sinkWebhooks > 0 && createsJobs { events.append(.deliveryFails) }
-        let lists = [OperationID.listJobs, OperationID.listExecutions]
-        if calls.contains(where: { lists.contains($0.operation) && $0.hasRows == true }) { events.append(.otherJobs) }
+        if calls.contains(where: \.listsJobsOrExecutions) { events.append(.otherJobs) }
         return events.map(Variant.test)
     }
 
-    /// These need a target of `deliver_to`.
+    /// Returns the variants that need a target of `deliver_to`.
     private static func handlerEvents(of trace: Trace) -> [Variant] {
         let accepted = trace.handlerRuns.filter(\.wasAccepted)
         var events = trace.dependencyLines.sorted { $0.key < $1.key }.flatMap { name, lines in

@@ -14,6 +14,8 @@ package enum Variant: Hashable, Sendable {
     case dependency(name: String, line: Int)
     /// The same as the other variant, but a run that the handler loses fails the test.
     indirect case checkingHandler(Variant)
+    /// The same as `webhook-twice`, but an error response to the second copy fails the test.
+    case checkingRepeat
 
     /// An event that is not tied to one call.
     package enum TestEvent: String, CaseIterable, Sendable {
@@ -37,7 +39,7 @@ package enum Variant: Hashable, Sendable {
 
     package static let responseLost = "response-lost"
     package static let transient503 = "transient-503"
-    /// Tried only after the application has survived a single 503 by retrying.
+    /// An outage is tried only after the application has survived a single 503 by retrying.
     package static let outage = "outage"
     package static let retryAfter = "retry-after"
     package static let taskFails = "task-fails"
@@ -51,7 +53,7 @@ package enum Variant: Hashable, Sendable {
     static let realServerName = "real-server"
     private static let sparingName = "real-server-for-application"
 
-    /// As users write it: `response-lost:createJobs`, `missed-run:2`, `month-end@2026-01-31T00:00:00Z`.
+    /// The ID as users write it: `response-lost:createJobs`, `missed-run:2`, `month-end@2026-01-31T00:00:00Z`.
     package var id: String {
         switch self {
         case .request(let event, let operation, let number):
@@ -64,6 +66,7 @@ package enum Variant: Hashable, Sendable {
         case .start(let event, let instant): return "\(event.rawValue)@\(instant.rfc3339())"
         case .dependency(let name, let line): return "\(Self.dependencyFails):\(name)" + (line > 1 ? ":\(line)" : "")
         case .checkingHandler(let base): return "\(Self.handlerCrashes):\(base.id)"
+        case .checkingRepeat: return "\(base.id):expect-2xx"
         }
     }
 
@@ -77,8 +80,12 @@ package enum Variant: Hashable, Sendable {
         case .start(let event, _): event.cause
         case .dependency: Self.dependencyFails
         case .checkingHandler: Self.handlerCrashes
+        case .checkingRepeat: base.cause
         }
     }
+
+    /// The cause without its operation or quirk, such as `response-lost`.
+    var kind: String { String(cause.prefix { $0 != ":" }) }
 
     /// The name in the fault catalogue of the fault that produces the event.
     package var fault: String? {
@@ -92,12 +99,18 @@ package enum Variant: Hashable, Sendable {
         case .test(.beforeMidnight): TestEvent.afterMidnight.rawValue
         case .test(let event): event.rawValue
         case .realServer, .start, .dependency: nil
-        case .checkingHandler(let base): base.fault
+        case .checkingHandler, .checkingRepeat: base.fault
         }
     }
 
     /// The variant whose event takes place.
-    package var base: Variant { if case .checkingHandler(let base) = self { base } else { self } }
+    package var base: Variant {
+        switch self {
+        case .checkingHandler(let variant): variant.base
+        case .checkingRepeat: .test(.webhookTwice)
+        default: self
+        }
+    }
 
     /// The date on which the test starts, if it is not the usual one.
     package var startDate: Instant? { if case .start(_, let start) = base { start } else { nil } }
@@ -113,7 +126,7 @@ package enum Variant: Hashable, Sendable {
         }
     }
 
-    /// The same 503, for the retries too. A task has none, because it is polled anyway, and for long.
+    /// The variant in which the retries of this 503 fail too. A read of a task has none, as polling would outlast it.
     var outage: Variant? {
         guard case .request(Self.transient503, let operation, let number) = self, operation != OperationID.readTask
         else { return nil }
@@ -122,6 +135,11 @@ package enum Variant: Hashable, Sendable {
 
     /// The event of a variant at one call.
     package var requestEvent: String? { if case .request(let event, _, _) = self { event } else { nil } }
+
+    /// Whether a rule for this event reads what the application returns to the test. Watching that slows a rerun.
+    var needsSteps: Bool {
+        requestEvent.map { ![Self.retryAfter, Self.jobGone, Self.webhookEarly].contains($0) } == true
+    }
 
     /// Whether what happens depends on timing, so that reruns may differ although the test is sound.
     var isRace: Bool {
@@ -145,6 +163,7 @@ package enum Variant: Hashable, Sendable {
 
     private static func parse(_ id: String) -> Variant? {
         if let event = TestEvent(rawValue: id) { return .test(event) }
+        if id == checkingRepeat.id { return .checkingRepeat }
         if id == jobGone { return .request(event: id, operation: OperationID.updateJob, number: 1) }
         let dated = id.split(separator: "@").map(String.init)
         if dated.count == 2 {
@@ -177,6 +196,7 @@ package enum OperationID {
     package static let updateJob = "updateJob"
     package static let deleteJob = "deleteJob"
     package static let readTask = "getAsyncTask"
+    package static let reportExecutions = "reportLocalExecutions"
 }
 
 /// Input that a sweep cannot use.

@@ -3,8 +3,8 @@ struct Facts {
     /// The kinds of event that rules tell apart.
     enum Event: CaseIterable {
         case responseLost, unavailable, outage, taskFails, taskUnfinished, retryAfter, taskRepeated, jobGone
-        case duplicateWebhook, earlyWebhook, wrongSecret, deliveryFails, newField, lateWebhook, dependencyFails
-        case otherJobs, quirk, date
+        case repeatedWebhook, overlappingWebhooks, earlyWebhook, wrongSecret, deliveryFails, newField, lateWebhook
+        case dependencyFails, otherJobs, quirk, date
         /// The rest of the fault catalogue, which only `--all` tries.
         case rareRequestFault, rareRunFault
     }
@@ -27,7 +27,7 @@ struct Facts {
     struct Request {
         var method = "POST"
         var signal = Signal.asUsual
-        /// Whether the signal was inferred from how far the test came.
+        /// Whether the signal was inferred from the test's later calls, because its steps were not seen.
         var isSignalInferred = false
         /// The status of the same request when it was sent again.
         var retryStatus: Int?
@@ -49,6 +49,8 @@ struct Facts {
         var failedItsWebhook = false
         /// Whether that webhook was retried, and the handler left the request out then.
         var wasLeftOutOfRetry = false
+        /// Whether it was a worker's report, and later reports had all of its rows again and no additional ones.
+        var resentSameRows = false
     }
 
     /// The webhook that met the event.
@@ -61,13 +63,20 @@ struct Facts {
         var cameBeforeTestWaited = false
         /// Whether the handler made the declared call more often than usual.
         var repeatedDependency = false
+        /// Whether the handler accepted it, and responded to its repetition with an error.
+        var wasRepeatRefused = false
     }
 
-    /// Who meets a quirk.
+    /// Whom a quirk affects: the application, only the test's own calls, or only failures that the test provokes.
     enum QuirkReach { case application, onlyTest, stagedFailures }
 
     /// How a run ended that used up its attempts without an injected failure.
-    enum LostRun { case accident, deliberateError, errorStatus }
+    enum LostRun: Equatable {
+        case programmingError
+        /// The rule is nil for an error that a package of 0.2.0 has judged.
+        case otherError(ErrorRule?)
+        case errorStatus
+    }
 
     /// The run that a rule compares with: the same test under a harmless version of the event.
     enum Control {
@@ -78,18 +87,20 @@ struct Facts {
 
     var event: Event
     var eventOccurred = true
-    /// Nil when the test passed.
+    /// This is nil if the test passed.
     var failure: TestFailure.Kind?
     /// What the application did wrong, whether or not the test noticed.
     var violation: String?
-    /// Nil until a rule needs it.
+    /// The control run is made only when a rule needs it. Until then this is nil.
     var control: Control?
+    /// What the test package could not observe.
+    var unobserved: Set<FailedSelfCheck.Observation> = []
 
     var request = Request()
     var webhook = Webhook()
     var quirkReach = QuirkReach.application
     var lostRun: LostRun?
-    /// Whether the passing run has a handler that raises, or as many lost runs.
+    /// Whether the test provokes such failures itself, as its passing run shows.
     var handlerFailsAnyway = false
 
     /// Whether the application sent one request again and again until the end.

@@ -1,25 +1,42 @@
 /// Rules for a scheduled run that used up its attempts, although none of them met an injected failure.
 extension Rule {
-    /// The test stages a failing handler itself.
-    static let handlerFailsAnyway = Rule("handler-fails-anyway") { facts in
+    static let handlerFailsAnyway = Rule(
+        "handler-fails-anyway", .passed,
+        when: "The handler also fails in the passing run, so the test provokes that itself."
+    ) { facts in
         facts.handlerFailsAnyway ? Verdict(.passed) : nil
     }
 
-    /// The test has prepared data only for its own dates.
-    static let handlerFailsOnNeutralDate = Rule("handler-fails-on-neutral-date", for: [.date], needsControl: true) {
-        facts in
+    static let handlerFailsOnNeutralDate = Rule(
+        "handler-fails-on-neutral-date", .tiedToDates, for: [.date], needsControl: true,
+        when: "The handler also fails on an ordinary date, so the test's data fits only its own dates."
+    ) { facts in
         facts.control == .fails ? Verdict(.tiedToDates) : nil
     }
 
-    static let handlerAccident = Rule("handler-accident") { facts in
-        facts.lostRun == .accident ? .finding("every attempt ended with a programming error") : nil
+    static let handlerAccident = Rule(
+        "handler-accident", .finding,
+        when: "Every attempt ended with a programming error and the status 500."
+    ) { facts in
+        facts.lostRun == .programmingError ? .finding("each ended with a programming error") : nil
     }
 
-    static let handlerRaised = Rule("handler-raised") { facts in
-        facts.lostRun == .deliberateError ? .evidentRisk("the handler raised an error, which may be deliberate") : nil
+    static let handlerRaised = Rule(
+        "handler-raised", .risk,
+        when: "The handler raised another error, which may be deliberate or come from a fake."
+    ) { facts in
+        switch facts.lostRun {
+        case .otherError(.fromFake)?: .evidentRisk("the error arose in a fake, which may differ from the real thing")
+        case .otherError(.originUnknown)?: .evidentRisk("the test package cannot tell whether the error is deliberate")
+        case .otherError?: .evidentRisk("the handler raised an error, which may be deliberate")
+        default: nil
+        }
     }
 
-    static let handlerRefused = Rule("handler-refused") { facts in
+    static let handlerRefused = Rule(
+        "handler-refused", .risk,
+        when: "Every attempt got an error status, and the test package saw no exception."
+    ) { facts in
         guard facts.lostRun == .errorStatus else { return nil }
         return .evidentRisk(
             "the handler may have chosen its status; an exception that reached the test package would show a crash")

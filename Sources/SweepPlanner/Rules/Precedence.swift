@@ -8,7 +8,7 @@ extension Rule {
         forgeryAccepted, newFieldRefused, retriedTooSoon,
 
         // The test passed, or only misses a webhook that was withheld.
-        deletedOtherJobs, extraJobUnnoticed, seasonalSpecUnnoticed, webhookWithheld, testPassed,
+        deletedOtherJobs, extraJobUnnoticed, seasonalSpecUnnoticed, repeatRefused, webhookWithheld, testPassed,
 
         // From here on the test has failed. These events are never findings.
         judgedByAnotherVariant, taskRanTwice, forgeryNoticed, newFieldNoticed, runLost,
@@ -20,10 +20,9 @@ extension Rule {
         // An event at one request.
         duplicateCreated, taskReadAgain, taskStatePassedOn, taskReadOnce, errorHandlingFailed, retryRejected,
         webhookRetryIgnored, reportedToScheduler, failedTaskCrashes, errorBecameCrash, processCrashed,
-        errorBecameNotFound,
-        deletedBeforeCreating, errorReported, taskNeverRead, resultChanged, blindRetry, worldMayBeShared,
-        failureTimeUnknown, outageSurvived,
-        deleteAbandoned, outageHidden, retryNoticed, errorHidden, goneJobNotHandled,
+        errorBecameNotFound, deletedBeforeCreating, errorReported, taskNeverRead, resultChanged, reportRepeated,
+        blindRetry, worldMayBeShared, failureTimeUnknown, outageSurvived, deleteAbandoned, outageHidden, retryNoticed,
+        errorHidden, goneJobNotHandled,
 
         // An event of a webhook.
         notIdempotent, retryNotAwaited, arrivedBeforeTestWaited, earlyWebhookMishandled, retryIsLate,
@@ -40,10 +39,33 @@ extension Rule {
     ]
 }
 
-/// What becomes of a verdict that further runs do not bear out.
-extension Verdict {
-    static let flaky = Verdict(.flaky).named("flaky")
-    static let failedOnce = risk("it failed in only one of several reruns").named("failed-once")
-    static let namesItsDates = Verdict(.tiedToDates).named("names-its-dates")
-    static let neverRetries = Verdict(.passed).named("never-retries")
+/// Verdicts that do not follow from the facts of one rerun.
+enum TrialRule: String, CaseIterable {
+    case flaky
+    case failedOnce = "failed-once"
+    case namesItsDates = "names-its-dates"
+    case neverRetries = "never-retries"
+    case selfCheckFailed = "self-check-failed"
+
+    var verdict: Verdict {
+        let verdict: Verdict =
+            switch self {
+            case .flaky: Verdict(.flaky)
+            case .failedOnce: .risk("it failed in only one of several reruns")
+            case .namesItsDates: Verdict(.tiedToDates)
+            case .neverRetries: Verdict(.passed)
+            case .selfCheckFailed: .risk("the test failed, but the check that would judge it is switched off")
+            }
+        return verdict.named(rawValue)
+    }
+
+    var summary: String {
+        switch self {
+        case .flaky: "The failure did not repeat, or the test also failed without any event."
+        case .failedOnce: "The event may start a race, and the test failed in only one of several reruns."
+        case .namesItsDates: "An earlier variant showed that the test has fixed dates, so this date was not tried."
+        case .neverRetries: "The application did not retry a plain 503, so `Retry-After` was not tried."
+        case .selfCheckFailed: "The test failed, and a rule needs a fact that the test package could not observe."
+        }
+    }
 }

@@ -35,22 +35,31 @@ struct Verdict {
 /// One reason for a verdict. The JSON report shows its name.
 struct Rule: Sendable {
     let name: String
+    /// Its usual outcome, and a sentence that says when it applies. The manual's page of rules is made from these.
+    let outcome: VariantResult.Outcome
+    let summary: String
     let events: [Facts.Event]
     /// Whether it reads `Facts.control`, which costs a rerun.
     let needsControl: Bool
+    /// What the test package must have observed. Without that, neither this rule nor a later one can be trusted.
+    let reads: Set<FailedSelfCheck.Observation>
     private let decide: @Sendable (Facts) -> Verdict?
 
     init(
-        _ name: String, for events: [Facts.Event] = Facts.Event.allCases, needsControl: Bool = false,
+        _ name: String, _ outcome: VariantResult.Outcome, for events: [Facts.Event] = Facts.Event.allCases,
+        needsControl: Bool = false, reads: Set<FailedSelfCheck.Observation> = [], when summary: String,
         _ decide: @escaping @Sendable (Facts) -> Verdict?
     ) {
         self.name = name
+        self.outcome = outcome
+        self.summary = summary
         self.events = events
+        self.reads = reads
         self.needsControl = needsControl
         self.decide = decide
     }
 
-    /// Nil when the rule does not apply.
+    /// Returns nil if the rule does not apply.
     func verdict(on facts: Facts) -> Verdict? { events.contains(facts.event) ? decide(facts)?.named(name) : nil }
 }
 
@@ -61,6 +70,7 @@ extension [Rule] {
     func verdict<Failure>(on facts: Facts, control: () throws(Failure) -> Facts.Control) throws(Failure) -> Verdict? {
         var facts = facts
         for rule in self where rule.events.contains(facts.event) {
+            guard rule.reads.isDisjoint(with: facts.unobserved) else { return TrialRule.selfCheckFailed.verdict }
             if rule.needsControl, facts.control == nil { facts.control = try control() }
             if let verdict = rule.verdict(on: facts) { return verdict }
         }

@@ -2,61 +2,103 @@
 extension Rule {
     // MARK: Other people's jobs
 
-    static let deletedOtherJobs = Rule("deleted-other-jobs", for: [.otherJobs]) { facts in
+    static let deletedOtherJobs = Rule(
+        "deleted-other-jobs", .risk, for: [.otherJobs],
+        when: "The test passed, but the application deleted jobs that it had not created."
+    ) { facts in
         facts.failure == nil ? facts.violation.map(Verdict.evidentRisk) : nil
     }
 
-    static let failsWithOneOtherJob = Rule("fails-with-one-other-job", for: [.otherJobs], needsControl: true) { facts in
+    static let failsWithOneOtherJob = Rule(
+        "fails-with-one-other-job", .risk, for: [.otherJobs], needsControl: true, reads: [.callers],
+        when: "The test also fails with a single job of someone else, so paging is not the cause."
+    ) { facts in
         guard facts.control == .fails else { return nil }
         return .evidentRisk(facts.violation ?? "the test fails with one such job too, so paging is not the cause")
     }
 
-    static let firstPageOnly = Rule("first-page-only", for: [.otherJobs]) { _ in .finding() }
+    static let firstPageOnly = Rule(
+        "first-page-only", .finding, for: [.otherJobs],
+        when: "The test fails with more than a page of other people's rows, and passes with one row."
+    ) { _ in
+        .finding("the application missed its own rows")
+    }
 
     // MARK: Quirks
 
     private static let onlyTheTest = Verdict.evidentRisk("only the test's own calls meet this quirk")
 
-    static let onlyTestMeetsQuirk = Rule("only-test-meets-quirk", for: [.quirk]) { facts in
+    static let onlyTestMeetsQuirk = Rule(
+        "only-test-meets-quirk", .risk, for: [.quirk], reads: [.callers],
+        when: "Only the test's own calls encounter the quirk."
+    ) { facts in
         facts.quirkReach == .onlyTest ? onlyTheTest : nil
     }
 
-    static let passesWhenTestIsSpared = Rule("passes-when-test-is-spared", for: [.quirk], needsControl: true) { facts in
+    static let passesWhenTestIsSpared = Rule(
+        "passes-when-test-is-spared", .risk, for: [.quirk], needsControl: true,
+        when: "The test passes when the quirk applies only to the application's calls."
+    ) { facts in
         facts.control == .passes ? onlyTheTest : nil
     }
 
-    static let quirkMeetsStagedFailure = Rule("quirk-meets-staged-failure", for: [.quirk]) { facts in
+    static let quirkMeetsStagedFailure = Rule(
+        "quirk-meets-staged-failure", .risk, for: [.quirk],
+        when: "The quirk changes failed runs that the test provokes, and no call of the application."
+    ) { facts in
         guard facts.quirkReach == .stagedFailures else { return nil }
         return .evidentRisk("the test stages failed runs, and no call of the application meets this quirk")
     }
 
-    static let reliesOnDocumentation = Rule("relies-on-documentation", for: [.quirk]) { _ in .finding() }
+    static let reliesOnDocumentation = Rule(
+        "relies-on-documentation", .finding, for: [.quirk],
+        when: "The application fails where the real server departs from its documentation."
+    ) { _ in .finding() }
 
     // MARK: Dates
 
-    static let seasonalSpecUnnoticed = Rule("seasonal-spec-unnoticed", for: [.date]) { facts in
+    static let seasonalSpecUnnoticed = Rule(
+        "seasonal-spec-unnoticed", .unnoticed, for: [.date],
+        when: "The hour of a UTC spec depends on the season, and no assertion notices."
+    ) { facts in
         facts.failure == nil || facts.testUsedInvalidDate ? facts.seasonalSpecVerdict : nil
     }
 
-    static let testUsedInvalidDate = Rule("test-used-invalid-date", for: [.date]) { facts in
+    static let testUsedInvalidDate = Rule(
+        "test-used-invalid-date", .tiedToDates, for: [.date], reads: [.errorOrigin],
+        when: "The test itself computed a date that does not exist, or moved the clock to one in the past."
+    ) { facts in
         facts.testUsedInvalidDate ? Verdict(.tiedToDates) : nil
     }
 
-    static let seasonalSpecInDatedTest = Rule("seasonal-spec-in-dated-test", for: [.date], needsControl: true) {
-        facts in
+    static let seasonalSpecInDatedTest = Rule(
+        "seasonal-spec-in-dated-test", .unnoticed, for: [.date], needsControl: true,
+        when: "The hour of a UTC spec depends on the season, in a test that has fixed dates."
+    ) { facts in
         facts.control == .passes ? nil : facts.seasonalSpecVerdict
     }
 
-    static let failsOnNeutralDate = Rule("fails-on-neutral-date", for: [.date], needsControl: true) { facts in
+    static let failsOnNeutralDate = Rule(
+        "fails-on-neutral-date", .tiedToDates, for: [.date], needsControl: true,
+        when: "The test also fails on a nearby ordinary date."
+    ) { facts in
         facts.control == .fails ? Verdict(.tiedToDates) : nil
     }
 
     /// The 31 days from 31 January contain two firsts of a month.
-    static let periodHasOtherRuns = Rule("period-has-other-runs", for: [.date], needsControl: true) { facts in
+    static let periodHasOtherRuns = Rule(
+        "period-has-other-runs", .tiedToDates, for: [.date], needsControl: true,
+        when: "The schedules are the same, and the test's period only contains another number of runs."
+    ) { facts in
         facts.control == .differsOnlyInPeriod ? Verdict(.tiedToDates) : nil
     }
 
-    static let calendarBug = Rule("calendar-bug", for: [.date]) { _ in .finding() }
+    static let calendarBug = Rule(
+        "calendar-bug", .finding, for: [.date],
+        when: "The test fails on a special date, and not on a nearby ordinary one."
+    ) { _ in
+        .finding("it does not fail in this way on an ordinary date")
+    }
 }
 
 extension Facts {

@@ -23,6 +23,7 @@ package struct HandlerRun: Codable, Sendable {
     package var metInjectedFailure = false
     /// How its last attempt ended, such as `answered 500`.
     package var outcome = ""
+    package var status: Int?
     /// What the handler raised, for each attempt in which it did.
     package var errors: [TestFailure] = []
     package var dependencyCalls: [DependencyCall] = []
@@ -31,7 +32,13 @@ package struct HandlerRun: Codable, Sendable {
 
     var ending: Facts.LostRun {
         if errors.isEmpty { return .errorStatus }
-        return errors.count { $0.isCrash == true } == attempts ? .accident : .deliberateError
+        if errors.count(where: { $0.isCrash == true }) == attempts { return .programmingError }
+        return .otherError(errors.last?.diagnosis?.rule)
+    }
+
+    /// Whether the handler seems to have failed because it did not find the webhook's record.
+    var missedItsRecord: Bool {
+        status == 404 || status == 410 || errors.contains { $0.diagnosis?.isFailedLookup ?? $0.isCrash ?? false }
     }
 
     package var failure: TestFailure { errors.last ?? TestFailure(kind: .application, message: outcome) }
@@ -40,10 +47,10 @@ package struct HandlerRun: Codable, Sendable {
 }
 
 extension Trace {
-    /// The runs that used up their attempts without meeting an injected failure. Accidents come first.
+    /// The runs that used up their attempts without meeting an injected failure. Programming errors come first.
     package var lostRuns: [HandlerRun] {
         let lost = handlerRuns.filter { $0.isExhausted && !$0.metInjectedFailure }
-        return lost.filter { $0.ending == .accident } + lost.filter { $0.ending != .accident }
+        return lost.filter { $0.ending == .programmingError } + lost.filter { $0.ending != .programmingError }
     }
 
     var hasRaisingHandler: Bool { handlerRuns.contains { !$0.errors.isEmpty } }

@@ -1,8 +1,8 @@
 /// The hosts of a run's executors, as `host:port`. Sinks and forwarded webhooks have none.
 package struct Hosts: Codable, Sendable {
-    /// Those that got a webhook.
+    /// The hosts that got a webhook.
     private var called: [String]
-    /// Those that had a job.
+    /// The hosts of the executors that had a job.
     private var known: [String]
 
     package init(called: [String] = [], known: [String] = []) {
@@ -10,7 +10,7 @@ package struct Hosts: Codable, Sendable {
         self.known = known
     }
 
-    /// Whether a rerun may call this address. A receiver that the test starts has a new port in each run.
+    /// Whether a rerun may call this address. A new port is allowed, since a test's server has one in each run.
     package func allows(_ address: String) -> Bool {
         if called.contains(address) { return true }
         return !known.contains(address) && called.map(Self.withoutPort).contains(Self.withoutPort(address))

@@ -12,7 +12,7 @@ package struct Trace: Codable, Sendable {
         package var route: String?
         /// The header `X-Mock-Caller`: `test`, or the lines of the application that led to the call.
         package var caller: String?
-        /// Equal for requests with the same method, target and body.
+        /// A checksum that is equal for requests with the same method, target and body.
         package var digest = 0
         /// The status that the server produced, also when the client never received it.
         package var status = 0
@@ -26,6 +26,8 @@ package struct Trace: Codable, Sendable {
         package var isInWebhook: Bool?
         /// The quirks that would have changed its outcome.
         package var quirks: [String]?
+        /// For a worker's report of executions, a checksum of each row's job, `uniqueId` and state.
+        package var reportedRows: [Int]?
 
         package init(operation: String, route: String? = nil, caller: String? = nil) {
             self.operation = operation
@@ -41,6 +43,10 @@ package struct Trace: Codable, Sendable {
         var method: String { String((route ?? "").prefix { $0 != " " }) }
         package var isFromApplication: Bool { !isControl && caller != "test" }
         package var isFromTest: Bool { !isControl && caller == "test" }
+
+        var listsJobsOrExecutions: Bool {
+            hasRows == true && [OperationID.listJobs, OperationID.listExecutions].contains(operation)
+        }
 
         func meets(_ names: [String]) -> Bool { (quirks ?? []).contains(where: names.contains) }
     }
@@ -83,7 +89,7 @@ package struct Trace: Codable, Sendable {
     package var firedByStop: [Int] = []
     /// The time of each run that sent a webhook.
     package var runs: [Int64] = []
-    /// Webhooks that the application accepted.
+    /// The number of webhooks that the application accepted.
     package var webhooks = 0
     package var failedWebhooks = 0
     package var sinkWebhooks = 0
@@ -98,6 +104,15 @@ package struct Trace: Codable, Sendable {
     package var chosenDelivery: ChosenDelivery?
     /// What the application did wrong under the variant, whether or not the test noticed.
     package var violation: String?
+    /// How the handler responded to the repetition of a webhook that it had accepted, if that was with an error.
+    package var refusedRepeat: TestFailure?
+    /// Whether a handler met a database error or a blocked event loop, which a second thread can cause in a test.
+    package var hasThreadConflict: Bool?
+    /// The handlers that got the variant's webhooks: each one's line, or else its method and path.
+    @EmptyByDefault package var handlers: [String] = []
+    /// Whether a webhook went to a URL, where no test package sees its handler.
+    package var hasURLTarget: Bool?
+    @EmptyByDefault package var failedSelfChecks: [FailedSelfCheck] = []
     /// The test's first failure, if its package has reported it.
     package var failure: TestFailure?
     @EmptyByDefault package var handlerRuns: [HandlerRun] = []
@@ -112,7 +127,7 @@ package struct Trace: Codable, Sendable {
 
     package init() {}
 
-    /// The worlds of one test as one trace.
+    /// Combines the traces of one test's worlds.
     package init(merging worlds: [Trace]) {
         self = worlds.first ?? Trace()
         for world in worlds.dropFirst() {
@@ -127,12 +142,16 @@ package struct Trace: Codable, Sendable {
             setsClock = setsClock || world.setsClock
             setsFaults = setsFaults || world.setsFaults
             isApplied = isApplied || world.isApplied
-            if world.hasSecret == true { hasSecret = true }
+            for flag in [\Trace.hasSecret, \.hasThreadConflict, \.hasURLTarget] where world[keyPath: flag] == true {
+                self[keyPath: flag] = true
+            }
+            refusedRepeat = refusedRepeat ?? world.refusedRepeat
+            failedSelfChecks += world.failedSelfChecks
             chosenDelivery = chosenDelivery ?? world.chosenDelivery
             violation = violation ?? world.violation
             failure = failure ?? world.failure
             handlerRuns += world.handlerRuns
-            for list in [\Trace.dependencies, \.routes, \.calledRoutes, \.withheld] {
+            for list in [\Trace.dependencies, \.routes, \.calledRoutes, \.withheld, \.handlers] {
                 self[keyPath: list] += world[keyPath: list]
             }
             hosts?.add(world.hosts ?? Hosts())
@@ -140,6 +159,9 @@ package struct Trace: Codable, Sendable {
     }
 
     var fired: Int { firedByStop.reduce(0, &+) }
+
+    /// Whether it shows something that gives a result even if the test has passed.
+    package var showsProblem: Bool { violation != nil || refusedRepeat != nil || !lostRuns.isEmpty }
 
     var applicationCalls: [Request] { calls.filter(\.isFromApplication) }
     var testCalls: [Request] { calls.filter(\.isFromTest) }

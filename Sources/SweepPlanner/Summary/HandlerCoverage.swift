@@ -6,6 +6,8 @@ package struct HandlerCoverage: Codable, Sendable {
     /// The calls declared with `must_succeed`, and those that a handler made.
     private var declared: Set<String> = []
     private var reached: Set<String> = []
+    /// The calls that were declared in a test whose webhooks go to a URL.
+    @EmptyByDefault private var declaredForURL: [String] = []
     private var hasHandler = false
 
     init(_ trace: Trace) {
@@ -13,6 +15,7 @@ package struct HandlerCoverage: Codable, Sendable {
         calledRoutes = Set(trace.calledRoutes)
         declared = Set(trace.dependencies)
         reached = Set(trace.dependencyLines.keys)
+        declaredForURL = trace.hasURLTarget == true ? trace.dependencies : []
         hasHandler = !trace.handlerRuns.isEmpty
     }
 
@@ -22,11 +25,13 @@ package struct HandlerCoverage: Codable, Sendable {
             calledRoutes.formUnion(test.calledRoutes)
             declared.formUnion(test.declared)
             reached.formUnion(test.reached)
+            declaredForURL += test.declaredForURL
             hasHandler = hasHandler || test.hasHandler
         }
     }
 
     var untestedRoutes: [String] { routes.subtracting(calledRoutes).sorted() }
-    var unreachedDependencies: [String] { declared.subtracting(reached).sorted() }
+    var unreachedDependencies: [String] { declared.subtracting(reached).subtracting(declaredForURL).sorted() }
+    var dependenciesBehindURL: [String] { Set(declaredForURL).subtracting(reached).sorted() }
     var lacksDeclaration: Bool { hasHandler && declared.isEmpty }
 }

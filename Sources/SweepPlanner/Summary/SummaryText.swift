@@ -1,8 +1,8 @@
 /// How a front end prints the summary.
 package struct SummaryStyle: Sendable {
-    /// Its option that accepts a finding.
+    /// The front end's option that accepts a finding.
     let acceptOption: String
-    /// Whether to list what the application reported, instead of counting it.
+    /// Whether to print every command, and to list what is otherwise only counted.
     let isVerbose: Bool
     /// The width of the terminal; nil leaves long lines whole.
     let width: Int?
@@ -24,7 +24,7 @@ struct SummaryText {
 
     /// The most tests that are named for one reason. The reports name all.
     private static let mostNamedTests = 10
-    /// A line break or indentation would change what is pasted.
+    /// These fields are never wrapped, because users paste them.
     private static let pastedFields = ["Reproduce", "Marker", "Recording", "Accept"]
 
     private let style: SummaryStyle
@@ -34,23 +34,31 @@ struct SummaryText {
 
     mutating func add(_ text: String, after prefix: String = "") { lines += wrapped(text, after: prefix) }
 
-    /// The first test of each cause in full, the others in brief. Returns the number of causes.
+    /// Describes each cause by its first test, and names the others. Returns the number of causes.
     mutating func addFindings(_ entries: [Entry]) -> Int {
         let causes = Self.byCause(entries)
         for (index, group) in causes.enumerated() {
-            add(Self.title(group[0].result), after: "\(index + 1). ")
-            lines += details(group[0], indent: "   ")
-            for (test, result) in group.dropFirst() {
-                let reason = result.failure?.message.split(separator: "\n").first.map(String.init) ?? result.reason
-                let caller = result.caller == group[0].result.caller ? nil : result.caller
-                let fields: [Field] = [
-                    ("Also in", "\(test): \(reason ?? "")"), ("Call", caller), ("Reproduce", result.command),
-                ]
-                lines += table(fields, indent: "   ")
-            }
+            let result = group[0].result
+            let headline = [result.event, result.reason].compactMap(\.self).joined(separator: ": ")
+            add("\(headline) [\(result.cause)]", after: "\(index + 1). ")
+            let hidden = style.isVerbose ? ["Why"] : ["Why", "Marker", "Accept"]
+            lines += table(fields(of: group[0]).filter { !hidden.contains($0.name) } + others(in: group), indent: "   ")
             lines.append("")
         }
+        if !causes.isEmpty, !style.isVerbose {
+            add("To accept a finding, pass \(style.acceptOption) with the cause in its brackets. -v shows more.")
+        }
         return causes.count
+    }
+
+    /// Names the later tests of a cause, each with the application's line if that differs from the first test's.
+    private func others(in group: [Entry]) -> [Field] {
+        let names = group.dropFirst().map { test, result in
+            guard let place = result.place, place != group[0].result.place else { return test }
+            return "\(test) (\(place))"
+        }
+        guard style.isVerbose else { return [("Also in", shortened(names).joined(separator: "\n"))] }
+        return zip(names, group.dropFirst()).flatMap { [("Also in", $0), ("Reproduce", $1.result.command)] }
     }
 
     /// Returns the number of causes.
@@ -60,8 +68,8 @@ struct SummaryText {
         for group in causes {
             let result = group[0].result
             let fields: [Field] = [
-                ("Test", Self.tests(group)), ("Call", result.caller),
-                ("Failure", result.cause == Variant.handlerCrashes ? result.failure?.text : nil),
+                ("Test", Self.tests(group)), ("Call", result.caller), ("Handler", result.handler),
+                ("Failure", result.isAboutHandlerError ? result.failure?.text : nil),
                 ("Why", result.reason), ("Reproduce", result.command), ("Remedy", result.remedy),
             ]
             add(Self.title(result), after: "  ")
@@ -84,21 +92,42 @@ struct SummaryText {
     mutating func addCoverage(_ coverage: HandlerCoverage) {
         addSection("Untested routes (they have a job, and got no webhook):", coverage.untestedRoutes)
         addSection("Declared calls that no handler reached before its response:", coverage.unreachedDependencies)
+        addSection(
+            "Declared calls that were not checked, because the webhooks go to a URL. "
+                + "Pass the application or the handler itself to deliver_to:", coverage.dependenciesBehindURL)
         guard coverage.lacksDeclaration else { return }
         add("No dependency of the handler was declared (must_succeed), so none was failed.")
     }
 
-    mutating func addSkipped(_ counts: [String: Int]) {
-        addSection("Skipped:", counts.sorted { $0.key < $1.key }.map { "\(counted($0.value, "variant")): \($0.key)" })
+    mutating func addSkipped(of tests: [SweptTest]) {
+        let skipped = tests.flatMap { test in test.skipCounts.map { (reason: $0.key, count: $0.value, test: test.name) }
+        }
+        if !skipped.isEmpty { add(style.isVerbose ? "Skipped:" : "Skipped (-v names the tests):") }
+        for (reason, group) in Dictionary(grouping: skipped, by: \.reason).sorted(by: { $0.key < $1.key }) {
+            add("\(counted(group.reduce(0) { $0 &+ $1.count }, "variant")): \(reason)", after: "  ")
+            if style.isVerbose { lines += group.map { "    \($0.test)" } }
+        }
+        let kinds = Set(tests.flatMap(\.cutKinds)).sorted()
+        if !kinds.isEmpty { add("The budget cut variants of \(kinds.joined(separator: ", ")).", after: "  ") }
     }
 
     mutating func addNotSwept(_ testsByReason: [String: [String]]) {
         if !testsByReason.isEmpty { add("Not swept:") }
         for (reason, names) in testsByReason.sorted(by: { $0.key < $1.key }) {
             add("\(counted(names.count, "test")): \(reason)", after: "  ")
-            lines += names.prefix(Self.mostNamedTests).map { "    \($0)" }
-            if names.count > Self.mostNamedTests { lines.append("    and \(names.count - Self.mostNamedTests) more") }
+            lines += shortened(names).map { "    \($0)" }
         }
+    }
+
+    mutating func addFailedSelfChecks(_ checks: [FailedSelfCheck]) {
+        addSection(
+            "Switched off after a failed self-check (a verdict that needs one of these is only a risk):",
+            Set(checks.map(\.message)).sorted())
+    }
+
+    private func shortened(_ names: [String]) -> [String] {
+        guard names.count > Self.mostNamedTests else { return names }
+        return names.prefix(Self.mostNamedTests) + ["and \(names.count - Self.mostNamedTests) more"]
     }
 
     private mutating func addSection(_ title: String, _ items: [String]) {
@@ -106,16 +135,19 @@ struct SummaryText {
         for item in items { add(item, after: "  ") }
     }
 
-    func details(_ entry: Entry, indent: String = "") -> [String] {
+    /// Everything about one result, for its failed case in a JUnit file.
+    func details(_ entry: Entry) -> String { table(fields(of: entry), indent: "").joined(separator: "\n") }
+
+    private func fields(of entry: Entry) -> [Field] {
         let result = entry.result
         var fields: [Field] = [
-            ("Test", entry.test), ("Call", result.caller), ("Failure", result.failure?.text), ("Why", result.reason),
+            ("Test", entry.test), ("Call", result.caller), ("Handler", result.handler),
+            ("Failure", result.failure?.text), ("Why", result.reason),
             ("World", result.differences?.joined(separator: "; ")), ("Reproduce", result.command),
             ("Marker", result.marker),
         ]
         fields += (result.recordings ?? []).map { ("Recording", $0) }
-        fields += [("Remedy", result.remedy), ("Accept", "\(style.acceptOption) \(result.cause)")]
-        return table(fields, indent: indent)
+        return fields + [("Remedy", result.remedy), ("Accept", "\(style.acceptOption) \(result.cause)")]
     }
 
     private static func byCause(_ entries: [Entry]) -> [[Entry]] {
@@ -153,7 +185,9 @@ struct SummaryText {
     }
 }
 
-extension TestFailure {
-    /// The place and the message.
-    package var text: String { [location, message].compactMap(\.self).joined(separator: ": ") }
+extension VariantResult {
+    fileprivate var isAboutHandlerError: Bool { cause == Variant.handlerCrashes || rule == Rule.repeatRefused.name }
+
+    /// The place in the application that most likely has to change.
+    fileprivate var place: String? { isAboutHandlerError ? handler : caller ?? handler }
 }

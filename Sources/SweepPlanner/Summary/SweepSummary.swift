@@ -1,43 +1,5 @@
 import CivilTime
 
-/// The sweep of one test.
-package struct SweptTest: Codable, Sendable {
-    let name: String
-    /// The causes, kinds or IDs of the findings that the user accepts.
-    let accept: [String]
-    let skipped: [String: Int]
-    package var results: [VariantResult] = []
-    /// Whether it failed on a plain rerun, before any variant.
-    var isFlaky: Bool?
-    /// Why no variant could reach the application.
-    var notSwept: String?
-    var usesMock: Bool?
-    /// How often it was run again.
-    package var reruns: Int?
-    var coverage: HandlerCoverage?
-
-    package init(name: String, accept: [String], plan: Plan) {
-        self.name = name
-        self.accept = accept
-        skipped = plan.skipped
-        notSwept = plan.notSwept
-        usesMock = plan.usesMock
-        coverage = plan.coverage
-    }
-
-    fileprivate var isUnsteady: Bool { isFlaky == true || results.contains { $0.outcome == .flaky } }
-
-    fileprivate var obstacle: String? {
-        if isUnsteady { return "it is flaky, or keeps state between runs; set that state up in a fixture" }
-        let nothingOccurred = results.allSatisfy { $0.outcome == .notReached }
-        return notSwept ?? (nothingOccurred ? "no planned event occurred; make it do the same in each run" : nil)
-    }
-
-    fileprivate func accepts(_ result: VariantResult) -> Bool {
-        Causes(accept).contains(cause: result.cause, variant: result.variant)
-    }
-}
-
 /// The result of a whole sweep, for the terminal and for the shared reports.
 package struct SweepSummary: Encodable, Sendable {
     /// One cause in one test that fails the run, unless it is accepted.
@@ -47,7 +9,7 @@ package struct SweepSummary: Encodable, Sendable {
         package let message: String
         package let advice: String
         package let isAccepted: Bool
-        /// As on the terminal.
+        /// The finding's fields, laid out as on the terminal.
         let details: String
     }
 
@@ -67,7 +29,7 @@ package struct SweepSummary: Encodable, Sendable {
 
     package private(set) var findings: [Finding] = []
     package private(set) var rows: [Row] = []
-    /// Set when tests used the mock and yet no variant could be tried. The sweep has failed then.
+    /// This is set, and fails the sweep, if tests used the mock and yet no variant could be tried.
     package private(set) var problem: String?
     /// The text for the terminal. It contains no durations, so the same sweep prints the same lines.
     package private(set) var lines: [String] = []
@@ -80,14 +42,14 @@ package struct SweepSummary: Encodable, Sendable {
     package init(_ tests: [SweptTest], style: SummaryStyle, all: Bool, _ catalogue: FaultCatalogue) {
         var open: [Entry] = [], risks: [Entry] = [], accepted: [Entry] = [], tried: [Entry] = []
         var notSwept: [String: [String]] = [:]
-        var skipped: [String: Int] = [:]
-        for test in tests.sorted(by: { $0.name < $1.name }) {
+        let tests = tests.sorted { $0.name < $1.name }
+        let unwrapped = SummaryText(SummaryStyle(acceptOption: style.acceptOption))
+        for test in tests {
             if let obstacle = test.obstacle {
                 notSwept[obstacle, default: []].append(test.name)
                 rows.append(Row(test: test.name, variant: "", outcome: "not swept", text: obstacle, command: nil))
             }
             guard !test.isUnsteady else { continue }
-            skipped.merge(test.skipped, uniquingKeysWith: &+)
             tried += test.results.map { (test.name, $0) }
             rows += test.results.map { Self.row($0, of: test) }
             for result in Self.listed(of: test, catalogue) {
@@ -103,20 +65,17 @@ package struct SweepSummary: Encodable, Sendable {
                 findings.append(
                     Finding(
                         cause: result.cause, test: test.name, message: result.sentence, advice: result.advice,
-                        isAccepted: test.accepts(result),
-                        details: SummaryText(SummaryStyle(acceptOption: style.acceptOption)).details(
-                            (test.name, result)
-                        ).joined(separator: "\n")))
+                        isAccepted: test.accepts(result), details: unwrapped.details((test.name, result))))
             }
         }
-        for reason in tried.compactMap(\.result.outcome.skipReason) { skipped[reason, default: 0] &+= 1 }
         var text = SummaryText(style)
         let findingCount = text.addFindings(open), riskCount = text.addRisks(risks)
         text.addList("Accepted findings:", accepted)
         text.addReported(tried.filter { $0.result.outcome == .reported })
         text.addCoverage(HandlerCoverage(merging: tests.compactMap(\.coverage)))
-        text.addSkipped(skipped)
+        text.addSkipped(of: tests.filter { !$0.isUnsteady })
         text.addNotSwept(notSwept)
+        text.addFailedSelfChecks(tests.flatMap(\.failedSelfChecks))
         let swept = tests.count { $0.obstacle == nil }
         if swept == 0, tests.contains(where: { $0.usesMock == true }) {
             problem = "no variant could be tried, although the tests use the mock; \"Not swept\" says what to change"
@@ -133,14 +92,8 @@ package struct SweepSummary: Encodable, Sendable {
     }
 
     private static func row(_ result: VariantResult, of test: SweptTest) -> Row {
-        let outcome =
-            switch result.outcome {
-            case .finding: test.accepts(result) ? "accepted" : "finding"
-            case .risk, .unnoticed: test.accepts(result) ? "accepted" : "risk"
-            case .passed: "passed"
-            case .reported: "reported"
-            case .flaky, .tiedToDates, .tiedToTiming, .countsRequests, .notReached, .withheld: "skipped"
-            }
+        let isListed = result.isReproducible || result.outcome == .unnoticed
+        let outcome = isListed && test.accepts(result) ? "accepted" : result.outcome.word
         let remedy = result.isReproducible ? result.remedy.map { "\nRemedy: \($0)" } : nil
         return Row(
             test: test.name, variant: result.variant, outcome: outcome,
@@ -189,7 +142,19 @@ extension VariantResult {
 }
 
 extension VariantResult.Outcome {
-    fileprivate var skipReason: String? {
+    /// The outcome as the reports name it.
+    var word: String {
+        switch self {
+        case .finding: "finding"
+        case .risk, .unnoticed: "risk"
+        case .passed: "passed"
+        case .reported: "reported"
+        case .flaky: "not swept"
+        case .tiedToDates, .tiedToTiming, .countsRequests, .notReached, .withheld: "skipped"
+        }
+    }
+
+    var skipReason: String? {
         switch self {
         case .tiedToDates: "the test is tied to its dates (compared with neutral dates)"
         case .tiedToTiming: "the test depends on when a webhook arrives, which the event changes"

@@ -1,6 +1,9 @@
 import CivilTime
 
 extension Variant {
+    static let remedyForMissingRecord =
+        "A webhook can be for a record that is gone, or for a job that you do not know. Respond with 2xx to those."
+
     /// The event in plain words.
     func words(route: String?, _ catalogue: FaultCatalogue) -> String {
         let call = route ?? "the request"
@@ -12,26 +15,32 @@ extension Variant {
         case .test(let event): return Self.words(of: event.rawValue).title
         case .realServer(let names, _):
             let facts = (names ?? []).compactMap { catalogue.quirk($0)?.summary }
-            return facts.isEmpty
-                ? "The server had the real server's quirks" : "Real server: " + facts.joined(separator: " ")
+            return facts.isEmpty ? "The server had the real server's quirks" : facts.joined(separator: " ")
         case .start(let event, let start): return "The test started \(event.words) (\(start))"
         case .dependency(let name, _): return "\(name) failed once while a webhook was being handled"
         case .checkingHandler(let base):
-            return "The handler failed every attempt of a run. Before that: \(base.words(route: route, catalogue))"
+            let event = base.words(route: route, catalogue)
+            return "\(event)\(event.hasSuffix(".") ? "" : ".") Then the handler failed every attempt of a run"
+        case .checkingRepeat: return base.words(route: route, catalogue)
         }
     }
 
     /// What usually fixes a failure under this variant.
     func remedy(route: String?, _ catalogue: FaultCatalogue) -> String {
         switch self {
-        case .request(Self.responseLost, _, _) where route?.hasPrefix("DELETE ") == true:
-            "When a retried DELETE finds nothing (404, or 400 on the real server), treat it as done."
+        case .request(Self.responseLost, let operation, _) where route?.hasPrefix("DELETE ") == true:
+            "When a retried DELETE finds nothing (\(Self.statusOfSecondDelete(operation))), treat it as done."
+        case .request(let event, OperationID.reportExecutions, _)
+        where [Self.responseLost, Self.transient503, Self.outage].contains(event):
+            "Keep a row until the server has confirmed it, and send it again with the same uniqueId. The server keeps "
+                + "duplicates, so count executions by uniqueId."
+        case .checkingRepeat: "Respond with 2xx to a webhook that you have already handled."
         case .request(let event, OperationID.deleteJob, _) where [Self.transient503, Self.outage].contains(event):
             Self.words(of: event).remedy + " The old job may still run, so also let the handler ignore its webhook."
         case .dependency:
             "Respond with a 5xx status when the work has failed, and mark it as done only after it has succeeded."
         case .checkingHandler:
-            "A webhook can be for a record that is gone, or for a job that you do not know. Respond with 2xx to those."
+            "Fix the handler's error. The server gives a run up after its last attempt, so that run's work is lost."
         case .request(let event, _, _), .work(let event, _): Self.words(of: event).remedy
         case .test(let event): Self.words(of: event.rawValue).remedy
         case .realServer(nil, _): "Run the test under the profile `server`, and see `scheduler0-mock differences`."
@@ -42,6 +51,15 @@ extension Variant {
         case .start:
             "Send the local time and the user's IANA time zone instead of converting to UTC. A local day is not always "
                 + "24 hours, and a time between 01:00 and 03:00 may be skipped."
+        }
+    }
+
+    /// The real server's statuses are those of its quirks; see docs/differences.md.
+    private static func statusOfSecondDelete(_ operation: String) -> String {
+        switch operation {
+        case OperationID.deleteJob: "404 as documented; the real server returns 204"
+        case "deleteExecutor", "deleteCredential": "404, or 400 on the real server"
+        default: "404"
         }
     }
 

@@ -4,7 +4,7 @@ import CivilTime
 struct WorldComparison {
     private(set) var differences: [String] = []
 
-    /// - Parameter neutral: A passing run in the same season, for times of day.
+    /// - Parameter neutral: A passing run in the same season, with which times of day are compared.
     init(_ trace: Trace, passing: Trace, neutral: Trace?, _ variant: Variant) {
         let creations = [trace, passing].map { $0.calls.count { $0.operation == OperationID.createJobs } }
         if creations[0] >= creations[1] || trace.jobCount > passing.jobCount {
@@ -52,5 +52,5 @@ struct WorldComparison {
     }
 }
 
-/// `1 job`, `2 jobs`.
+/// Returns a count with its noun, such as `1 job` or `2 jobs`.
 package func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }

@@ -85,10 +85,10 @@ struct CommandSweep {
             runs.append((outcome, view(of: outcome, selector, variant: id)))
         }
         return try ([step.result].compactMap(\.self) + (step.others ?? [])).map { found in
-            guard found.isReproducible, let index = found.run else { return found }
+            guard let id = found.reproduction, let index = found.run else { return found }
             let run = runs[index].whole
             var result = found
-            result.command = reproduction(of: found.variant, selector, timedOut: run.exitCode == nil)
+            result.command = reproduction(of: id, selector, timedOut: run.exitCode == nil)
             let worlds = selector.indices(in: run.uses).map { run.uses[$0].world }
             result.recordings = try run.recordings?.recordings.filter { worlds.contains($0.world) }.compactMap {
                 try folder?.save($0, as: "\(selector)-\(found.variant)")
@@ -108,7 +108,7 @@ struct CommandSweep {
         guard let all = together[variant] else { return nil }
         let own = selector.indices(in: all.uses).map { all.uses[$0] }
         // A result needs a run of the test alone, for its reproduction and its recording.
-        guard own.allSatisfy({ $0.trace.violation == nil && $0.trace.lostRuns.isEmpty }) else { return nil }
+        guard !own.contains(where: \.trace.showsProblem) else { return nil }
         let othersFailed = all.uses.contains { $0.hasFailed == true }
         guard all.exitCode == 0 || othersFailed && !own.isEmpty && own.allSatisfy({ $0.hasFailed == false }) else {
             return nil

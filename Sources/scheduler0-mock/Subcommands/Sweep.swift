@@ -36,8 +36,11 @@ struct Sweep: ParsableCommand {
     @Option(help: ArgumentHelp("Do not try this cause, such as daylight-saving. Repeatable.", valueName: "cause"))
     var skip: [String] = []
 
-    @Flag(name: .shortAndLong, help: "List the failures that the application reported.")
+    @Flag(name: .shortAndLong, help: "Print every command, and list what was reported or skipped.")
     var verbose = false
+
+    @Flag(help: "Print docs/sweep-rules.md, which explains the rules that a JSON report names.")
+    var rules = false
 
     @Option(help: ArgumentHelp("Run once under this variant, and exit with the command's exit code.", valueName: "id"))
     var variant: String?
@@ -67,6 +70,11 @@ struct Sweep: ParsableCommand {
     var command: [String] = []
 
     func run() throws {
+        if rules {
+            guard command.isEmpty else { throw CommandFailure.cannotStart("--rules runs no command; leave one out") }
+            Standard.output.write(RulesPage.markdown)
+            return
+        }
         guard !command.isEmpty else {
             throw CommandFailure.cannotStart("sweep needs a command: scheduler0-mock sweep -- command")
         }

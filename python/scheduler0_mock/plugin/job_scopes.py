@@ -7,7 +7,7 @@ job once, in a cached factory or on a thread, looks the same as a fixture that w
 import sys
 import threading
 from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import contextmanager, nullcontext, suppress
 from dataclasses import dataclass
 from typing import Any, Optional
 
@@ -16,6 +16,18 @@ import pytest
 from ..printing import printable
 from .options import SCOPED_JOBS
 from .run_world import RunWorld
+
+
+def _sees_imports() -> bool:
+    """Whether an import calls the private function that `JobScopes` wraps."""
+    from unittest.mock import patch
+
+    machinery: Any = sys.modules["importlib._bootstrap"]
+    with suppress(AttributeError), patch.object(machinery, "_find_and_load", wraps=machinery._find_and_load) as spy:
+        with suppress(ImportError):
+            __import__("scheduler0_mock_has_no_such_module")
+        return bool(spy.called)
+    return False
 
 
 @dataclass(eq=False)
@@ -33,6 +45,8 @@ class JobScopes:
     """
 
     def __init__(self, run_world: RunWorld, is_on: bool) -> None:
+        if is_on and not _sees_imports():
+            raise pytest.UsageError(f"{SCOPED_JOBS} cannot see the imports of this Python; remove that option")
         self._run_world = run_world
         self._is_on = is_on
         self._lock = threading.RLock()

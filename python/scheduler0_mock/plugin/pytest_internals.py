@@ -3,10 +3,9 @@
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from types import SimpleNamespace
-from typing import Any, Optional
+from typing import Any
 
 import pytest
-from _pytest.skipping import evaluate_xfail_marks
 
 
 def ini_text(config: pytest.Config, key: str) -> str:
@@ -56,26 +55,25 @@ def keeping_session_fixtures(session: pytest.Session) -> Iterator[None]:
         yield
 
 
-def prepare_rerun(item: pytest.Item) -> None:
-    """Forgets the instance of the test's class and the captured output, which pytest keeps with the item."""
-    if getattr(item, "cls", None):
-        vars(item).pop("_instance", None)  # Before pytest 8.2, only the bound method holds the instance.
-        vars(item)["_obj"] = None
+def prepare_rerun(item: Any) -> bool:
+    """Forgets the captured output and the instance of the test's class. Returns False if pytest keeps that instance."""
     item._report_sections.clear()
-
-
-def failure_of(item: pytest.Item, call: "pytest.CallInfo[None]") -> "Optional[pytest.ExceptionInfo[BaseException]]":
-    """Returns the test's exception, for use in `pytest_runtest_makereport`.
-
-    A unittest failure is stored on the item until pytest's own implementation of that hook runs.
-    """
-    return call.excinfo or next(iter(getattr(item, "_excinfo", None) or []), None)
+    if not getattr(item, "cls", None):
+        return True
+    instance = item.instance
+    vars(item).pop("_instance", None)  # Before pytest 8.2, only the bound method holds the instance.
+    vars(item)["_obj"] = None
+    return instance is None or item.instance is not instance
 
 
 def expects_failure(item: pytest.Item) -> bool:
     """Whether `pytest.fail` would end the test as xfailed."""
-    if item.config.getoption("runxfail", True):  # Without pytest's skipping plugin the mark has no effect.
+    # Without pytest's skipping plugin the mark has no effect.
+    if item.config.getoption("runxfail", True) or not item.get_closest_marker("xfail"):
         return False
+    # Every pytest run loads this module, so a rename must break only the tests that need the function.
+    from _pytest.skipping import evaluate_xfail_marks
+
     mark = evaluate_xfail_marks(item)
     if mark is None or mark.raises is None:
         return mark is not None
@@ -100,6 +98,10 @@ def filter_hooks(manager: Any, takes_part: Callable[[str, Any], bool], patch: py
     patch.setattr(manager, "_inner_hookexec", filtered)
 
 
+def junit_writers(config: pytest.Config) -> list[Any]:
+    return [each for each in config.pluginmanager.get_plugins() if type(each).__name__ == "LogXML"]
+
+
 def add_failed_case(config: pytest.Config, nodeid: str, title: str, details: str) -> None:
     """Adds a failed case to `--junitxml` and to the terminal's short summary. Other plugins are not notified."""
     path, _, name = nodeid.partition("::")
@@ -108,11 +110,9 @@ def add_failed_case(config: pytest.Config, nodeid: str, title: str, details: str
         pytest.TestReport(nodeid, (path, None, name), {}, "failed", text, "call"),
         pytest.TestReport(nodeid, (path, None, name), {}, "passed", None, "teardown"),
     )
-    for plugin in config.pluginmanager.get_plugins():
-        if type(plugin).__name__ == "LogXML":
-            writer: Any = plugin
-            writer.pytest_runtest_logreport(call)
-            writer.pytest_runtest_logreport(end)
+    for writer in junit_writers(config):
+        writer.pytest_runtest_logreport(call)
+        writer.pytest_runtest_logreport(end)
     config.stash.setdefault(_ADDED_CASES, []).append(call)
 
 

@@ -83,7 +83,9 @@ def _travel(item: pytest.Item) -> Callable[[], None]:
 
     travel = time_machine.travel(time_ns() / 1e9 + 1e6, tick=False)
     travel.start().time_ns = time_ns  # type: ignore[method-assign]
-    monotonic.keep_running()
+    if not monotonic.keep_running():
+        travel.stop()
+        fail("sync_time=True cannot keep time.monotonic() running in this interpreter: install 'time-machine>=3'")
     return travel.stop
 
 

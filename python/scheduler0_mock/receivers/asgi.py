@@ -36,7 +36,8 @@ async def call(application: Any, handling: Handling, root_path: str, state: Mapp
                 handling.respond(response)
                 is_complete.set()
 
-    await application(_scope(handling.webhook, root_path, state), receive, send)
+    handling.scope = _scope(handling.webhook, root_path, state)
+    await application(handling.scope, receive, send)
     # The server needs only the status, so a body that was left open is no failure.
     if response.status:
         handling.respond(response)

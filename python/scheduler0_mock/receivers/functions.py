@@ -31,6 +31,7 @@ def _send(result: Any, handling: Handling) -> Optional[Awaitable[None]]:
 
     A streamed body is consumed before the response is recorded, and background tasks run after it.
     """
+    handling.result = result
     body, status = _split(result)
     if _is_a(body, "werkzeug", "HTTPException"):
         body = body.get_response()

@@ -6,7 +6,7 @@ from concurrent.futures import Future
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from typing import Optional
+from typing import Any, Optional
 
 Headers = list[tuple[str, str]]
 
@@ -54,6 +54,10 @@ class Handling:
         self.is_urgent = is_urgent
         #: This is None until the handler has sent a complete response.
         self.response: Optional[Response] = None
+        #: What a function has returned. Its headers are not part of the response.
+        self.result: object = None
+        #: The scope of an ASGI application, to which its router may add the `endpoint`.
+        self.scope: dict[str, Any] = {}
         #: The exceptions of the handler and its background work, even those the framework turned into a response.
         self.errors: list[BaseException] = []
         #: Whether a synchronous handler was called on a thread that has a running event loop.

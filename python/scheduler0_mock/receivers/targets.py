@@ -26,6 +26,11 @@ class Target:
             raise TypeError(
                 f"deliver_to() takes an ASGI or WSGI application, a function or a base URL, not {type(target).__name__}"
             )
+        if any((each.__module__, each.__name__) == ("aiohttp.web_app", "Application") for each in type(target).__mro__):
+            raise TypeError(
+                "deliver_to() cannot call an aiohttp application, which is neither ASGI nor WSGI. Serve it with "
+                'aiohttp.test_utils.TestServer, pass str(server.make_url("")) and your path, and use advance_async()'
+            )
         if interface not in (None, *INTERFACES):
             raise ValueError(f'deliver_to(): interface={interface!r} must be "asgi", "wsgi" or "function"')
         is_asgi_asked_for = interface == "asgi" or lifespan is not None

@@ -16,9 +16,10 @@ from urllib.parse import quote
 import pytest
 
 from .. import receivers
+from ..files import real_files
 from ..plugin.pytest_internals import fixture_definitions
 from ..world import World
-from .sources import Role, is_transport, sources_of
+from .sources import Role, sources_of
 
 MOST_LINES = 6
 _HELPER_FILE = re.compile(r"_?(helper|factorie|fixture|util)s?|support")
@@ -26,9 +27,10 @@ _HELPER_FILE = re.compile(r"_?(helper|factorie|fixture|util)s?|support")
 
 @lru_cache(maxsize=None)
 def _handles_errors(code: CodeType) -> bool:
-    """Whether it has `suppress`, or an `except` clause with a type. The instruction was renamed in Python 3.11."""
-    instructions = {each.opname for each in dis.get_instructions(code)}
-    return "suppress" in code.co_names or bool(instructions & {"CHECK_EXC_MATCH", "JUMP_IF_NOT_EXC_MATCH"})
+    """Whether the function has `suppress`, or an `except` clause with a type."""
+    with real_files():
+        lines = [linecache.getline(code.co_filename, number) for _, number in dis.findlinestarts(code) if number]
+    return "suppress" in code.co_names or any(re.match(r"\s*except\b(?!\s*:)", line) for line in lines)
 
 
 class Callers:
@@ -52,7 +54,7 @@ class Callers:
                 self._search_imports(function.__globals__)
 
     def _add(self, code: CodeType) -> None:
-        """With its lambdas, comprehensions and inner functions, but not the classes that it defines."""
+        """Marks a function as test code, with its lambdas and inner functions but not the classes that it defines."""
         self._own.add(code)
         self.own_files.add(code.co_filename)
         for inner in code.co_consts:
@@ -105,16 +107,14 @@ class Callers:
         return False
 
     def describe_stack(self) -> str:
-        """`test`, or the application's lines from the outermost to the one that makes the request."""
-        frames = list(dropwhile(lambda each: is_transport(each.f_globals.get("__name__")), _outwards(sys._getframe())))
+        """Returns `test`, or else the application's lines from the outermost to the one that makes the request."""
+        frames = list(dropwhile(self.sources.is_transport_frame, _outwards(sys._getframe())))
         if frames and self.is_test_code(frames[0]):
             return "test"
         return quote(self._lines(takewhile(lambda frame: not self.is_test_code(frame), frames)), safe="/:")
 
     def describe_handler_stack(self) -> str:
-        """The lines of a webhook handler. It may run on the test's thread, above the test's own frames."""
-        frames = _outwards(sys._getframe())
-        return self._lines(takewhile(lambda frame: frame.f_globals.get("__package__") != receivers.__name__, frames))
+        return self._lines(handler_frames(sys._getframe()))
 
     def _lines(self, frames: Iterable[FrameType]) -> str:
         own = islice(filter(self.sources.has_frame, frames), MOST_LINES)
@@ -122,8 +122,14 @@ class Callers:
         return " via ".join(dict.fromkeys(reversed(lines))) or "application"
 
 
+def handler_frames(frame: FrameType) -> Iterator[FrameType]:
+    """Yields a handler's frames, innermost first. It may run on the test's thread, above the test's own frames."""
+    return takewhile(lambda each: each.f_globals.get("__package__") != receivers.__name__, _outwards(frame))
+
+
 def _outwards(frame: Optional[FrameType]) -> Iterator[FrameType]:
-    while frame:
+    """Stops at pytest's own runner, because the script that has launched pytest is not the application."""
+    while frame and frame.f_globals.get("__name__") != pytest.CallInfo.__module__:
         yield frame
         frame = frame.f_back
 
@@ -135,5 +141,5 @@ def _module_of(value: Any) -> Optional[ModuleType]:
 
 @lru_cache(maxsize=None)
 def _imports(file: Optional[str]) -> list[str]:
-    """The modules that a file imports. Its variables do not show where an object such as a Flask app came from."""
+    """Lists the modules that a file imports, since an object such as a Flask app does not show its module."""
     return re.findall(r"^\s*(?:from|import) ([\w.]+)", "".join(linecache.getlines(file or "")), re.MULTILINE)

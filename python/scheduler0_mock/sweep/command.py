@@ -5,10 +5,9 @@ from typing import Any
 
 import pytest
 
-from ..plugin.pytest_internals import failure_of
 from ..world import World
 from .facts import FactReporter
-from .failures import describe_failure, describe_text
+from .failures import describe_error, describe_text
 from .options import RUN
 
 _REPORTER = pytest.StashKey[FactReporter]()
@@ -23,12 +22,22 @@ def pytest_scheduler0_mock_world_ready(item: pytest.Item, world: World) -> None:
     item.stash[_REPORTER].watch(world)
 
 
-@pytest.hookimpl(hookwrapper=True, tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Iterator[None]:
-    reporter, error = item.stash.get(_REPORTER, None), failure_of(item, call)
-    # The failure report reads the world, and must not pass for the test going on.
+def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> None:
+    """Reports the exception before the failure report reads the world, which would pass for the test going on."""
+    reporter, error = item.stash.get(_REPORTER, None), call.excinfo
     if reporter and error and not isinstance(error.value, pytest.skip.Exception):
-        reporter.failed(describe_failure(error.value, reporter.callers))
-    outcome: Any = yield
-    if reporter and not outcome.excinfo and outcome.get_result().failed:
-        reporter.failed(describe_text(outcome.get_result().longreprtext))
+        reporter.failed(describe_error(error.value, reporter.callers))
+
+
+class _SoftFailures:
+    """A plugin that reports a failure which another plugin has put in the test's report."""
+
+    @pytest.hookimpl(hookwrapper=True, tryfirst=True)
+    def pytest_runtest_makereport(self, item: pytest.Item) -> Iterator[None]:
+        outcome: Any = yield
+        if _REPORTER in item.stash and not outcome.excinfo and outcome.get_result().failed:
+            item.stash[_REPORTER].failed(describe_text(outcome.get_result().longreprtext))
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(_SoftFailures())

@@ -4,7 +4,7 @@ import inspect
 import sys
 from collections.abc import Callable
 from contextlib import ExitStack
-from typing import Any, NoReturn
+from typing import Any
 
 from ..dependencies import Dependency
 from .sources import Sources
@@ -35,17 +35,17 @@ class _Intercepted:
 
 
 def intercept(dependency: Dependency, should_fail: Callable[[], bool], sources: Sources, undo: ExitStack) -> None:
-    owner, attribute, error = dependency
+    owner, attribute = dependency.owner, dependency.attribute
 
-    async def fail_when_awaited() -> NoReturn:
-        raise error
+    async def fail_when_awaited() -> Any:
+        return dependency.fail()
 
     def call(original: Any, arguments: Any, named: Any) -> Any:
         if not should_fail():
             return original(*arguments, **named)
         if inspect.iscoroutinefunction(original) or hasattr(type(original), "assert_awaited"):
             return fail_when_awaited()
-        raise error
+        return dependency.fail()
 
     # An object with __slots__ has no room for a method of its own, and Python looks for __call__ only in the class.
     has_room = hasattr(owner, "__dict__") or inspect.ismemberdescriptor(inspect.getattr_static(owner, attribute, None))
@@ -66,7 +66,7 @@ def intercept(dependency: Dependency, should_fail: Callable[[], bool], sources: 
 
 
 def _replace(owner: Any, name: str, replacement: _Intercepted, undo: ExitStack) -> None:
-    """It bypasses the owner's `__setattr__`, which a frozen dataclass refuses and a mock takes as a new child."""
+    """Sets an attribute without the owner's `__setattr__`, which frozen dataclasses and mocks override."""
     base: Any = type if inspect.isclass(owner) else object
     was_inherited = name not in getattr(owner, "__dict__", [name])
 

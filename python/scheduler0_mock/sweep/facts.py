@@ -4,7 +4,6 @@ import functools
 import json
 import sys
 from contextlib import ExitStack, suppress
-from types import BuiltinFunctionType
 from typing import Any, Optional
 from urllib.parse import quote
 
@@ -18,22 +17,25 @@ from ..receivers.receiver import Receiver
 from ..world import World
 from .callers import Callers
 from .dependencies import intercept
-from .failures import describe_handler_error, describe_text, is_thread_conflict
+from .failures import describe_error, describe_text
 from .labels import Labels
+from .self_check import can_read_soft_failures, failed_checks, soft_failures
+from .targets import location_of, only_collects, redirect_of
 from .turns import Turns
 
-_CONTAINER_PACKAGES = {"asyncio", "collections", "concurrent", "multiprocessing", "queue"}
+#: The errors of one webhook have to fit in a header.
+_MOST_ERRORS = 3
 
 
 class FactReporter:
-    """It reports on one run of a test, from the first `watch` to `close`."""
+    """Reports on one run of a test, from the first `watch` to `close`."""
 
     def __init__(self, item: pytest.Item) -> None:
         self.callers = Callers(item)
-        self.has_thread_conflict = False
         self.turns: Optional[Turns] = None
         #: The test's first failure.
         self.failure: Optional[dict[str, Any]] = None
+        self._failed_checks = failed_checks(item)
         self._worlds: list[World] = []
         self._patch = pytest.MonkeyPatch()
         self._undo = ExitStack()
@@ -43,9 +45,11 @@ class FactReporter:
         if not self._worlds:
             self._watch_handlers_and_control_calls()
         self._worlds.append(world)
+        for check in self._failed_checks:
+            send(world, "POST", "sweep/self-check", check)
         self._labels.add_server(world.url)
         self._patch.setitem(WATCHERS, world.url, functools.partial(self._declare, world))
-        if not self.turns and _send(world, "GET", "sweep")["overlaps"]:
+        if not self.turns and send(world, "GET", "sweep")["overlaps"]:
             self.turns = Turns(self.callers.sources, self._patch)
             self._undo.callback(self.turns.close)
 
@@ -60,12 +64,10 @@ class FactReporter:
         self.failure = failure
         for world in self._worlds:
             with suppress(MockError):  # The test may have stopped a server of its own.
-                _send(world, "POST", "sweep/failure", failure)
+                send(world, "POST", "sweep/failure", failure)
 
     def _note_soft_failure(self) -> None:
-        """pytest-check has no hook, and tells pytest of its failures only after the test."""
-        log = sys.modules.get("pytest_check.check_log")
-        if log and (failures := log.get_failures()):
+        if "pytest_check" in sys.modules and can_read_soft_failures() and (failures := soft_failures()):
             self.failed(describe_text(failures[0]))
 
     def _watch_handlers_and_control_calls(self) -> None:
@@ -84,11 +86,14 @@ class FactReporter:
 
     def _describe_handler(self, receiver: Receiver, handling: Handling) -> None:
         assert handling.response
-        self.has_thread_conflict |= receiver.met_blocked_loop or any(map(is_thread_conflict, handling.errors))
-        facts: dict[str, Any] = {"collects": _only_collects(receiver.target.application)}
-        facts["seesHeaders"] = receiver.sees_headers
-        if handling.errors:
-            facts["error"] = describe_handler_error(handling.errors[0], handling.response.status, self.callers.sources)
+        facts = {
+            "collects": only_collects(receiver.target.application),
+            "seesHeaders": receiver.sees_headers,
+            "metBlockedLoop": receiver.met_blocked_loop,
+            "location": location_of(receiver.target, handling, self.callers.sources),
+            "redirect": redirect_of(handling.result) if 300 <= handling.response.status < 400 else None,
+            "errors": [describe_error(each, self.callers) for each in handling.errors[:_MOST_ERRORS]],
+        }
         handling.response.headers = [*handling.response.headers, ("X-Mock-Handler", quote(json.dumps(facts)))]
 
     def _declare(self, world: World, dependency: Dependency) -> None:
@@ -97,24 +102,12 @@ class FactReporter:
             if not self._worlds or not handling or handling.is_responded:
                 return False
             call = {"name": dependency.name, "caller": self.callers.describe_handler_stack()}
-            return bool(_send(world, "POST", "sweep/dependency", call)["fails"])
+            return bool(send(world, "POST", "sweep/dependency", call)["fails"])
 
-        _send(world, "POST", "sweep/dependency", {"name": dependency.name})
+        send(world, "POST", "sweep/dependency", {"name": dependency.name})
         intercept(dependency, should_fail, self.callers.sources, self._undo)
 
 
-def _send(world: World, method: str, path: str, body: Any = None) -> Any:
-    """Unlike `World.call`, it does not lend the thread to webhook handlers meanwhile."""
+def send(world: World, method: str, path: str, body: Any = None) -> Any:
+    """Calls the control API. Unlike `World.call`, it does not lend the thread to webhook handlers meanwhile."""
     return control.call(f"{world.url}/__admin/{path}", method, body, world._token)
-
-
-def _only_collects(target: Any) -> bool:
-    """Whether a target runs none of the user's code, as `list.append`, `Queue.put` and a bare `Mock` do."""
-    if isinstance(target, functools.partial):
-        return _only_collects(target.func) and not any(map(callable, target.args))
-    if hasattr(target, "_mock_children"):
-        mock = getattr(target, "_mock_delegate", None) or target
-        effects = [mock.side_effect, getattr(mock, "_mock_wraps", None)]
-        return all(_only_collects(each) for each in effects if callable(each))
-    owner = type(getattr(target, "__self__", None))
-    return isinstance(target, BuiltinFunctionType) or owner.__module__.partition(".")[0] in _CONTAINER_PACKAGES

@@ -7,13 +7,12 @@ from typing import Any
 
 import pytest
 
-from ..plugin.pytest_internals import failure_of
 from .options import RUN, SweepOptions
 from .run import VariantRun
 
 
 def begin_variant(item: pytest.Item, variant: object) -> None:
-    """Puts an ordinary run of a test under the variant of the command line, or else this one."""
+    """Puts an ordinary run of a test under the variant of the command line, or else under the given one."""
     variant = item.config.option.scheduler0_mock_variant or variant
     if variant and RUN not in item.stash:
         item.stash[RUN] = VariantRun(item, str(variant), SweepOptions(item.config).time_limit(item), is_rerun=False)
@@ -23,33 +22,35 @@ def begin_variant(item: pytest.Item, variant: object) -> None:
 def pytest_runtest_setup(item: pytest.Item) -> Iterator[None]:
     markers = item.iter_markers("scheduler0_mock")
     begin_variant(item, next((each.kwargs["variant"] for each in markers if "variant" in each.kwargs), None))
-    with item.stash[RUN].phase() if RUN in item.stash else nullcontext():
+    with item.stash[RUN].phase("setup") if RUN in item.stash else nullcontext():
         yield
 
 
 @pytest.hookimpl(hookwrapper=True, trylast=True)
 def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
-    with item.stash[RUN].phase() if RUN in item.stash else nullcontext():
+    with item.stash[RUN].phase("call") if RUN in item.stash else nullcontext():
         yield
 
 
-pytest_runtest_teardown = pytest_runtest_call
+@pytest.hookimpl(hookwrapper=True, trylast=True)
+def pytest_runtest_teardown(item: pytest.Item) -> Iterator[None]:
+    with item.stash[RUN].phase("teardown") if RUN in item.stash else nullcontext():
+        yield
 
 
 @pytest.hookimpl(hookwrapper=True, tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Iterator[None]:
     """A run has failed if its report says so, after other plugins have had their say."""
     run = item.stash.get(RUN, None)
-    failure = failure_of(item, call)
     # A subtest is reported while its test is still running.
-    if run and (failure or call.when != "setup") and not run.is_in_phase:
+    if run and (call.excinfo or call.when != "setup") and not run.is_in_phase:
         run.finish()
     outcome: Any = yield
     if not run or outcome.excinfo:
         return
     report = outcome.get_result()
     if report.failed:
-        run.failed_with(failure.value if failure else None, report.longreprtext)
+        run.failed_with(call.excinfo.value if call.excinfo else None, report.longreprtext)
     if run.is_rerun:
         return
     if call.when == "call" and report.passed and run.violation:

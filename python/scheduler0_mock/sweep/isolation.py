@@ -44,12 +44,15 @@ def isolated(config: pytest.Config) -> Iterator[None]:
         yield
 
 
+def hypothesis_settings(item: pytest.Item) -> Any:
+    return getattr(getattr(item, "function", None), "_hypothesis_internal_use_settings", None)
+
+
 def steady_hypothesis(item: pytest.Item) -> None:
-    """Has a Hypothesis test try the same examples in each rerun, and neither shrink nor store a failure."""
+    """Makes a Hypothesis test try the same examples in each rerun, and neither shrink nor store a failure."""
     function = getattr(item, "function", None)
     function = getattr(function, "__func__", function)
-    settings = getattr(function, "_hypothesis_internal_use_settings", None)
-    if function and settings:
+    if function and (settings := hypothesis_settings(item)):
         hypothesis = sys.modules["hypothesis"]
         # Each rerun has a new instance of the test's class.
         executors = [each for each in hypothesis.HealthCheck if each.name in ("differing_executors", "too_slow")]

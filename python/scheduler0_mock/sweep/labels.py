@@ -21,7 +21,7 @@ class Labels:
         self._ports: set[Optional[int]] = set()
 
     def add_server(self, url: str) -> None:
-        """By its port: an application may know the server by another name, and its world by an alias."""
+        """Labels the calls to this server's port, since an application may use another name for its host or world."""
         if not self._ports:
             self._patch_http_client()
             for httpx in filter(None, map(sys.modules.get, ("httpx", "httpx2"))):

@@ -2,6 +2,7 @@
 
 import argparse
 from typing import TYPE_CHECKING, Any
+from weakref import WeakKeyDictionary
 
 import pytest
 
@@ -13,10 +14,12 @@ if TYPE_CHECKING:
 RUN: "pytest.StashKey[VariantRun]" = pytest.StashKey()
 #: How long the ordinary run of a test took, in seconds.
 DURATION = pytest.StashKey[float]()
-#: By their URL, the state of the worlds that a test shares with others, from before its ordinary run.
+#: Maps the URL of each world that a test shares with others to its state before the test's ordinary run.
 SHARED = pytest.StashKey[dict[str, Any]]()
 #: Whether the test may use a world that other xdist workers use too.
 HAS_FOREIGN_WORLD = pytest.StashKey[bool]()
+#: The command-line parser of each pytest run in this process. pytest hands it out only in `pytest_addoption`.
+PARSERS: "WeakKeyDictionary[pytest.PytestPluginManager, pytest.Parser]" = WeakKeyDictionary()
 ACCEPT = "--scheduler0-mock-sweep-accept"
 
 
@@ -59,7 +62,7 @@ class SweepOptions:
     def __init__(self, config: pytest.Config) -> None:
         given = config.option
         self.all: bool = given.scheduler0_mock_sweep_all
-        self.is_on: bool = given.scheduler0_mock_sweep or self.all
+        self.is_on: bool = (given.scheduler0_mock_sweep or self.all) and not given.scheduler0_mock_variant
         self.budget = given.scheduler0_mock_sweep_budget
         self.variant = given.scheduler0_mock_variant
         self._timeout = given.scheduler0_mock_sweep_timeout
@@ -67,7 +70,7 @@ class SweepOptions:
         self.skip = as_list(given.scheduler0_mock_sweep_skip)
 
     def time_limit(self, item: pytest.Item) -> float:
-        """A test that has not run before gets a minute, so the reproduction of a timeout names its limit."""
+        """Returns the limit in seconds. A test that has not run before, as in a reproduction, gets a minute."""
         return float(self._timeout or 10 + 5 * round(item.stash.get(DURATION, 10)))
 
     def accepted(self, item: pytest.Item) -> list[str]:

@@ -11,9 +11,16 @@ import pytest
 from ..errors import MockError, Refused
 from ..plugin import run_report
 from ..plugin.options import EXEC, fail, marked, option
-from ..plugin.pytest_internals import add_failed_case, count_added_cases, keeping_session_fixtures, raise_from_wrapper
+from ..plugin.pytest_internals import (
+    add_failed_case,
+    count_added_cases,
+    junit_writers,
+    keeping_session_fixtures,
+    raise_from_wrapper,
+)
 from ..printing import printable
-from .options import ACCEPT, DURATION, HAS_FOREIGN_WORLD, RUN, SHARED, SweepOptions, add_options
+from . import collected
+from .options import ACCEPT, DURATION, HAS_FOREIGN_WORLD, PARSERS, RUN, SHARED, SweepOptions, add_options
 
 if TYPE_CHECKING:
     from ..server import Server
@@ -27,13 +34,17 @@ _FOREIGN = "other xdist workers may share its world; use the fixture scheduler0_
 _OUTPUT = "scheduler0_mock_sweep"
 
 
-def pytest_addoption(parser: pytest.Parser) -> None:
+def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
     add_options(parser)
+    PARSERS[pluginmanager] = parser
 
 
 def pytest_configure(config: pytest.Config) -> None:
     options = SweepOptions(config)
-    if options.is_on and (options.variant or _IS_UNDER_COMMAND):
+    config.pluginmanager.register(collected)
+    # A sweep in `addopts` gives way to a variant, so that a finding's command can be pasted.
+    is_typed = {"--scheduler0-mock-sweep", "--scheduler0-mock-sweep-all"}.intersection(config.invocation_params.args)
+    if (is_typed and options.variant) or (options.is_on and _IS_UNDER_COMMAND):
         raise pytest.UsageError(
             "--scheduler0-mock-sweep cannot be used with --scheduler0-mock-variant or `scheduler0-mock sweep`"
         )
@@ -159,8 +170,9 @@ class _Sweep:
         from .sources import describe_guess
 
         notes = [describe_guess(self._config, self._output["installed"])]
-        if any(test.get("couldNotTakeTurns") for test in self._output["tests"]):
-            notes.append("Threads could not take turns under a profiler, so webhook-overlap may have missed a race.")
+        notes += sorted({note for test in self._output["tests"] for note in test.get("notes", ())})
+        if self._config.getoption("xmlpath", None) and not junit_writers(self._config):
+            notes.append("With this pytest, --junitxml lacks the findings. Use --scheduler0-mock-report junit=FILE.")
         if kept := sorted({name for test in self._output["tests"] for name in test.get("keptFixtures", ())}):
             notes.append(f"These fixtures kept their state between reruns, which can hide a failure: {', '.join(kept)}")
         is_verbose = self._config.getoption("verbose", 0) > 0
@@ -177,6 +189,8 @@ class _Sweep:
             for each in summary["findings"]
             if not each["isAccepted"]
         ]
+        if len(cases) > len({each["cause"] for each in summary["findings"] if not each["isAccepted"]}):
+            self._lines.append(f"pytest counts {len(cases)} failed cases: one for each test that a finding lists.")
         if "problem" in summary:
             cases.append((_CASE, summary["problem"], "\n".join(self._lines)))
         for nodeid, title, details in cases:

@@ -1,37 +1,33 @@
 """Reruns passed tests under the variants that the server plans. The server also judges the runs."""
 
 import json
-import os
-import shlex
 import sys
 from datetime import datetime, timezone
 from typing import Any, Optional
 
 import pytest
 
-from ..plugin.options import EXEC, IS_RERUN, marked, option
+from ..plugin.options import IS_RERUN, marked, option
 from ..plugin.pytest_internals import fixture_definitions, prepare_rerun, tear_down_until
 from ..plugin.recordings import folder, save
 from ..printing import printable
 from ..world import World
 from .isolation import isolated, steady_hypothesis
 from .options import RUN, SHARED, SweepOptions
+from .reproduction import command, name_of
 from .run import VariantRun
+from .self_check import failed_checks
 from .sources import sources_of
 
 PROBE_DATE = datetime(2026, 1, 15, tzinfo=timezone.utc)
-#: Options with a value that a reproduction needs as well.
-REPEATED = {"-c", "-o", "-p", "--rootdir", "--import-mode", "--asyncio-mode"} | {
-    f"--scheduler0-mock-{name}" for name in ("binary", "url", "profile", "profile-file", "source", "sweep-timeout")
-}
 
 
 def sweep(session: pytest.Session, items: list[pytest.Item], planner: World, options: SweepOptions) -> list[Any]:
-    """The result of each test, as `POST sweep/summary` takes it."""
+    """Returns the result of each test, as `POST sweep/summary` takes it."""
     results = []
     with isolated(session.config):
         for number, item in enumerate(items, 1):
-            _progress(session.config, printable(f"[{number}/{len(items)}] {_name(item)}"))
+            _progress(session.config, printable(f"[{number}/{len(items)}] {name_of(item)}"))
             tear_down_until(session, item)
             results.append(_TestSweep(item, planner, options).result())
         tear_down_until(session, None)
@@ -39,14 +35,9 @@ def sweep(session: pytest.Session, items: list[pytest.Item], planner: World, opt
 
 
 def not_swept(item: pytest.Item, reason: Optional[str]) -> dict[str, Any]:
-    """A test without results."""
-    return {"name": _name(item), "nodeid": item.nodeid, "accept": [], "skipped": {}, "results": [], "notSwept": reason}
-
-
-def _name(item: pytest.Item) -> str:
-    """As pytest takes it in the current directory."""
-    _, separator, name = item.nodeid.partition("::")
-    return os.path.relpath(item.path, item.config.invocation_params.dir) + separator + name
+    """Returns the entry of a test that has no results."""
+    names = {"name": name_of(item), "nodeid": item.nodeid}
+    return {**names, "accept": [], "skipped": {}, "results": [], "notSwept": reason}
 
 
 def _progress(config: pytest.Config, line: str) -> None:
@@ -69,17 +60,22 @@ class _TestSweep:
         self._kept: Any = item.parent
         self._restores_worlds = True
         self._hosts: Optional[dict[str, Any]] = None
-        self._could_not_take_turns = False
+        #: Whether the application calls the API while the fixtures are set up. The passing run shows that.
+        self._watches_setup = True
+        self._notes: set[str] = set()
         self._reruns = 0
 
     def result(self) -> dict[str, Any]:
+        return {**self._sweep(), "reruns": self._reruns, "notes": sorted(self._notes)}
+
+    def _sweep(self) -> dict[str, Any]:
         item = self._item
         marker, accept = marked(item), self._options.accepted(item)
         result = {**not_swept(item, None), "accept": accept}
         steady_hypothesis(item)
         passing = self._passing_run()
         if passing is None:
-            return {**result, "isFlaky": True, "usesMock": True, "reruns": self._reruns}
+            return {**result, "isFlaky": True, "usesMock": True, "failedSelfChecks": failed_checks(item)}
         traces = passing["worlds"]
         self._hosts = {kind: [host for each in traces for host in each["hosts"][kind]] for kind in ("called", "known")}
         # The marker takes effect before the server begins to watch.
@@ -94,11 +90,11 @@ class _TestSweep:
             results += self._try(variant, passing, results)
             if results[-1]["outcome"] == "flaky":
                 break
-        result["couldNotTakeTurns"], result["keptFixtures"] = self._could_not_take_turns, self._kept_fixtures()
-        return {**result, **plan, "results": results, "reruns": self._reruns}
+        result["keptFixtures"] = self._kept_fixtures()
+        return {**result, **plan, "results": results}
 
     def _kept_fixtures(self) -> list[str]:
-        """The project's fixtures that were not set up again for each rerun."""
+        """Lists the project's fixtures that were not set up again for each rerun."""
         item, sources = self._item, sources_of(self._item.config)
         definitions = [each for many in fixture_definitions(item).values() for each in many]
         return [
@@ -110,12 +106,12 @@ class _TestSweep:
         ]
 
     def _seed_has_clock(self) -> bool:
-        """Whether the world does not start on the date that the plugin gives it."""
+        """Whether the seed sets the clock. It does if the world ignores the start date that a rerun asks for."""
         run = self._run("", start=PROBE_DATE)
         return any(trace["start"] != PROBE_DATE.timestamp() * 1000 for trace in run.traces if trace["startsFrozen"])
 
     def _passing_run(self) -> Optional[dict[str, Any]]:
-        """A plain rerun must pass. Class and module fixtures are rebuilt for each run only if needed."""
+        """Returns a plain rerun that passes, or None. Class and module fixtures are kept if the test allows that."""
         item, definitions = self._item, fixture_definitions(self._item)
         scopes = {each.scope for many in definitions.values() for each in many}
         if scopes <= {"function", "session"} and SHARED not in item.stash:
@@ -137,14 +133,17 @@ class _TestSweep:
             body["runs"] = [run.as_json() for run in runs]
         results: list[dict[str, Any]] = [step["result"], *step.get("others", [])]
         for result in results:
-            if result["outcome"] in ("finding", "risk"):
+            if "reproduction" in result:
                 self._add_reproduction(result, runs[result["run"]])
         return results
 
     def _add_reproduction(self, result: dict[str, Any], run: VariantRun) -> None:
-        variant = result["variant"]
+        variant = result["reproduction"]
         timed_out = result.get("failure", {}).get("kind") == "timeout"
-        result["command"] = self._command(variant, timed_out)
+        added = ["--scheduler0-mock-variant", variant]
+        if timed_out and not self._item.config.option.scheduler0_mock_sweep_timeout:
+            added = ["--scheduler0-mock-sweep-timeout", f"{self._seconds:g}", *added]
+        result["command"] = command(self._item, added)
         if not timed_out:
             result["marker"] = f'@pytest.mark.scheduler0_mock(variant="{variant}")'
         recordings = run.recordings or {}
@@ -156,10 +155,11 @@ class _TestSweep:
         run = item.stash[RUN] = VariantRun(item, variant, self._seconds, is_rerun=True)
         run.restores_worlds, run.start, run.hosts = self._restores_worlds, start, self._hosts
         if watches_steps:
-            run.watch_steps()
+            run.watch_steps(in_setup=self._watches_setup or not variant)
         if variant and folder(item.config):
             run.recordings = {}
-        prepare_rerun(item)
+        if not prepare_rerun(item):
+            self._notes.add("With this pytest, reruns share the instance of a test's class, which can hide a failure.")
         item.stash[IS_RERUN] = True
         try:
             item.config.hook.pytest_runtest_protocol(item=item, nextitem=self._kept)
@@ -167,22 +167,7 @@ class _TestSweep:
             del item.stash[RUN], item.stash[IS_RERUN]
         if run.server_error:
             raise run.server_error
-        self._could_not_take_turns |= run.could_not_take_turns
+        if watches_steps and not variant:
+            self._watches_setup = run.has_calls_in_setup
+        self._notes.update(run.notes())
         return run
-
-    def _command(self, variant: str, timed_out: bool) -> str:
-        config = self._item.config
-        program, *given = getattr(config, "workerinput", {}).get("mainargv") or [
-            sys.argv[0],
-            *config.invocation_params.args,
-        ]
-        words = ["python", "-m", "pytest"] if program.endswith("__main__.py") else ["pytest"]
-        words.append(_name(self._item))
-        for previous, word in zip(["", *given], given):
-            if previous in REPEATED or word.partition("=")[0] in REPEATED:
-                words.append(word)
-        if timed_out and not config.option.scheduler0_mock_sweep_timeout:
-            words += ["--scheduler0-mock-sweep-timeout", f"{self._seconds:g}"]
-        if outer := config.stash[EXEC].get("command"):
-            words = [*outer, "--", *words]
-        return shlex.join([*words, "--scheduler0-mock-variant", variant])

@@ -1,15 +1,15 @@
 """One run of a test under a variant: what its worlds saw, and why it failed."""
 
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from typing import Any, Optional
 
 import pytest
 
 from ..errors import MockError
 from ..world import World
-from .facts import FactReporter
-from .failures import describe_failure, describe_text
+from .facts import FactReporter, send
+from .failures import describe_error, describe_text
 from .steps import Steps
 from .time_limit import time_limit
 
@@ -28,6 +28,8 @@ class VariantRun:
         self.hosts: Optional[dict[str, Any]] = None
         #: Whether shared worlds are first put back as they were before the test.
         self.restores_worlds = False
+        #: Whether the application had called the API before the test's own function began.
+        self.has_calls_in_setup = True
         self.traces: list[dict[str, Any]] = []
         self.failure: Optional[dict[str, Any]] = None
         self.server_error: Optional[MockError] = None
@@ -36,23 +38,31 @@ class VariantRun:
         self._worlds: dict[str, tuple[World, bool]] = {}
         self._facts = FactReporter(item)
         self._steps: Optional[Steps] = None
+        self._watches_setup = False
+        self._phases: list[str] = []
         self._is_finished = False
 
     @property
     def setting(self) -> dict[str, Any]:
-        """The run as the server takes it."""
+        """The body of `PUT sweep` for this run."""
         return {"variant": self.variant, **({"hosts": self.hosts} if self.hosts else {})}
 
-    @property
-    def could_not_take_turns(self) -> bool:
-        return bool(self._facts.turns and self._facts.turns.met_profiler)
+    def notes(self) -> Iterator[str]:
+        """Yields what has disturbed this run, for the summary."""
+        if self._facts.turns and self._facts.turns.met_profiler:
+            yield "Threads could not take turns under a profiler, so webhook-overlap may have missed a race."
+        if self._steps and self._steps.met_profiler:
+            yield "Under a profiler the sweep could not see what the application returned, so it judged by API calls."
+        if self._phases.count("call") > 1:
+            yield "Another plugin repeated the sweep's reruns, which can hide a failure. Switch it off with -p no:NAME."
 
-    def watch_steps(self) -> None:
-        """This slows the test down, so it is done only where the planner needs it."""
+    def watch_steps(self, in_setup: bool) -> None:
+        """Records what the application returns to the test. That slows it down, above all in fixtures."""
         self._steps = Steps(self._facts.callers, self._count_calls if self.variant else None)
+        self._watches_setup = in_setup
 
     def _count_calls(self) -> int:
-        return sum(world.call("GET", "sweep")["applicationCalls"] for world, _ in self._worlds.values())
+        return sum(send(world, "GET", "sweep")["applicationCalls"] for world, _ in self._worlds.values())
 
     def watch(self, name: str, world: World, is_shared: bool = False) -> None:
         if not any(world.url == each.url for each, _ in self._worlds.values()):
@@ -88,20 +98,23 @@ class VariantRun:
             "worlds": self.traces,
             "failure": self.failure,
             "steps": self._steps.steps if self._steps else None,
-            "hasThreadConflict": self._facts.has_thread_conflict,
         }
 
     def failed_with(self, error: Optional[BaseException], report: str) -> None:
-        self._facts.failed(describe_failure(error, self._facts.callers) if error else describe_text(report))
+        self._facts.failed(describe_error(error, self._facts.callers) if error else describe_text(report))
         self.failure = self._facts.failure
 
     @contextmanager
-    def phase(self) -> Iterator[None]:
-        """Around the setup, the call and the teardown of the test."""
+    def phase(self, name: str) -> Iterator[None]:
+        """Encloses the test's `setup`, `call` or `teardown`."""
+        self._phases.append(name)
+        if self._steps and name == "call" and not self.variant:
+            with suppress(MockError):  # A fixture may have stopped a server of its own.
+                self.has_calls_in_setup = self._count_calls() > 0
         with ExitStack() as stack:
             stack.enter_context(time_limit(self.seconds, lambda: self.is_in_phase))
-            if self._steps and not self._is_finished:
-                stack.enter_context(self._steps.watching())
+            if self._steps and not self._is_finished and (name != "setup" or self._watches_setup):
+                stack.enter_context(self._steps.watching(name))
             self.is_in_phase = True
             try:
                 yield

@@ -16,14 +16,14 @@ from .options import HAS_FOREIGN_WORLD, RUN, SHARED
 
 
 class SharedWorlds:
-    """A plugin. It saves such worlds when a test begins, and puts them back when a rerun begins.
+    """A plugin that saves such worlds when a test begins, and puts them back when a rerun begins.
 
     A test begins after its class, module and session fixtures are set up.
     """
 
     def __init__(self, config: pytest.Config) -> None:
         self._config = config
-        #: By the fixture that opened them; None for those opened during an import.
+        #: The worlds that each fixture has opened. The key None has those that were opened during an import.
         self._opened: dict[Any, list[World]] = {None: []}
         self._is_importing = True
         self._fixtures: list[Any] = []

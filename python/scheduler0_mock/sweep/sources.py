@@ -17,9 +17,11 @@ import pytest
 
 from ..files import real_files
 from ..plugin.options import as_list, command_line, option
+from .collected import TEST_FILES
 
-#: Packages that only carry a request; whoever calls them makes it.
-_TRANSPORTS = {"scheduler0", "scheduler0_mock", "requests", "urllib3", "urllib", "http", "aiohttp"}
+_SDK = "scheduler0"
+#: These packages only carry a request, so it counts as made by the code that calls them.
+_TRANSPORTS = {_SDK, "scheduler0_mock", "requests", "urllib3", "urllib", "http", "aiohttp"}
 _TRANSPORTS |= {"httpx", "httpx2", "httpcore", "httpcore2"}
 _TEST_FOLDERS = {"test", "tests"}
 _TEST_FILE = re.compile(r"conftest|tests|test_.*")
@@ -32,10 +34,6 @@ class Role(Enum):
     APPLICATION = "application"
     TEST = "test"
     LIBRARY = "library"
-
-
-def is_transport(module: object) -> bool:
-    return str(module).partition(".")[0] in _TRANSPORTS
 
 
 class Sources(dict[str, Role]):
@@ -51,36 +49,48 @@ class Sources(dict[str, Role]):
         base = self._current_folder if command_line(config, "scheduler0_mock_source") else config.rootpath
         #: The folders and files that the user has named. Without any, the roles are a guess.
         self.stated = [path for name in as_list(option(config, "source")) for path in _locate(name, base)]
+        self._test_files = config.stash.get(TEST_FILES, set()).difference(self.stated)
+        # The SDK is the application if it is named itself. A folder that merely contains a copy of it does not count.
+        self._transports = _TRANSPORTS - {_SDK} if any(map(_is_sdk, self.stated)) else _TRANSPORTS
         #: Whether each installed package that was met belongs to the project.
         self._packages: dict[str, bool] = {}
 
     def __missing__(self, file: str) -> Role:
         self[file] = Role.LIBRARY  # A profile function may ask again before this returns.
         with real_files():
-            self[file] = self._stated_role(file) if self.stated else self._guessed_role(file)
+            if Path(file) in self._test_files:
+                self[file] = Role.TEST
+            else:
+                self[file] = self._stated_role(file) if self.stated else self._guessed_role(file)
         return self[file]
 
+    def is_transport(self, module: object) -> bool:
+        return str(module).partition(".")[0] in self._transports
+
+    def is_transport_frame(self, frame: FrameType) -> bool:
+        return self.is_transport(frame.f_globals.get("__name__"))
+
     def has_frame(self, frame: FrameType) -> bool:
-        """Whether it runs the application's code or the tests'."""
-        return self[frame.f_code.co_filename] is not Role.LIBRARY and not is_transport(frame.f_globals.get("__name__"))
+        """Whether the frame runs the code of the application or of the tests."""
+        return self[frame.f_code.co_filename] is not Role.LIBRARY and not self.is_transport_frame(frame)
 
     def role_of_module(self, module: object) -> Role:
         # Any attribute of a lazy module may import it.
         names = vars(module) if type(module) is ModuleType else {}
         file = names.get("__file__")
-        return self[file] if file and not is_transport(names.get("__name__")) else Role.LIBRARY
+        return self[file] if file and not self.is_transport(names.get("__name__")) else Role.LIBRARY
 
     def has_module(self, module: object) -> bool:
         return self.role_of_module(module) is not Role.LIBRARY
 
     def shown(self, file: str) -> str:
-        """The path from the current folder, or from where its package is installed."""
+        """Returns the path relative to the current folder, or to the folder in which its package is installed."""
         installed = _INSTALLED.match(file)
         return os.path.relpath(file, installed[1] if installed else self._current_folder)
 
     @property
     def installed_packages(self) -> list[str]:
-        """Those that were taken for the application."""
+        """The installed packages that were taken for the application."""
         return [name for name, is_ours in self._packages.items() if is_ours]
 
     def _stated_role(self, file: str) -> Role:
@@ -98,7 +108,7 @@ class Sources(dict[str, Role]):
         if installed := _INSTALLED.match(file):
             folder, package = installed.groups()
             if package not in self._packages:
-                self._packages[package] = not is_transport(package) and self._is_installed_copy(Path(folder), package)
+                self._packages[package] = package not in _TRANSPORTS and self._is_installed_copy(Path(folder), package)
             return _role_within(Path(folder), Path(file)) if self._packages[package] else Role.LIBRARY
         return Role.LIBRARY if file.startswith(_NEVER_PROJECT) else _role_within(self._root, Path(file))
 
@@ -119,19 +129,23 @@ class Sources(dict[str, Role]):
         return packages
 
 
+def _is_sdk(source: Path) -> bool:
+    return source.name == _SDK and _has_package(source.parent, _SDK)
+
+
 def _has_package(folder: Path, name: str) -> bool:
     return (folder / name / "__init__.py").is_file() or (folder / f"{name}.py").is_file()
 
 
 def _role_within(root: Path, file: Path) -> Role:
-    """The names of the folders above the root do not count."""
+    """Guesses a file's role from its path below the root."""
     relative = Path(os.path.relpath(file, root))
     is_test = _TEST_FOLDERS.intersection(relative.parts) or _TEST_FILE.fullmatch(relative.stem)
     return Role.TEST if is_test else Role.APPLICATION
 
 
 def _locate(name: str, base: Path) -> list[Path]:
-    """A folder, a file, or where a package is imported from. Nothing is imported for this."""
+    """Resolves a folder, a file or a package's name to paths, without importing anything."""
     if (base / name).exists():
         return [(base / name).resolve()]
     top, *rest = name.split(".")

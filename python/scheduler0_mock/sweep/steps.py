@@ -1,7 +1,5 @@
 """Watches what the application returns to a test, so that the planner can tell whether it reported a failure."""
 
-import builtins
-import dis
 import inspect
 import re
 import sys
@@ -14,24 +12,28 @@ from itertools import islice
 from types import FrameType
 from typing import Any, Optional
 
+from . import bytecode
 from .callers import Callers
-from .failures import PROGRAMMING_ERRORS
-from .sources import Role, is_transport
+from .sources import Role
 
 MOST_STEPS = 500
 MOST_FIELDS = 40
-RETURNS = {code for name, code in dis.opmap.items() if name in ("RETURN_VALUE", "RETURN_CONST")}
-#: Without digits, so that IDs and dates, which differ from run to run, are left out.
+#: This matches no digits, because IDs and dates differ from run to run.
 WORDS = re.compile(r"[A-Za-z][A-Za-z _-]{0,39}")
 UNCAUGHT = re.compile(r"^Traceback .*\n(?:  .*\n)+([\w.]+)(?::.*)?\s*\Z", re.MULTILINE)
 RUNNERS = ("_pytest", "pytest_check", "unittest")
 
 
 class Steps:
-    """`count_calls` returns the application's API calls so far. It is None in the passing run, which is the model."""
+    """Records each call from the test into the application.
+
+    `count_calls` returns the number of the application's API calls so far. It is None in the passing run.
+    """
 
     def __init__(self, callers: Callers, count_calls: Optional[Callable[[], int]]) -> None:
         self.steps: list[dict[str, Any]] = []
+        self.met_profiler = False
+        self._phase = ""
         self._callers = callers
         self._count_calls = count_calls
         self._seen: Counter[str] = Counter()
@@ -39,7 +41,8 @@ class Steps:
         self._undecided: Optional[FrameType] = None
 
     @contextmanager
-    def watching(self) -> Iterator[None]:
+    def watching(self, phase: str) -> Iterator[None]:
+        self._phase = phase
         roles, own_files = self._callers.sources, self._callers.own_files
 
         def on_event(frame: FrameType, event: str, value: Any) -> None:
@@ -47,16 +50,17 @@ class Steps:
                 return
             file = frame.f_back.f_code.co_filename
             if roles[file] is Role.TEST or file in own_files:
-                with suppress(Exception):  # It would end up in the code under test.
+                with suppress(Exception):  # An error here would be raised in the code under test.
                     self._returned(frame, frame.f_back, value)
 
-        previous = sys.getprofile()
-        if previous is None:  # A profiler could not be put back.
+        # Another profiler is left alone, because it could not be put back.
+        self.met_profiler = sys.getprofile() is not None
+        if not self.met_profiler and bytecode.can_read_returns():
             sys.setprofile(on_event)
         try:
             yield
         finally:
-            if previous is None:
+            if not self.met_profiler:
                 sys.setprofile(None)
             self._undecided = None
 
@@ -65,7 +69,7 @@ class Steps:
         if frame is self._undecided:
             self._seen[self.steps.pop()["key"].rpartition("#")[0]] -= 1
             self._undecided = None
-        has_returned = code.co_code[frame.f_lasti] in RETURNS
+        has_returned = bytecode.has_returned(frame)
         is_suspended = not has_returned and (value is not None or code.co_flags & inspect.CO_GENERATOR)
         if is_suspended or package in RUNNERS or len(self.steps) >= MOST_STEPS or self._callers.is_test_code(frame):
             return
@@ -73,14 +77,15 @@ class Steps:
             return
         outcome: dict[str, Any] = _outcome(frame, value) if has_returned else {"raised": True}
         # A helper class of the tests may start the application's process, or use its test client.
-        if not self._callers.is_test_code(caller) and (is_transport(package) or not outcome or not has_returned):
+        is_transport = self._callers.sources.is_transport(package)
+        if not self._callers.is_test_code(caller) and (is_transport or not outcome or not has_returned):
             return
         if package == "scheduler0_mock":
             outcome = {"isControl": True}
-        elif has_returned and "exitCode" not in outcome:  # What a process prints does not tell its caller.
+        elif has_returned and "exitCode" not in outcome:  # A process reports a failure only by its exit code.
             outcome["flags"] = self._flags(_json(value) if "status" in outcome else value)
             outcome["words"] = _words(_texts_of_response(value) if "status" in outcome else _texts(value))
-        place = f"{caller.f_code.co_name}:{caller.f_lineno}:{code.co_name}"
+        place = f"{self._phase}:{caller.f_code.co_name}:{caller.f_lineno}:{code.co_name}"
         self._seen[place] += 1
         calls = self._count_calls() if self._count_calls else 0
         self.steps.append({"key": f"{place}#{self._seen[place]}", "calls": calls, **outcome})
@@ -99,7 +104,7 @@ class Steps:
         return {name: flag for name, flag in flags.items() if flag}
 
     def _flag(self, value: Any) -> Optional[str]:
-        """What is usually empty, such as a list of errors, reports one when it is filled. The reverse does not."""
+        """Reduces a value to a word. Only a change from empty to filled counts, as with a list of errors."""
         kind = type(value)
         if kind is bool or issubclass(kind, Enum) or (kind is str and WORDS.fullmatch(value)):
             return str(value)
@@ -117,7 +122,7 @@ def _number(value: Any, *names: str) -> Optional[int]:
 
 
 def _outcome(frame: FrameType, value: Any) -> dict[str, Any]:
-    """The status of an HTTP response, or the exit code of a process or a command-line entry point."""
+    """Returns the status of an HTTP response, or the exit code of a process or a command-line entry point."""
     is_response = "response" in type(value).__name__.lower()
     if status := _number(value, "status_code", *(["status"] if is_response else [])):
         return {"status": status}
@@ -127,8 +132,7 @@ def _outcome(frame: FrameType, value: Any) -> dict[str, Any]:
         return {"exitCode": value} if frame.f_code.co_name == "main" and type(value) is int else {}
     errors = vars(process).get("stderr")
     uncaught = UNCAUGHT.search(errors.decode(errors="replace") if isinstance(errors, bytes) else str(errors))
-    name = uncaught[1].replace("json.decoder.JSONDecodeError", "ValueError") if uncaught else ""
-    return {"exitCode": code, "crashed": issubclass(getattr(builtins, name, object), PROGRAMMING_ERRORS)}
+    return {"exitCode": code, "uncaught": uncaught and uncaught[1]}
 
 
 def _json(response: Any) -> Any:
@@ -159,6 +163,6 @@ def _texts_of_response(response: Any) -> list[str]:
 
 
 def _words(texts: list[str]) -> list[int]:
-    """Words with a digit are left out: IDs, dates and tokens differ from run to run."""
+    """Returns checksums of the words that have no digit, because IDs, dates and tokens differ from run to run."""
     words = {word for text in texts for word in re.findall(r"[\w-]+", text) if not any(map(str.isdigit, word))}
     return sorted(zlib.crc32(word.encode()) for word in words)

@@ -11,10 +11,10 @@ from typing import Optional
 
 from .failures import VariantTimeout
 
-#: An exception in these can skip the release of a lock. urllib3 would then wait for its pool's queue at exit.
+#: An exception in these modules can skip the release of a lock, so that urllib3 waits for its pool at exit.
 LOCKING_MODULES = {"threading", "queue", "logging"}
 RETRY_SECONDS = 0.002
-#: A thread that is still at such a place after these is blocked there.
+#: A thread that is still at such a place after this many retries is blocked there, and is interrupted anyway.
 MOST_RETRIES = 250
 #: The interrupt is repeated, in case the application catches it.
 REPEAT_SECONDS = 1

@@ -7,22 +7,23 @@ all threads one SQLite connection, which production does not. So transactions on
 import asyncio
 import inspect
 import operator
-import queue
 import sqlite3
 import sys
 import threading
 from collections.abc import Awaitable
-from concurrent.futures import thread
 from contextlib import suppress
 from types import FrameType
 from typing import Any, NamedTuple, Optional
 
 import pytest
 
-from ..receivers.handling import Handling
+from ..receivers.handling import HANDLING, Handling
+from ..receivers.receiver import Receiver
 from ..receivers.targets import Target
 from ..world import World
-from .sources import Sources
+from . import thread_internals as internals
+from .callers import handler_frames
+from .sources import Role, Sources
 
 PAUSE_SECONDS = 0.002
 #: How long a thread waits for the other to take its turn, and how often in a run it does so in vain.
@@ -33,20 +34,18 @@ MOST_COPIES = 20
 ACCEPT_SECONDS = 0.1
 #: Workers count as finished when none has paused for this long.
 QUIET_SECONDS = 0.05
-#: For each call of the control API, and for the whole run.
+#: The most pauses during one call of the control API, and in the whole run.
 MOST_PAUSES = (200, 600)
 #: How long a thread waits for another's transaction, and a test for workers.
 WAIT_SECONDS = 1
-#: Where a thread that is older than the run takes up new work. Only that thread can set its profile function.
-HAND_OVERS = [(queue.Queue, "_get"), (thread._WorkItem, "run"), (asyncio.Handle, "_run")]
 
 
 class _Use(NamedTuple):
-    """Who used a connection last."""
+    """The latest use of a SQLite connection."""
 
     thread: int
     is_in_call: bool
-    #: False for a transaction that is around the whole test.
+    #: This is False for a transaction that encloses the whole test.
     owns_transaction: bool
 
 
@@ -70,13 +69,22 @@ class Turns:
         self._accepts = 0
         self._uses: dict[int, _Use] = {}
         self._atomic = threading.RLock()
-        self._atomic_codes: tuple[Any, Any] = (None, None)
-        django = sys.modules.get("django.db")
-        with suppress(Exception):  # Django may be imported and not configured.
-            if django and django.connection.vendor == "sqlite":
-                atomic = sys.modules["django.db.transaction"].Atomic
-                self._atomic_codes = (atomic.__enter__.__code__, atomic.__exit__.__code__)
-        original, call_handler = World.call, Target.call
+        self._atomic_codes = internals.atomic_codes() if internals.follows_django_on_sqlite() else (None, None)
+        #: Whether a thread has entered the user's code through a file of the application, and not of the tests.
+        self._handler_is_in_application = False
+        #: For each webhook that a target of `deliver_to` is handling, whether it has no twin to wait for.
+        self._is_alone: dict[Optional[Handling], bool] = {}
+        original, call_handler, handle = World.call, Target.call, Receiver.handle
+
+        def handle_in_turns(receiver: Receiver, handling: Handling) -> None:
+            with self._turn:
+                self._is_alone[handling] = not handling.is_urgent
+            handle(receiver, handling)
+            with self._turn:
+                del self._is_alone[handling]
+                if len(self._is_alone) == 1:
+                    self._is_alone = dict.fromkeys(self._is_alone, True)
+                    self._turn.notify_all()
 
         def call_in_step(target: Target, handling: Handling, state: Any) -> Optional[Awaitable[None]]:
             rest = call_handler(target, handling, state)
@@ -97,8 +105,9 @@ class Turns:
 
         patch.setattr(World, "call", call)
         patch.setattr(Target, "call", call_in_step)
-        for owner, name in HAND_OVERS:
-            patch.setattr(owner, name, self._joining(getattr(owner, name)))
+        patch.setattr(Receiver, "handle", handle_in_turns)
+        if internals.can_reach_older_threads():
+            internals.before_new_work(lambda _: self._join(), patch)
         threading.setprofile(self._on_event)
         self._join()
 
@@ -107,18 +116,11 @@ class Turns:
         self._is_closed = True
         threading.setprofile(None)
 
-    def _joining(self, function: Any) -> Any:
-        def join_and_call(*arguments: Any) -> Any:
-            self._join()
-            return function(*arguments)
-
-        return join_and_call
-
     def _join(self) -> None:
         current = sys.getprofile()
         if current is None:
             sys.setprofile(self._on_event)
-        elif current != self._on_event:  # A profiler could not be put back.
+        elif current != self._on_event:  # Another profiler is left alone, because it could not be put back.
             self.met_profiler = True
 
     def _on_event(self, frame: FrameType, event: str, value: Any) -> None:
@@ -128,7 +130,7 @@ class Turns:
             return
         caller = frame if event == "c_call" else frame.f_back if event == "call" else None
         if caller and self._sources.has_frame(caller) and all(map(operator.lt, self._pauses, MOST_PAUSES)):
-            if not caller.f_code.co_flags & inspect.CO_COROUTINE:
+            if not self._is_in_fake(caller) and not caller.f_code.co_flags & inspect.CO_COROUTINE:
                 self._pause()
         if event.startswith("c_"):
             owner = getattr(value, "__self__", None)
@@ -138,7 +140,7 @@ class Turns:
                     self._use(connection, is_beginning=event == "c_call")
                 except sqlite3.Error:  # It is closed, and a new connection may get its ID.
                     self._uses.pop(id(connection), None)
-        elif event == "call" and frame.f_code.co_name == "_accept_connection" and self._accepts < MOST_COPIES:
+        elif event == "call" and frame.f_code.co_name == internals.ACCEPT and self._accepts < MOST_COPIES:
             # An asyncio server of the test's own handles the copies in step only if it accepts them together.
             self._accepts += 1
             self._never.wait(ACCEPT_SECONDS)
@@ -147,6 +149,15 @@ class Turns:
         elif event == "return" and frame.f_code is self._atomic_codes[1]:
             with suppress(RuntimeError):  # The wait had timed out.
                 self._atomic.release()
+
+    def _is_in_fake(self, frame: FrameType) -> bool:
+        """Whether the application has called into a test file. Such a fake stands for something atomic."""
+        if not self._handler_is_in_application:
+            roles = {self._sources[each.f_code.co_filename] for each in handler_frames(frame)}
+            if Role.APPLICATION not in roles:
+                return False
+            self._handler_is_in_application = Role.TEST not in roles
+        return self._sources[frame.f_code.co_filename] is Role.TEST
 
     async def _in_step(self, handler: Awaitable[None]) -> None:
         """Coroutines take turns wherever they wait, so the two copies only have to begin together."""
@@ -159,11 +170,12 @@ class Turns:
         await handler
 
     def _pause(self) -> None:
-        """The other thread may be waiting for a lock, or have finished. Then this one goes on with short pauses."""
+        """Waits for the other thread's next call. If that is blocked or has finished, later pauses are short."""
         me = threading.get_ident()
         with self._turn:
             self._pauses = [each + 1 for each in self._pauses]
             is_alone = self._last == (me, True) or self._missed_turns >= MOST_MISSED_TURNS
+            is_alone |= self._is_alone.get(HANDLING.get(None), False)
             self._last = (me, is_alone)
             self._turn.notify_all()
             self._paused_threads += 1
@@ -173,7 +185,7 @@ class Turns:
             self._paused_threads -= 1
 
     def _await_workers(self) -> None:
-        """Threads that go on after the handler's response take turns too, and the test must not overtake them."""
+        """Waits for threads that go on after the handler's response, since taking turns has slowed them down."""
         seen = 0
         for _ in range(int(WAIT_SECONDS / QUIET_SECONDS)):
             if seen == self._pauses[0] and not self._paused_threads:
@@ -182,6 +194,7 @@ class Turns:
             self._never.wait(QUIET_SECONDS)
 
     def _use(self, connection: Any, is_beginning: bool) -> None:
+        """Notes a call on a SQLite connection, after waiting for another thread's call or transaction to end."""
         me = threading.get_ident()
         for _ in range(int(WAIT_SECONDS / PAUSE_SECONDS)):
             with self._lock:

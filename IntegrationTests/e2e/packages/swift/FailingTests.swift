@@ -101,6 +101,15 @@ struct Outcomes {
     }
 }
 
+@Test func declaredCallUnderVariant() async throws {
+    try await withWorld(.init(variant: "dependency-fails:send")) { world in
+        try await world.deliver { _ in try await world.mustSucceed("send") }
+        try await world.schedule(with: world.api)
+        try await world.advance(by: .days(1))
+        #expect(try await world.deliveries().first?.status == 500)
+    }
+}
+
 /// The handler runs only if the deletion has failed.
 @Test func cancelsSilently() async throws {
     try await withWorld(.init(now: "2026-01-01T00:00:00Z")) { world in

@@ -1,0 +1,41 @@
+/// A family of error types, by their names in Python, Go and JavaScript. A name without a module matches in any module.
+struct ErrorTypes {
+    /// What code raises when its data is not as it assumes.
+    static let programming = ErrorTypes(
+        misuse.names + [
+            "LookupError", "KeyError", "IndexError", "ValueError", "JSONDecodeError", "UnicodeDecodeError",
+            "UnicodeEncodeError", "StopIteration", "ZeroDivisionError", "runtime.Error",
+        ])
+    /// What code raises when it uses a name or a value wrongly.
+    static let misuse = ErrorTypes(["AttributeError", "NameError", "UnboundLocalError", "TypeError", "ReferenceError"])
+    /// What Django, peewee and SQLAlchemy raise for a record that the code took for granted.
+    static let missingRecord = ErrorTypes(["DoesNotExist", "NoResultFound"])
+    /// What follows from a lookup that found nothing, including the use of its empty result.
+    static let failedLookup = ErrorTypes(
+        missingRecord.names + ["LookupError", "StopIteration", "AttributeError", "TypeError", "runtime.Error"])
+    /// What a database says about the data, and not about the threads that use it.
+    static let data = ErrorTypes(missingRecord.names + ["IntegrityError", "MultipleResultsFound"])
+    static let assertion = ErrorTypes(["AssertionError"])
+
+    private let names: [String]
+
+    private init(_ names: [String]) { self.names = names }
+
+    func contains(_ type: String) -> Bool { names.contains { type == $0 || type.hasSuffix(".\($0)") } }
+}
+
+extension RaisedError {
+    private static let databaseModules = ["sqlite3", "sqlalchemy", "django.db", "psycopg", "peewee"]
+
+    func isAmong(_ family: ErrorTypes) -> Bool { types.contains(where: family.contains) }
+
+    /// Whether the language itself defines the error's type. JavaScript's types have no module.
+    var hasBuiltInType: Bool {
+        types.first.map { $0.hasPrefix("builtins.") || $0.hasPrefix("runtime.") || !$0.contains(".") } == true
+    }
+
+    /// Whether it may come from a database connection or session that two threads share.
+    package var mayBeThreadConflict: Bool {
+        types.contains { Self.databaseModules.contains(where: $0.hasPrefix) } && !isAmong(.data)
+    }
+}

@@ -1,0 +1,42 @@
+/// An exception or a panic as a test package saw it. `ErrorRule` decides what it means.
+package struct RaisedError: Decodable, Sendable {
+    /// What the last frame was doing when the error arose.
+    enum Origin: String, Decodable, Sendable {
+        /// It raised the error itself, with `raise`, `throw` or `panic`.
+        case raise
+        /// It called a library, which raised the error.
+        case call
+        /// The language raised the error, as it does for a missing key or a nil pointer.
+        case operation
+    }
+
+    struct Frame: Decodable, Sendable {
+        enum Role: String, Decodable, Sendable {
+            case test, application
+            /// The function is in a test file, but its API calls count as the application's.
+            case applicationAmongTests
+        }
+
+        /// The path is relative to the folder in which the tests run.
+        let file: String
+        let line: Int
+        /// Whether the runner has loaded this file as one of its tests.
+        var isCollected: Bool?
+        /// A package that labels API calls by their stack sends the role that it used, so that both verdicts agree.
+        var role: Role?
+
+        var location: String { "\(file):\(line)" }
+    }
+
+    let message: String
+    /// The error's type, followed by the types that it inherits from, such as `builtins.KeyError`.
+    let types: [String]
+    /// The frames of the user's code, outermost first. Those of libraries are left out.
+    @EmptyByDefault var frames: [Frame] = []
+    /// This is nil if the package could not tell.
+    var origin: Origin?
+    /// The module of the innermost frame, which may be a library's.
+    var module: String?
+    /// Whether it was raised while another error was being handled.
+    var isWhileHandling: Bool?
+}

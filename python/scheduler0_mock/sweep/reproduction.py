@@ -1,0 +1,83 @@
+"""The command that reproduces a finding: this run's command line, for one test and one variant."""
+
+import os
+import re
+import shlex
+import sys
+from collections.abc import Sequence
+from itertools import chain, takewhile
+
+import pytest
+
+from ..plugin.options import EXEC
+from .options import PARSERS
+
+#: Any project may define options that its tests need, so a long option is repeated unless it is one of these.
+_LEFT_OUT = re.compile(
+    r"""
+    # They start a sweep, or judge the whole run.
+    scheduler0-mock-(sweep(?!-timeout).*|strict|fail-on-.*|min-.*|skip-.*|accept-.*|save)
+    # They choose, repeat or distribute tests.
+    |pyargs|deselect|ignore(-glob)?|lf|ff|nf|lfnf|last-failed.*|(failed|new)-first|sw(-.*)?|stepwise.*|exitfirst|maxfail
+    |numprocesses|maxprocesses|dist|tx|splits|group|shard-id|num-shards|test-group.*|testmon.*|reruns.*|retries
+    # They only change the output.
+    |verbose|verbosity|quiet|tb|color|no-header|no-summary|durations.*
+    # They would overwrite this run's files, or publish a result.
+    |cov(-.*)?|junit.*|.*allure.*|log-file.*|debug|basetemp|cache-clear|store-durations|ddtrace|reportportal
+    |json-report.*|(.*-)?(report|results?|output|html|xml|csv|ctrf)(-(file|dir|path|log))?
+    # The command is printed, and these may hold a secret.
+    |.*(token|secret|password|passwd|auth|key|credentials?)
+    """,
+    re.VERBOSE,
+)
+_URL_WITH_PASSWORD = re.compile(r"://[^/]*:[^/]*@")
+_REPEATED_SHORT = ("-c", "-o", "-p", "-W")
+
+
+def name_of(item: pytest.Item) -> str:
+    """Returns the test's ID as pytest takes it in the current directory."""
+    _, separator, name = item.nodeid.partition("::")
+    return os.path.relpath(item.path, item.config.invocation_params.dir) + separator + name
+
+
+def command(item: pytest.Item, added: list[str]) -> str:
+    config = item.config
+    own = [sys.argv[0], *map(str, config.invocation_params.args)]
+    program, *given = getattr(config, "workerinput", {}).get("mainargv") or own
+    words = ["python", "-m", "pytest"] if program.endswith("__main__.py") else ["pytest"]
+    repeated = filter(_is_repeated, _options(given, PARSERS[config.pluginmanager]))
+    words += [name_of(item), *chain(*repeated), *added]
+    outer = config.stash[EXEC].get("command")
+    return shlex.join([*outer, "--", *words] if outer else words)
+
+
+def _options(arguments: Sequence[str], parser: pytest.Parser) -> list[list[str]]:
+    """Splits a command line into its options, each with its values. The paths of tests are left out."""
+    options: list[list[str]] = []
+    takes_values = False
+    for index, word in enumerate(takewhile(lambda each: each != "--", arguments)):
+        if re.match(r"-\D", word):
+            options.append([word])
+            takes_values = True
+        elif takes_values := takes_values and not _is_path(arguments, index, parser):
+            options[-1].append(word)
+    return options
+
+
+def _is_repeated(option: list[str]) -> bool:
+    name = option[0].partition("=")[0]
+    if any(map(_URL_WITH_PASSWORD.search, option)):
+        return False
+    return not _LEFT_OUT.fullmatch(name[2:]) if name.startswith("--") else name.startswith(_REPEATED_SHORT)
+
+
+def _is_path(arguments: Sequence[str], index: int, parser: pytest.Parser) -> bool:
+    """Only the parser can tell a test's path from an option's value. The word is marked, as it may occur twice."""
+    if arguments[index].startswith("@"):  # pytest reads more arguments from this file.
+        return True
+    marked = arguments[index] + "/./"
+    try:
+        known, others = parser.parse_known_and_unknown_args([*arguments[:index], marked, *arguments[index + 1 :]])
+    except Exception:  # An option's own converter has rejected the marked word as its value.
+        return False
+    return marked in known.file_or_dir + others
