@@ -29,10 +29,17 @@ type identity struct {
 
 func identify(t testing.TB) identity {
 	test := identity{Name: qualified(t.Name())}
-	if _, isTest := t.(*testing.T); isTest {
-		test.Arguments = []string{"-count=1", "-run=^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"}
-		test.Command = append([]string{"go", "test", packageFolder}, test.Arguments...)
+	if _, isTest := t.(*testing.T); !isTest {
+		return test
 	}
+	pattern := "^" + strings.ReplaceAll(regexp.QuoteMeta(t.Name()), "/", "$/^") + "$"
+	// `go test` starts its program by an absolute path. One that the user has built need not be linked again.
+	if !filepath.IsAbs(os.Args[0]) {
+		test.Command = append(append([]string{}, os.Args...), "-test.run="+pattern)
+		return test
+	}
+	test.Arguments = []string{"-count=1", "-run=" + pattern}
+	test.Command = append([]string{"go", "test", packageFolder}, test.Arguments...)
 	return test
 }
 

@@ -7,7 +7,7 @@ Django: gym, rentroll. Flask: standup, markdowns, publisher. Worker threads: dig
 from functools import partial
 
 import pytest
-from projects import CORRECT, SWEEP, sweep_application
+from projects import CORRECT, SWEEP, only, sweep_application
 
 #: The correct versions of publisher and digest would really fail there.
 DOCUMENTED_ONLY = f"{SWEEP}-skip=real-server"
@@ -45,39 +45,38 @@ def test_a_correct_application_passes(sweep, application, arguments):
 
 
 @pytest.mark.parametrize(
-    ("application", "bug", "test", "budget", "cause"),
+    ("application", "bug", "test", "cause"),
     [
-        ("auctions", "concurrent-close", "highest_bidder", 10, "webhook-overlap"),
-        ("auctions", "task-read-once", "highest_bidder", 6, "task-unfinished:getAsyncTask"),
-        ("backups", "exit-zero-on-failure", "nightly", 4, "task-fails:createJobs"),
-        ("backups", "post-retried-blindly", "nightly", 2, "response-lost:createJobs"),
-        ("clinic", "duplicate-sms", "day_before", 9, "webhook-twice"),
-        ("clinic", "failed-task-ignored", "day_before", 3, "task-fails:createJobs"),
-        ("gym", "double-debit", "every_month", 9, "webhook-twice"),
-        ("gym", "missing-secret-accepted", "every_month", 11, "wrong-secret"),
-        ("podpoller", "overlapping-refreshes", "announced", 200, "webhook-overlap"),
-        ("rentroll", "accepted-is-not-created", "monthly", 4, "task-fails:createJobs"),
-        ("trials", "stale-timer-trusted", "extension", 200, "transient-503:deleteJob"),
-        ("standup", "first-page-only", "leaves_the_others", 200, "other-jobs"),
-        ("standup", "list-error-means-empty", "leaves_the_others", 200, "transient-503:listJobs"),
+        ("auctions", "concurrent-close", "highest_bidder", "webhook-overlap"),
+        ("auctions", "task-read-once", "highest_bidder", "task-unfinished:getAsyncTask"),
+        ("backups", "exit-zero-on-failure", "nightly", "task-fails:createJobs"),
+        ("backups", "post-retried-blindly", "nightly", "response-lost:createJobs"),
+        ("clinic", "duplicate-sms", "day_before", "webhook-twice"),
+        ("clinic", "failed-task-ignored", "day_before", "task-fails:createJobs"),
+        ("gym", "double-debit", "every_month", "webhook-twice"),
+        ("gym", "missing-secret-accepted", "every_month", "wrong-secret"),
+        ("podpoller", "overlapping-refreshes", "announced", "webhook-overlap"),
+        ("rentroll", "accepted-is-not-created", "monthly", "task-fails:createJobs"),
+        ("trials", "stale-timer-trusted", "extension", "transient-503:deleteJob"),
+        ("standup", "first-page-only", "leaves_the_others", "other-jobs"),
+        ("standup", "list-error-means-empty", "leaves_the_others", "transient-503:listJobs"),
     ],
 )
-def test_a_bug_is_a_finding(sweep, application, bug, test, budget, cause):
-    """The budget ends the default plan after the variant that matters."""
-    result = sweep(application, bug, "-k", test, f"{SWEEP}-budget={budget}")
+def test_a_bug_is_a_finding(sweep, application, bug, test, cause):
+    result = sweep(application, bug, "-k", test, only(cause))
     assert (result.exit_code, cause in result.findings) == (1, True), result.output
 
 
 @pytest.mark.parametrize(
-    ("application", "bug", "test", "words"),
+    ("application", "bug", "test", "causes", "words"),
     [
-        ("gym", "debited-after-leaving", "leaving", "gave up silently"),
-        ("standup", "utc-offset-frozen", "changing_the_hour", "in this season"),
-        ("trials", "delete-before-replace", "extension", "had deleted the old job first"),
+        ("gym", "debited-after-leaving", "leaving", ["transient-503", "outage"], "gave up silently"),
+        ("standup", "utc-offset-frozen", "changing_the_hour", ["daylight-saving"], "in this season"),
+        ("trials", "delete-before-replace", "extension", ["transient-503"], "had deleted the old job first"),
     ],
 )
-def test_a_bug_that_may_be_deliberate_is_a_risk(sweep, application, bug, test, words):
-    result = sweep(application, bug, "-k", test)
+def test_a_bug_that_may_be_deliberate_is_a_risk(sweep, application, bug, test, causes, words):
+    result = sweep(application, bug, "-k", test, only(*causes))
     assert (result.exit_code, words in result.output) == (0, True), result.output
 
 

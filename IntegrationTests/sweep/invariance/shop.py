@@ -8,13 +8,12 @@ import threading
 import uuid
 
 import requests
-from fastapi import FastAPI
 
 BUGS = bool(os.environ["BUGS"])
 STYLE = os.environ["STYLE"].split()
 LOGIN = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 order_id = uuid.UUID if "uuids" in STYLE else int
-sent, lock, web = [], threading.Lock(), FastAPI()
+sent, lock, web = [], threading.Lock(), None
 
 
 def jobs(url, offset=0):
@@ -36,7 +35,6 @@ async def cancel_async(url, order):
     await asyncio.to_thread(cancel, url, order)
 
 
-@web.post("/due")
 def remind(webhook: dict):
     order = json.loads(webhook["job"]["data"])["order"]
     with contextlib.nullcontext() if BUGS else lock:
@@ -54,3 +52,9 @@ def transaction():
 
 
 remind_in_transaction = transaction()(remind)
+
+if "web" in STYLE:  # Its import takes longer than the sweep.
+    from fastapi import FastAPI
+
+    web = FastAPI()
+    web.post("/due")(remind)

@@ -4,7 +4,6 @@ import contextlib
 import pytest
 import shop
 from arrange import Reminders
-from fastapi.testclient import TestClient
 from shop import STYLE
 
 UUIDS = ["7c9e6679-7425-40de-944b-e07fc1f90ae7", "16fd2706-8baf-433b-82eb-8c7fada847da"]
@@ -14,6 +13,11 @@ HANDLERS = {"decorated": shop.remind_in_transaction, "async": shop.remind_async,
 
 @pytest.fixture(scope="session" if "session-client" in STYLE else "function", autouse=True)
 def client():
+    if not shop.web:
+        yield None
+        return
+    from fastapi.testclient import TestClient
+
     with TestClient(shop.web) as client:
         yield client
 
