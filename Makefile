@@ -35,7 +35,7 @@ E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 # Suites start in this order. The longest come first, so that the cores finish together.
 SUITES        := test-python $(E2E_SUITES) test-unit test-ContractSuiteTests test-prompts test-sdk $(SOCKET_SUITES)
 EXTRA_SUITES  := test-sweep test-e2e-extra test-python-oldest test-page test-schemathesis test-gateways test-flask \
-	test-disk test-differences test-receivers test-cron test-json-schema test-document
+	test-disk test-differences test-receivers test-python-versions test-cron test-json-schema test-document
 # One suite per core, because more would make tests with time limits fail.
 JOBS          := $(shell nproc 2>/dev/null || sysctl -n hw.ncpu)
 RESULTS       := .build/results
@@ -191,9 +191,20 @@ test-differences:
 			--command "$(PROGRAM)" --api-level $${release#*/} || exit 1; done
 
 # The sweep, on applications with real frameworks and beside other pytest plugins.
+# The applications mostly sleep between their retries, so two of them share this suite's core.
 test-sweep:
 	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 \
-		SCHEDULER0_MOCK_BINARY="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) IntegrationTests/sweep
+		SCHEDULER0_MOCK_BINARY="$(PROGRAM)" $$python -m pytest -p xdist.plugin -n 2 --dist worksteal $(PYTEST_FLAGS) \
+		IntegrationTests/sweep
+
+# What depends on the interpreter, under the oldest and the newest supported Python from conda-forge (needs micromamba).
+test-python-versions:
+	@for version in 3.9 3.15; do base=.venv/python-$$version; \
+		{ [ -x $$base/bin/python ] || \
+			micromamba create --quiet --yes --prefix "$(CURDIR)/$$base" --channel=conda-forge python=$$version; } && \
+		python=$$(PYTHON=$$base/bin/python bash .ci/venv sweep-$$version IntegrationTests/sweep/requirements-versions.txt) && \
+		SCHEDULER0_MOCK_BINARY="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) "--junitxml=$(JUNIT)/$$version.xml" \
+			IntegrationTests/sweep/test_interpreter.py || exit 1; done
 
 # `deliver_to` with each supported framework, middleware and event loop.
 test-receivers:

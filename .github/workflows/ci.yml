@@ -23,6 +23,9 @@ jobs:
       - run: apt-get -qq update && apt-get -qq install --yes make python3-venv zstd
       - uses: actions/setup-node@v4
         with: { node-version: "20" }
+      # For the versions of Python, Go and Node that Debian lacks.
+      - uses: mamba-org/setup-micromamba@v2
+        with: { micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none, generate-run-shell: false }
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - name: Resolve the dependencies
         id: versions
