@@ -24,6 +24,7 @@ def test_a_second_server_is_refused_under_another_name(tmp_path, make_name, name
             assert reader.execute("SELECT COUNT(*) FROM jobs").fetchone() == (1,)
     with second:
         assert len(second.world().jobs()) == 1
+    assert ("has a hard link" in second.log) == (make_name is os.link)
 
 
 def test_a_database_is_created_through_a_link_which_stays(tmp_path):

@@ -25,6 +25,8 @@ def invented_data(world, data):
     ("token=%s", SECRET),
     ("token=%s", UUID),
     ("Bearer %s", SECRET),
+    ('{"cookie": "sid=%s; next=https://shop.example/"}', SECRET),
+    ('{"password": "%s://x"}', "marmaladesandwich"),
     ("to=ada@shop.example&token=%s", SECRET),
     ("password: %s", "plum@orchard-seven.grove"),
     ("password=%s", "!#$*+/^_~!#$"),

@@ -235,3 +235,14 @@ def test_an_invalid_seed_is_named_as_the_recordings(scheduler0_mock, cli, save, 
     file["start"].update(seed={"extends": "quickstart", "jobs": [{**JOB, "timezone": "Mars"}]}, awaitsSeed=False)
     (tmp_path / "bug.json").write_text(json.dumps(file))
     assert "scheduler0-mock: the recording's seed: at " in cli("replay", "bug.json").stderr
+
+
+def test_a_misspelt_world_or_file_replaces_nothing(cli, tmp_path):
+    Server(database=tmp_path / "stopped.db").start().stop()
+    (tmp_path / "good.json").write_text("an earlier recording")
+    with Server() as server:
+        for file, world, reason in [("good.json", "typo", "does not exist"), ("stopped.db", "default", "a database")]:
+            before = (tmp_path / file).read_bytes()
+            result = cli("save", file, "--world", world, "--url", server.url)
+            assert (result.returncode, reason in result.stderr, (tmp_path / file).read_bytes()) == (2, True, before)
+        assert cli("save", "new.json", "--world", "typo", "--url", server.url).returncode == 0

@@ -42,5 +42,11 @@ final class DataFileLock: Sendable {
         }
     }
 
+    /// Whether the database has a second name. SQLite keeps a separate write-ahead log for each.
+    var hasHardLink: Bool {
+        var file = stat()
+        return descriptors.count > 1 && fstat(descriptors[1], &file) == 0 && file.st_nlink > 1
+    }
+
     deinit { for descriptor in descriptors { close(descriptor) } }
 }

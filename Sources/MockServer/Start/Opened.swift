@@ -30,6 +30,10 @@ struct Opened {
         let worlds: Worlds
         do {
             lock = try options.databasePath.map { path throws(StartError) in try DataFileLock(path) }
+            if lock?.hasHardLink == true {
+                options.logger.warning(
+                    "the database has a hard link; after a crash, opening it under its other name can corrupt it")
+            }
             worlds = try Worlds(
                 Worlds.Recipe(
                     options: world, databasePath: options.databasePath, document: document, clock: clock,

@@ -20,7 +20,11 @@ struct RemoteFlags: ParsableArguments {
     var json = false
 
     /// A client for the chosen world, once the server has responded.
-    func connect(_ environment: Environment = .ofProcess) throws -> ControlClient {
+    ///
+    /// - Parameter refusal: If given, a world that does not exist is not created, and the error ends with this.
+    func connect(_ environment: Environment = .ofProcess, refusingNewWorld refusal: String? = nil) throws
+        -> ControlClient
+    {
         let exported = environment.variables["SCHEDULER0_BASE_URL"].flatMap { $0.isEmpty ? nil : $0 }
         let text = try environment.value(url, "url") ?? exported ?? "http://127.0.0.1:7070"
         let base: String
@@ -35,6 +39,7 @@ struct RemoteFlags: ParsableArguments {
         client.url += "/worlds/\(segment)"
         let name = PercentEncoding.decoded(segment[...])
         if !worlds.contains(where: { $0.shown("name") == name }) {
+            if let refusal { throw CommandFailure.cannotStart("the world '\(name)' does not exist; \(refusal)") }
             try client.call("GET", "clock")
             Standard.error.write("World '\(name)' did not exist; created it from the seed.\n")
         }

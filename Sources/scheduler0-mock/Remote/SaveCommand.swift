@@ -22,10 +22,11 @@ struct SaveCommand: ParsableCommand {
     private var output: OutputFile { OutputFile(path: file, option: "save") }
 
     func run() throws {
-        let client = try remote.connect()
+        let replacesFile = file != "-" && output.hasContents
+        let client = try remote.connect(refusingNewWorld: replacesFile ? "\(file) was not replaced" : nil)
         let recording = try waitFor { try await client.send("GET", "recording", timeout: ControlClient.longestWait) }
         let steps = recording.number("stepCount")
-        if let reason = recording["incomplete"]?.stringValue, file != "-", output.hasContents {
+        if let reason = recording["incomplete"]?.stringValue, replacesFile {
             let otherName = steps > 0 ? " To save the steps that it has, choose another name." : ""
             throw CommandFailure.cannotStart(
                 "save: \(file) was not replaced: the new recording is incomplete, because \(reason). "

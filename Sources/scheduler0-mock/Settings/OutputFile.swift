@@ -30,6 +30,7 @@ struct OutputFile {
             throw .cannotStart("\(option): \(path) is a directory")
         }
         guard !isPartOfOpenDatabase else { throw failure("it is part of an open database; choose another name") }
+        guard !isDatabase else { throw failure("it is a database; choose another name") }
         if files.fileExists(atPath: target) || files.isWritableFile(atPath: path) {
             guard files.isWritableFile(atPath: path) else { throw failure("permission denied") }
             return
@@ -94,6 +95,11 @@ struct OutputFile {
             try earlier?.write(to: url)
             throw error
         }
+    }
+
+    private var isDatabase: Bool {
+        hasContents
+            && (try? Data(contentsOf: url, options: .alwaysMapped))?.starts(with: "SQLite format 3".utf8) == true
     }
 
     /// SQLite keeps a `-wal` file beside a database until that is closed cleanly.

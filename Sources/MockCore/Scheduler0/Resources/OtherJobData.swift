@@ -20,11 +20,11 @@ struct OtherJobData {
 
     /// A value of the secret's kind, because an application may parse `resetToken` or `auth.expires`.
     private static func placeholder(for secret: Secret) -> String? {
-        let text = secret.value, url = URLParts(text)
+        let text = secret.value
         // A time is never altered, and so stays under the name that gets it masked.
         if isTime(text) { return nil }
         if isUUID(text[...]) { return blankUUID }
-        if let scheme = url.scheme, url.authority != nil { return "\(scheme)://other.invalid/" }
+        if let scheme = scheme(of: text) { return "\(scheme)://other.invalid/" }
         return secret.isAddress ? "other@example.com" : String(repeating: "1", count: text.utf8.count)
     }
 
@@ -39,9 +39,7 @@ struct OtherJobData {
 
     private func resembling(_ text: String) -> String {
         if Self.isTime(text) || Instant(rfc3339: "\(text.prefix(10))T00:00:00Z") != nil { return text }
-        if let scheme = URLParts(text).scheme, URLParts(text).authority != nil {
-            return "\(scheme)://other-\(id).invalid/"
-        }
+        if let scheme = Self.scheme(of: text) { return "\(scheme)://other-\(id).invalid/" }
         if let at = text.lastIndex(of: "@"), at != text.startIndex,
             text[at...].contains("." as Character) || text[at...] == "@localhost"
         {
@@ -78,6 +76,14 @@ struct OtherJobData {
             (blank[start + 14], blank[start + 19]) = (version, "8")
         }
         return String(blank)
+    }
+
+    /// The scheme for another URL of this kind. A long one may be part of a secret that contains `://`.
+    private static func scheme(of text: String) -> String? {
+        let url = URLParts(text)
+        guard let scheme = url.scheme, url.authority != nil else { return nil }
+        let isUsual = scheme.count < 8 || ["postgres", "postgresql", "mongodb+srv"].contains(scheme)
+        return isUsual ? scheme : "https"
     }
 
     private static func isUUID(_ text: Substring) -> Bool {
