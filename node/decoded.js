@@ -1,7 +1,8 @@
 // Sends an SDK's result to the server, which compares it with the response that it came from.
 "use strict";
 const { AssertionError } = require("node:assert");
-const { isMap, isSet } = require("node:util/types");
+const { Buffer } = require("node:buffer");
+const { isDate, isMap, isSet } = require("node:util/types");
 
 /**
  * The first call fixes the response, because reading a getter may send a request.
@@ -26,7 +27,9 @@ function normalised(name) {
  * @param {unknown} value @param {Set<string>} fields @param {object[]} parents
  */
 function convert(value, fields, parents) {
-  if (typeof value === "bigint") return `${value}`;
+  // JSON would turn NaN and an invalid date into null, which may be just what the response has.
+  const isInvalid = (typeof value === "number" || isDate(value)) && !Number.isFinite(Number(value));
+  if (isInvalid || typeof value === "bigint" || Buffer.isBuffer(value)) return `${value}`;
   if (typeof value !== "object" || value === null) return value;
   if (parents.includes(value)) return null;
   const inner = (each) => convert(each, fields, [...parents, value]);

@@ -9,10 +9,12 @@ from enum import Enum
 from types import SimpleNamespace
 from zoneinfo import ZoneInfo
 
+import msgspec
 import pydantic
 import pytest
 from client_packages import ROOT
 from raw_world import RawWorld
+from scheduler0.types import ClassifyPromptRequest, PromptJobRequest
 
 from scheduler0_mock import Refused
 
@@ -45,11 +47,16 @@ def with_cycle(row):
 
 class Model(pydantic.BaseModel, extra="allow"):
     created: datetime = pydantic.Field(alias="dateCreated")
-    retries: int = pydantic.Field(validation_alias="retryMax")
+    retries: int = pydantic.Field(validation_alias=pydantic.AliasChoices("tries", "retryMax"))
     data: pydantic.SecretStr
 
 
 STYLES = {
+    "getattr": lambda row: type("Job", (), {"__getattr__": lambda _, name: typed(row)[name]})(),
+    "generated": lambda row: SimpleNamespace(additional_properties=row),
+    "msgspec": lambda row: msgspec.convert(
+        row, msgspec.defstruct("Job", [f"my_{name}" for name in row], rename=lambda name: name[3:])
+    ),
     "dict": typed,
     "properties": with_properties,
     "plain": with_cycle,
@@ -143,6 +150,20 @@ def test_the_full_seed_has_every_field_of_the_document(api, name):
         assert {field for field, value in row.items() if value} - ALWAYS_SENT.get(name, set()) <= set(
             schema["required"]
         )
+
+
+def test_the_full_seed_keeps_the_quickstart_login(scheduler0_mock):
+    assert scheduler0_mock.environment["SCHEDULER0_API_KEY"] == "api-key"
+
+
+def test_the_official_sdk_passes(scheduler0_mock):
+    client, prompt = scheduler0_mock.client(), "Remind me every day at 9am"
+    for call in [
+        client.list_credentials, client.list_executors, client.list_executions, client.healthcheck,
+        lambda: client.create_job_from_prompt(PromptJobRequest(prompt)),
+        lambda: client.classify_prompt(ClassifyPromptRequest(prompt)),
+    ]:
+        scheduler0_mock.check_decoded(call())
 
 
 def test_the_full_seed_has_the_rows_of_every_page():

@@ -54,10 +54,11 @@ def test_the_old_body_of_a_restore(world, fields, count):
         ("bystander", 1),
         ("other-body", 1),
         ("get", 1),
+        ("no-login", 1),
     ],
 )
 def test_a_redirected_write_is_lost_until_it_is_sent_again(world, scheduler0_mock_worlds, headers, steps, lost):
-    def send(target, name="Tea", method="POST"):
+    def send(target, name="Tea", method="POST", headers=headers):
         body = {"name": name, "description": "Leaves", "createdBy": "me"}
         requests.request(method, f"{target.url}/api/v1/projects", json=body, headers=headers, allow_redirects=False)
 
@@ -69,6 +70,7 @@ def test_a_redirected_write_is_lost_until_it_is_sent_again(world, scheduler0_moc
         "elected": world.end_faults,
         "bystander": lambda: send(scheduler0_mock_worlds("bystander")),
         "other-body": lambda: send(leader, "Coffee"),
+        "no-login": lambda: send(leader, headers={}),
         "get": lambda: send(leader, method="GET"),
     }
     for step in ["follower", *steps.split()]:
@@ -109,3 +111,11 @@ def test_sinks_and_faults_are_not_missing_handlers(world):
     world.fault("webhook-status", status=404)
     world.advance(days=1)
     assert ([row.status for row in world.deliveries()], hazards(world)) == ([404, 404], {})
+
+
+@pytest.mark.parametrize("unknown_job", [1, 2])
+def test_a_route_exists_if_it_accepts_another_job(world, unknown_job):
+    world.deliver_to(lambda webhook: 404 if webhook["job"]["id"] == unknown_job else 200, "/hooks/due")
+    for hour in (9, 10):
+        RawWorld(world.url).job(f"0 0 {hour} * * *")
+    assert (world.advance(days=2).failed, hazards(world)) == (2, {})

@@ -152,6 +152,7 @@ def test_each_package_gives_the_results_in_the_table(driver, row):
         assert world.get("kept", False) == case.get("kept", False), name
         assert any(name in file for file in saved) == case.get("saved", False), name
     assert (code != 0) == any("fails" in case for case in cases.values()), output
+    assert "error contract violation" not in output, output
     prints = row.get("prints", [])
     assert [text for text in prints if output.count(text) != 1] == [], output
     assert output.count("warning: SCHEDULER0_MOCK_") == sum(text.startswith("SCHEDULER0_") for text in prints), output

@@ -36,6 +36,9 @@ test("checkDecoded reads a class as its users do", async (t) => {
   executor.region = undefined;
   await assert.rejects(world.checkDecoded(executor), /lost \/data\/region: the response has "eu-west-1"/);
   await assert.rejects(world.checkDecoded(undefined), /lost \/data\/id/);
+  for (const deletedBy of [NaN, new Date("never")]) {
+    await assert.rejects(world.checkDecoded({ deletedBy }), /changed \/data\/deletedBy/);
+  }
   await world.checkDecoded(world.api("GET", "/jobs"));
   await world.checkDecoded(executor, { request: (await world.requests())[0], ignore: "region" });
   await assert.rejects(world.checkDecoded(executor, { ignored: [] }), /did you mean "?ignore/);

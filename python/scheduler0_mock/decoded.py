@@ -1,8 +1,10 @@
 """Sends an SDK's result to the server, which compares it with the response that it came from."""
 
 import math
+import re
 from collections.abc import Callable, Collection, Iterator, Mapping
-from datetime import date, time, tzinfo
+from contextlib import suppress
+from datetime import date, time, timedelta, tzinfo
 from decimal import Decimal
 from enum import Enum
 from pathlib import PurePath
@@ -32,7 +34,7 @@ class _Converter:
     """Converts a value to JSON. It reads only the attributes that the response has, and so not a model's client."""
 
     def __init__(self, fields: list[str]) -> None:
-        self._fields = set(map(_normalised, fields))
+        self._fields = {_normalised(name): name for name in fields}
 
     def convert(self, value: Any, parents: tuple[int, ...] = ()) -> Any:
         value = _unwrapped(value)
@@ -41,7 +43,7 @@ class _Converter:
         if id(value) in parents:
             return None
         parents += (id(value),)
-        if isinstance(value, Iterator) or hasattr(value, "__await__"):
+        if isinstance(value, Iterator) or hasattr(type(value), "__await__"):
             raise TypeError(f"check_decoded() got a {type(value).__name__}: await it, or make a list of one page")
         is_list = isinstance(value, (list, tuple, set, frozenset)) and not hasattr(value, "_fields")
         fields = {} if is_list else value if isinstance(value, Mapping) else self._attributes(value)
@@ -51,19 +53,32 @@ class _Converter:
 
     def _attributes(self, value: Any) -> dict[str, Any]:
         aliases, stored = _aliases(value), _stored_names(value)
-        # pydantic keeps undeclared fields apart. They must not stand in for a declared field that has stayed empty.
-        found = {_normalised(name): each for name, each in (getattr(value, "__pydantic_extra__", None) or {}).items()}
+        # An undeclared field must not stand in for a declared one that has stayed empty.
+        found = {_normalised(name): each for name, each in self._undeclared(value).items()}
         for name in sorted({*dir(value), *stored}, key=lambda name: (not name.startswith("_"), name in aliases, name)):
             if name.startswith("__") or name.startswith("_") and name not in stored:
                 continue
-            alias = _normalised(aliases.get(name, name))
-            key = alias if alias in self._fields else _normalised(name)
+            keys = [_normalised(each) for each in [*aliases.get(name, ()), name]]
+            key = next((each for each in keys if each in self._fields), keys[-1])
             is_wanted = key in self._fields
             if is_wanted or name in stored and not name.startswith("_"):
                 each = getattr(value, name, None)
                 # The rows of a generic page have a name of the SDK's own, such as `items`.
                 if not callable(each) and (is_wanted or isinstance(each, (list, tuple))):
                     found[key] = each
+        return found
+
+    def _undeclared(self, value: Any) -> Mapping[str, Any]:
+        """The fields that pydantic and OpenAPI generators keep in a dictionary, or that `__getattr__` supplies."""
+        for name in {"__pydantic_extra__", "additional_properties"} & _stored_names(value):
+            if isinstance(fields := getattr(value, name, None), Mapping) and fields:
+                return fields
+        found = {}
+        for field in self._fields.values() if hasattr(type(value), "__getattr__") else ():
+            for name in {field, re.sub("(?=[A-Z])", "_", field).lower()}:
+                with suppress(AttributeError, KeyError):
+                    if (each := value.__getattr__(name)) is not None and not callable(each):
+                        found[field] = each
         return found
 
 
@@ -73,13 +88,18 @@ def _stored_names(value: Any) -> set[str]:
     return {*getattr(value, "__dict__", ()), *slots, *getattr(type(value), "_fields", ())}
 
 
-def _aliases(value: Any) -> dict[str, str]:
-    """The JSON names of the fields of a pydantic model, in version 1 or 2."""
-    fields = getattr(type(value), "model_fields", None)
-    if fields is None:
-        fields = getattr(type(value), "__fields__", {})
-    names = {name: [getattr(each, key, None) for key in ("alias", "validation_alias")] for name, each in fields.items()}
-    return {name: alias for name, aliases in names.items() for alias in aliases if isinstance(alias, str)}
+def _aliases(value: Any) -> dict[str, list[str]]:
+    """The JSON names of the fields of a msgspec struct, or of a pydantic model in version 1 or 2."""
+    kind = type(value)
+    if hasattr(kind, "__struct_encode_fields__"):
+        return {name: [alias] for name, alias in zip(kind.__struct_fields__, kind.__struct_encode_fields__)}
+    aliases = {}
+    for name, field in (
+        kind.model_fields if hasattr(kind, "model_fields") else getattr(kind, "__fields__", {})
+    ).items():
+        if alias := getattr(field, "validation_alias", None) or getattr(field, "alias", None):
+            aliases[name] = [each for each in getattr(alias, "choices", [alias]) if isinstance(each, str)]
+    return aliases
 
 
 def _unwrapped(value: Any) -> Any:
@@ -98,4 +118,5 @@ def _unwrapped(value: Any) -> Any:
         return value.geturl()
     is_url = type(value).__name__.lower().endswith("url")  # Those of pydantic, httpx, yarl and urllib3.
     is_nonfinite = isinstance(value, float) and not math.isfinite(value)
-    return str(value) if is_url or is_nonfinite or isinstance(value, (Decimal, PurePath, UUID, tzinfo)) else value
+    is_text = isinstance(value, (Decimal, PurePath, UUID, timedelta, tzinfo))
+    return str(value) if is_url or is_nonfinite or is_text else value

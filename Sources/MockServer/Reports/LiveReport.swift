@@ -20,6 +20,9 @@ package final class LiveReport: Sendable {
 
     /// What `--accept-difference` and a test's option of that name take.
     package static let acceptableNames = Difference.names + Hazard.allCases.map(\.rawValue)
+    package static let hintAtAcceptableNames =
+        "scheduler0-mock differences lists them; the hazards are "
+        + Hazard.allCases.map(\.rawValue).joined(separator: ", ")
 
     /// An empty report of a test run, in which every finding is a warning.
     package static func emptyReport() throws(ControlError) -> Report {

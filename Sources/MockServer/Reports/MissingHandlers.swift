@@ -6,35 +6,45 @@ import WireJSON
 
 /// Finds the hazard `missing-handler`: a job all of whose webhooks ended in 404 or 405.
 ///
-/// A job is reported at its first such webhook, and withdrawn at any other outcome.
+/// A job is reported at its first such webhook. It is withdrawn when one of its webhooks has another outcome, or when
+/// the same route accepts another job's webhook.
 final class MissingHandlers: Sendable {
-    private enum Route {
-        case missing(ReportedFinding)
-        case notMissing
+    private struct State {
+        /// The reported jobs, by the method and URL of their webhooks.
+        var missing: [String: [JSON: ReportedFinding]] = [:]
+        var clearedJobs: Set<JSON> = []
+        var workingRoutes: Set<String> = []
     }
 
-    private let routesByJob = Mutex<[JSON: Route]>([:])
+    private let state = Mutex(State())
 
     func note(_ completed: CompletedDelivery, report: (Finding) -> ReportedFinding) {
-        let delivery = completed.delivery
+        let delivery = completed.delivery, outcome = completed.delivered.outcome
         guard !delivery.isForSink, delivery.fault?.end == nil else { return }
-        // A correct handler may respond 404 to a webhook that a fault has forged or sent too early.
-        let isFaulted = delivery.isCopy || !delivery.cause.faults.isEmpty
-        routesByJob.withLock { routes in
-            for job in delivery.cause.jobs {
-                if case .answered(let status) = completed.delivered.outcome, status == 404 || status == 405 {
-                    if routes[job] == nil, !isFaulted {
-                        routes[job] = .missing(report(Self.finding(completed, status)))
-                    }
-                } else if case .missing(let reported) = routes.updateValue(.notMissing, forKey: job) {
-                    reported.withdraw()
+        let route = "\(delivery.method) \(delivery.url)"
+        state.withLock { state in
+            if case .answered(let status) = outcome, status == 404 || status == 405 {
+                // A correct handler may respond 404 to a webhook that a fault has forged or sent too early.
+                guard !delivery.isCopy, delivery.cause.faults.isEmpty, !state.workingRoutes.contains(route) else {
+                    return
                 }
+                for job in delivery.cause.jobs
+                where !state.clearedJobs.contains(job) && state.missing[route]?[job] == nil {
+                    state.missing[route, default: [:]][job] = report(Self.finding(completed, status))
+                }
+                return
             }
+            for job in delivery.cause.jobs where state.clearedJobs.insert(job).inserted {
+                for route in state.missing.keys { state.missing[route]?.removeValue(forKey: job)?.withdraw() }
+            }
+            guard outcome.succeeded else { return }
+            state.workingRoutes.insert(route)
+            for reported in (state.missing.removeValue(forKey: route) ?? [:]).values { reported.withdraw() }
         }
     }
 
     /// After a reset, the same IDs belong to other jobs.
-    func forgetJobs() { routesByJob.withLock { $0 = [:] } }
+    func forgetJobs() { state.withLock { $0 = State() } }
 
     private static func finding(_ completed: CompletedDelivery, _ status: Int) -> Finding {
         let path = URLParts(completed.mask.shown(completed.delivery.url)).path

@@ -23,7 +23,8 @@ final class RedirectedWrites: Sendable {
     private let missing = Mutex<[Write]>([])
 
     func note(_ row: RequestRow, _ operation: Operation?, in world: WorldName, report: (Finding) -> ReportedFinding) {
-        guard let operation, operation.method != "GET" else { return }
+        // Many clients drop their credentials at a redirect, and such a request does not count as the write.
+        guard let operation, operation.method != "GET", row.status != 401 else { return }
         let leader = row.visibleLeader
         guard leader != nil || missing.withLock({ !$0.isEmpty }) else { return }
         let path = URLParts(requestTarget: row.call.target).path
@@ -48,7 +49,7 @@ final class RedirectedWrites: Sendable {
         let call = "\(operation.method) \(operation.pathTemplate)"
         var finding = Hazard.lostWrite.finding(
             about: call, "a follower redirected \(call) to the leader, and the write was never sent again",
-            advice: "Send the same method and body to the Location. Most HTTP clients follow a 301 or 302 with a GET.")
+            advice: "Send the same method, body and credentials to the Location. Most clients follow it with a GET.")
         finding.operationID = operation.id
         return finding
     }

@@ -36,7 +36,7 @@ final class WorldReports: WorldObserver {
             let guess = Spelling.nearest(to: difference, among: LiveReport.acceptableNames)
             throw ControlError(
                 status: 400, error: "cannot accept the unknown difference \"\(difference)\"",
-                hint: guess.map { "did you mean \($0)?" } ?? "scheduler0-mock differences lists them")
+                hint: guess.map { "did you mean \($0)?" } ?? LiveReport.hintAtAcceptableNames)
         }
         test.withLock {
             $0.acceptedDifferences = Set(mode.acceptedDifferences)

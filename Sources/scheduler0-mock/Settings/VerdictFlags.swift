@@ -46,10 +46,11 @@ struct VerdictFlags: ParsableArguments {
         report.operationGate.minimum = try environment.value(minOperations, "min-operations")?.number
         report.operationGate.skipped = try NameList(
             option: "skip-operation", noun: "operation", known: report.coverage.rows.map(\.operationID),
-            listedBy: "routes"
+            hint: "scheduler0-mock routes lists them"
         ).read(skipOperation, environment)
         report.acceptedDifferences = try NameList(
-            option: "accept-difference", noun: "difference", known: LiveReport.acceptableNames, listedBy: "differences"
+            option: "accept-difference", noun: "difference", known: LiveReport.acceptableNames,
+            hint: LiveReport.hintAtAcceptableNames
         ).read(acceptDifference, environment)
     }
 }
@@ -59,8 +60,8 @@ private struct NameList {
     let option: String
     let noun: String
     let known: [String]
-    /// The subcommand that prints the names.
-    let listedBy: String
+    /// Says where to find the names.
+    let hint: String
 
     func read(_ values: [String], _ environment: Environment) throws(CommandFailure) -> Set<String> {
         let listed: String = try environment.value(nil, option) ?? ""
@@ -68,7 +69,7 @@ private struct NameList {
         let names = given.flatMap { $0.split { $0 == "," || $0.isWhitespace } }.map(String.init)
         for name in names where !known.contains(name) {
             let guess = Spelling.nearest(to: name, among: known).map { "did you mean \($0)? " } ?? ""
-            throw .cannotStart("--\(option): unknown \(noun) \(name); \(guess)scheduler0-mock \(listedBy) lists them")
+            throw .cannotStart("--\(option): unknown \(noun) \(name); \(guess)\(hint)")
         }
         return Set(names)
     }

@@ -173,7 +173,8 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
     if _LOST_PART in parts and (has_gate(config) or _minimums(config)):
         session.exitstatus = session.exitstatus or pytest.ExitCode.TESTS_FAILED
         add_failure(config, "pytest", _LOSS)
-    if config.getoption("collectonly") or not is_wanted(config) or not (arguments or _is_remarkable(parts)):
+    runs_no_test = any(config.getoption(name, False) for name in ["collectonly", "setupplan", "showfixtures"])
+    if runs_no_test or not is_wanted(config) or not (arguments or _is_remarkable(parts)):
         return
     if session.exitstatus:
         add_failure(config, "pytest", f"exited with code {int(session.exitstatus)}")
