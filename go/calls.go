@@ -61,6 +61,21 @@ func (w *World) AdvanceTo(to time.Time) (result Advance) {
 	return result
 }
 
+// AdvanceWithWorkers is Advance for a local executor's worker that runs meanwhile and reads Now. The clock stays at each
+// of its runs until the result is reported, for at most the webhook timeout.
+func (w *World) AdvanceWithWorkers(by time.Duration) (result Advance) {
+	w.t.Helper()
+	w.Call("POST", "clock/advance", object{"by": duration(by), "waitForWorkers": true}, &result)
+	return result
+}
+
+// AdvanceToWithWorkers is AdvanceWithWorkers up to a date.
+func (w *World) AdvanceToWithWorkers(to time.Time) (result Advance) {
+	w.t.Helper()
+	w.Call("POST", "clock/advance", object{"to": to, "waitForWorkers": true}, &result)
+	return result
+}
+
 // Jobs returns the jobs of all accounts.
 func (w *World) Jobs() []Job {
 	w.t.Helper()

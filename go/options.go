@@ -40,6 +40,8 @@ type Options struct {
 	Variant string
 	// Accept names the causes that a sweep accepts in this test, such as "webhook-twice".
 	Accept []string
+	// LeaseTTL is how long a local executor counts as alive after a pull; by default 5 minutes.
+	LeaseTTL time.Duration
 }
 
 // body has the options as the server takes them. The server reads null as "not given".
@@ -66,6 +68,9 @@ func (o Options) body() (object, error) {
 		body["webhookTimeout"] = "none"
 	} else if o.WebhookTimeout != 0 {
 		body["webhookTimeout"] = duration(o.WebhookTimeout)
+	}
+	if o.LeaseTTL != 0 {
+		body["leaseTtl"] = duration(o.LeaseTTL)
 	}
 	return body, nil
 }

@@ -10,7 +10,7 @@ const { date, duration, World } = require("./world.js");
 
 const OPTIONS = [
   "seed", "now", "clock", "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout", "faults",
-  "strict", "acceptDifferences", "variant", "accept", "name",
+  "strict", "acceptDifferences", "variant", "accept", "name", "leaseTtl",
 ];
 
 /**
@@ -48,7 +48,7 @@ async function begin(test, options) {
  * @param {import("./names.js").Identity} test
  * @param {import("./index.d.ts").Options} options
  */
-async function setUp(world, test, { seed, now, webhookTimeout, acceptDifferences, ...options }) {
+async function setUp(world, test, { seed, now, webhookTimeout, leaseTtl, acceptDifferences, ...options }) {
   const variables = Object.entries(process.env).filter(([name]) => /^SCHEDULER0_(MOCK_|EXEC$)/.test(name));
   const profilePath = process.env.SCHEDULER0_MOCK_PROFILE_FILE;
   const begun = await world.call("PUT", "test", {
@@ -57,6 +57,7 @@ async function setUp(world, test, { seed, now, webhookTimeout, acceptDifferences
       ...options,
       now: date(now),
       webhookTimeout: duration(webhookTimeout),
+      leaseTtl: duration(leaseTtl),
       acceptDifferences: [acceptDifferences ?? []].flat(),
     },
     environment: Object.fromEntries(variables),

@@ -40,6 +40,8 @@ export interface Options {
   executionQuota?: number | "unlimited";
   /** How long a handler may take: `"2m"`, milliseconds or `"none"`. By default 30 s. */
   webhookTimeout?: string | number;
+  /** How long a local executor counts as alive after a pull: `"2h"` or milliseconds. By default 5 minutes. */
+  leaseTtl?: string | number;
   /** The faults that are on from the start, by name. */
   faults?: Record<string, Fault>;
   /** By default "1.2". */
@@ -91,8 +93,8 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
   /** Sets the clock. An overdue job then runs once; use `advanceTo` to get every run. */
   freeze(at: Date | string): Promise<void>;
   /** Moves the clock by `"7d"`, `"1h30m"` or milliseconds, runs every job that becomes due, and awaits the webhooks. */
-  advance(by: string | number): Promise<Advance>;
-  advanceTo(to: Date | string): Promise<Advance>;
+  advance(by: string | number, options?: AdvanceOptions): Promise<Advance>;
+  advanceTo(to: Date | string, options?: AdvanceOptions): Promise<Advance>;
 
   /** The jobs of all accounts. */
   jobs(): Promise<Job[]>;
@@ -151,6 +153,11 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
 
 /** A Scheduler0 job's number, or a Flask-APScheduler job's name such as `"flask:tick"`. */
 export type JobId = number | string;
+
+export interface AdvanceOptions {
+  /** Holds the clock at each run of a local executor until its result is reported, for at most the webhook timeout. */
+  waitForWorkers?: boolean;
+}
 
 export interface Advance {
   from: string;

@@ -59,12 +59,12 @@ class World {
     await this.call("PUT", "clock", { mode: "frozen", now: date(now) });
   }
 
-  advance(by) {
-    return this.call("POST", "clock/advance", { by: duration(by) });
+  advance(by, options) {
+    return this.call("POST", "clock/advance", { ...options, by: duration(by) });
   }
 
-  advanceTo(to) {
-    return this.call("POST", "clock/advance", { to: date(to) });
+  advanceTo(to, options) {
+    return this.call("POST", "clock/advance", { ...options, to: date(to) });
   }
 
   jobs() {

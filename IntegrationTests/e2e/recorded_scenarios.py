@@ -187,3 +187,21 @@ def test_secret_with_blanks(scheduler0_mock, api):
     scheduler0_mock.advance(days=1)
     scheduler0_mock.sink("quickstart").received()
     pytest.fail()
+
+
+@pytest.mark.scheduler0_mock(variant="real-server")
+def test_corners_of_reports_and_backups(scheduler0_mock, api):
+    api("POST", "local-executors", {"name": "laptop", "command": "true", "createdBy": "me"})
+    row = {"jobId": 1, "uniqueId": "a", "state": 1, "nextExecutionTime": "2026-01-01T09:00:00"}
+    api("POST", "local-executors/457/executions", [row])
+    api("GET", "executions")
+    snapshot = scheduler0_mock.snapshot()
+    for action in ("backup", "backup", "backup-to-file"):
+        snapshot.restore()
+        api("GET", "async-tasks/" + api("POST", f"cluster/{action}", {"destPath": "missing/a.db"})["requestId"])
+        api("GET", "cluster/backup-restore-progress")
+    scheduler0_mock.fault("ai-quota-used")
+    api("GET", "accounts/123/prompt-count")
+    for action in ("remove-node", "promote-node"):
+        api("POST", f"cluster/{action}?nodeId=1")
+    pytest.fail()

@@ -115,6 +115,7 @@ def test_the_profile_file_reproduces_the_cluster_and_detects_a_change(file):
         (["zulu-dates-are-local"], [*OPERATOR, "--only", "jobs"]),
         (["account-header-everywhere"], [*KEY, "--only", "path-ids"]),
         (["account-header-everywhere"], [*KEY, "--only", "backups", "--may-harm"]),
+        (["backups-belong-to-system"], [*KEY, "--only", "backups", "--may-harm"]),
     ],
 )
 def test_contract_accepts_the_quirks_of_a_profile_file(file, quirks, options):

@@ -125,7 +125,7 @@ ROWS = {
     "AsyncTask": (["async-tasks/full", "async-tasks/minimal"], []),
     "PromptLogEntry": (
         ["ai/prompt-requests#5000000071", "ai/prompt-requests#5000000072"],
-        ["duration_ms", "estimated_cost_usd"],
+        ["duration_ms"],
     ),
     "AISettings": (["ai/settings"], []),
 }

@@ -9,6 +9,10 @@ package struct Advance {
     package var failures = 0
     /// A backup was restored meanwhile, so the advance ends where the restored clock stands.
     var isSuperseded = false
+    /// Whether the clock stays at each run of a local executor until its result is reported.
+    package var waitsForWorkers = false
+    /// The executors that did not report in time. This advance does not wait for them again.
+    package var timedOutExecutors: Set<Int64> = []
 
     package init(from: Instant, target: Instant) { (self.from, self.target) = (from, target) }
 }
@@ -27,6 +31,8 @@ extension Engine {
         case more
         /// Deliveries are pending. Send and settle them, then step again.
         case deliveries
+        /// Runs await their workers' reports. Step again when none does.
+        case workers
         case finished
     }
 
@@ -34,10 +40,12 @@ extension Engine {
     /// instant that was committed.
     package func step(_ advance: Advance, atMost: Int) throws -> Step {
         try recordCompleted()
+        try releaseAwaitedRuns()
         let ran = try runDue(upTo: advance.target, atMost: atMost)
         if self.advance?.isSuperseded == true { return .finished }
         if !deliveries.isEmpty { return .deliveries }
         if ran >= atMost { return .more }
+        if !awaitedRuns.isEmpty { return .workers }
         try store.access { db in
             try transaction(db) {
                 clock.set(.frozen(advance.target))

@@ -24,7 +24,7 @@ extension Engine {
         guard try source.begins(run) else { return .unpaid }
         let result: SingleRun
         switch try source.attempt(run) {
-        case .handedOver: return .handedOver
+        case .handedOver, .reported: return .handedOver
         case .ends(let outcome, _):
             try source.ended(run, outcome, next: planned(job, Source.number, db))
             result = .ended(outcome)

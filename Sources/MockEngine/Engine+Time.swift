@@ -37,6 +37,7 @@ extension Engine {
         if let backoff, !clock.isFrozen, clock.wall < backoff.retryAt { return }
         do {
             try recordCompleted()
+            try releaseAwaitedRuns()
             _ = try runDue(upTo: clock.latest, atMost: .max)
             if faults.hasNews { try store.access(keepFaults) }
             if let backoff { failures.append("the database works again after \(clock.wall - backoff.since)") }
@@ -67,12 +68,13 @@ extension Engine {
         }
     }
 
-    /// Returns the next event if it may begin. A frozen clock does not move on until all deliveries have completed.
+    /// Returns the next event if it may begin. A frozen clock does not move on while a delivery or a report is due.
     private func next(upTo limit: Instant, _ db: Database) throws -> DueEvent? {
         guard let due = try agenda.first(db), due.at <= limit else { return nil }
         // Only an advance goes past the clock. A restored backup may have set it back since `limit` was chosen.
         if advance?.isSuperseded ?? true, due.at > clock.latest { return nil }
-        return clock.isFrozen && due.at > clock.latest && !deliveries.isEmpty ? nil : due
+        let isHeld = !deliveries.isEmpty || !awaitedRuns.isEmpty
+        return clock.isFrozen && due.at > clock.latest && isHeld ? nil : due
     }
 
     /// Moves the clock to the instant of the event that is about to run.

@@ -12,6 +12,7 @@ package final class Engine {
     package var progress = Progress()
     package var faults: Faults
     package var advance: Advance?
+    package internal(set) var awaitedRuns: [AwaitedRun] = []
     /// Increases with each reset, restore and state load. Work begun in an earlier generation must not touch the world.
     package var generation = 0
     /// The retry schedule while the store is failing, and nil otherwise.
@@ -54,7 +55,7 @@ package final class Engine {
         let isOutermost = !db.isInsideTransaction
         let before = (
             clock: clock, progress: progress, deliveries: deliveries.mark, place: agenda.lastSequence,
-            stopped: stopped.count
+            stopped: stopped.count, awaitedRuns: awaitedRuns
         )
         do {
             let result = try db.transaction(body)
@@ -63,6 +64,7 @@ package final class Engine {
         } catch {
             clock = before.clock
             progress = before.progress
+            awaitedRuns = before.awaitedRuns
             deliveries.goBack(to: before.deliveries)
             stopped.removeLast(stopped.count - before.stopped)
             agenda.goBack(to: before.place)
@@ -142,6 +144,7 @@ package final class Engine {
         generation += 1
         advance?.isSuperseded = true
         deliveries.forgetAll()
+        awaitedRuns = []
         try agenda.reload(db)
     }
 }

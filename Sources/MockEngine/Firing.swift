@@ -20,11 +20,12 @@ struct Firing<Source: JobSource> {
             guard try isTried(&run) else { continue }
             run.attemptAt = instant
             switch try attempt(run) {
-            case .ends where run.fault?.effect == .unrecorded: try finish(run, nil, next: following(run))
+            case .ends where run.fault?.effect == .unrecorded: try finish(run, nil)
             case .ends(let outcome, let delay) where delay > .zero:
                 try schedules.wait(job: run.jobID, attemptAt: instant, outcome: outcome, until: instant + delay)
             case .ends(let outcome, _): try end([run], outcome)
-            case .handedOver: try handOver(run)
+            case .reported(let outcome) where engine.advance?.waitsForWorkers == true: try finish(run, outcome)
+            case .handedOver, .reported: try handOver(run)
             case .calls(let shared):
                 if let index = calls.firstIndex(where: { shared != nil && $0.shared == shared }) {
                     calls[index].runs.append(run)
@@ -47,7 +48,7 @@ struct Firing<Source: JobSource> {
         if run.hasBegun {
             if run.wasBrokenOff || source.goesOn(run) { return true }
             // The job may no longer run, so the failure of its last attempt is final.
-            try finish(run, .failure, next: following(run))
+            try finish(run, .failure)
             return false
         }
         if !engine.faults.isEmpty, try isKept(&run) { return false }
@@ -66,7 +67,7 @@ struct Firing<Source: JobSource> {
         let awaited = runs.filter { $0.fault?.effect != .unrecorded }
         for run in awaited { try schedules.fly(job: run.jobID, attemptAt: run.attemptAt) }
         try send(runs, for: awaited.map(\.jobID))
-        for run in runs where run.fault?.effect == .unrecorded { try finish(run, nil, next: following(run)) }
+        for run in runs where run.fault?.effect == .unrecorded { try finish(run, nil) }
         // The two webhooks race, so only the original decides the run's outcome.
         if runs.contains(where: { $0.fault?.effect == .repeated }) { try send(runs, for: []) }
     }
@@ -95,7 +96,7 @@ struct Firing<Source: JobSource> {
         ]
         run.fault = engine.meet(RunFault.self, subject)
         switch run.fault?.effect {
-        case .missed: try finish(run, nil, next: following(run))
+        case .missed: try finish(run, nil)
         // If the run were postponed by zero, the fault would apply to it again for ever.
         case .late(let delay) where delay == .zero: return false
         case .late(let delay): try schedules.postpone(job: run.jobID, until: run.dueAt + delay)
@@ -142,6 +143,8 @@ struct Firing<Source: JobSource> {
         source.following(run.runAt, of: run.job, now: engine.clock.latest)
     }
 
+    func finish(_ run: Run<Source.Job>, _ outcome: Outcome?) throws { try finish(run, outcome, next: following(run)) }
+
     /// Plans the next run, or retires a job that has none. Without an outcome, the job's last run stays unchanged.
     private func finish(_ run: Run<Source.Job>, _ outcome: Outcome?, next: Instant?) throws {
         if let outcome { engine.progress.count(outcome) }
@@ -154,8 +157,12 @@ struct Firing<Source: JobSource> {
         if next == nil { try source.retire(run) }
     }
 
-    /// Plans the next run without recording an outcome, because the executor reports this run itself.
+    /// Leaves the run to its executor. Unless the advance waits for the report, the next run is planned at once.
     private func handOver(_ run: Run<Source.Job>) throws {
+        if let executor = source.worker(of: run.job), engine.waits(for: executor) {
+            engine.awaitedRuns.append(AwaitedRun(source: Source.number, job: run.jobID, executor: executor))
+            return try schedules.fly(job: run.jobID, attemptAt: run.attemptAt)
+        }
         let next = following(run)
         try schedules.end(run, next: next, lastRun: run.lastRun, lastOutcome: run.lastOutcome)
         guard next == nil else { return }

@@ -36,6 +36,8 @@ package protocol JobSource: AnyObject {
     /// The delay before a failed run is retried, or nil for no retry. `runs` are all runs of the same delivery.
     func pause(after run: Run<Job>, of runs: [Run<Job>]) throws -> Span?
 
+    /// The job's executor, if it pulls its work and reports the outcomes itself.
+    func worker(of job: Job) -> Int64?
     func plan(of job: Job) -> JobPlan
     /// Why the job has no next run: `inactive`, `ended`, `completed`, `quota`, `impossible`, `no_lease`; nil when it has one.
     func reason(_ job: Int64) throws -> String?
@@ -58,6 +60,7 @@ package protocol JobSource: AnyObject {
 
 extension JobSource {
     package func name(of job: Int64) throws -> JSON { .int(job) }
+    package func worker(of job: Job) -> Int64? { nil }
 }
 
 /// Caches a value for all jobs with the same schedule, because worlds have many jobs but few distinct schedules.
@@ -96,6 +99,8 @@ package enum Attempt {
     case ends(Outcome, after: Span)
     /// A local executor runs the job and reports the outcome itself.
     case handedOver
+    /// A local executor has reported this outcome before the run began.
+    case reported(Outcome)
     /// The attempt sends a webhook. Runs of one instant with the same non-nil `shared` number share one delivery.
     case calls(shared: Int64?)
 }

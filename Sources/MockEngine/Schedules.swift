@@ -141,6 +141,13 @@ package struct Schedules {
         moved()
     }
 
+    /// Makes an attempt that is in flight due again, without counting it as a retry.
+    func attemptAgain(job: Int64) throws {
+        try db.run(
+            "UPDATE schedules SET in_flight = 0, due_at = attempt_at WHERE source = ? AND job_id = ?", [source, job])
+        moved()
+    }
+
     package func retry(job: Int64, at due: Instant) throws {
         try db.run(
             """

@@ -14,6 +14,8 @@ extension TestWorld {
         public var executionQuota: Limit<Int>?
         /// How long a handler may take, in real time.
         public var webhookTimeout: Limit<Span>?
+        /// How long a local executor counts as alive after a pull. Set it after `init`.
+        public var leaseTTL: Span?
         public var faults: [Fault]
         /// Fails a test that violates the OpenAPI document or meets a difference from the real server.
         public var strict: Bool?
@@ -95,6 +97,7 @@ extension TestWorld.Options {
             "deliveries": deliveries.map { .string($0.rawValue) },
             "executionQuota": executionQuota?.json(JSON.number, unlimited: "unlimited"),
             "webhookTimeout": webhookTimeout?.json(JSON.duration, unlimited: "none"),
+            "leaseTtl": leaseTTL.map(JSON.duration),
             "faults": .object(faultsByName),
             "strict": strict.map(JSON.bool),
             "acceptDifferences": .strings(acceptDifferences),

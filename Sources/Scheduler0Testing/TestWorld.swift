@@ -85,6 +85,21 @@ public struct TestWorld: Sendable {
         try await control.read("POST", "clock/advance", ["to": .string(date.text)])
     }
 
+    /// Like ``advance(by:)``. With `waitForWorkers`, the clock stays at each run of a local executor until its result
+    /// is reported, for at most the webhook timeout.
+    @discardableResult
+    public func advance(by span: Span, waitForWorkers: Bool) async throws -> Advance {
+        try await control.read(
+            "POST", "clock/advance", ["by": .duration(span), "waitForWorkers": .bool(waitForWorkers)])
+    }
+
+    /// Like ``advance(by:waitForWorkers:)``, up to a date.
+    @discardableResult
+    public func advance(to date: Timestamp, waitForWorkers: Bool) async throws -> Advance {
+        try await control.read(
+            "POST", "clock/advance", ["to": .string(date.text), "waitForWorkers": .bool(waitForWorkers)])
+    }
+
     /// Runs a job now, without changing its schedule.
     @discardableResult
     public func run(_ job: JobID) async throws -> Run {

@@ -16,6 +16,71 @@ import WireJSON
         test.call("POST", "/projects", ["name": "n", "description": "d", "createdBy": "t"])
     }
 
+    /// The node's state, the leader's ID and address, and the term.
+    private var health: String {
+        let data = test.call("GET", "/healthcheck").data
+        let fields = [data["raftStats"]?["state"], data["leaderId"], data["leaderAddress"], data["raftStats"]?["term"]]
+        return fields.compactMap { $0?.stringValue }.joined(separator: "|")
+    }
+
+    private func saveAndLoad() {
+        let state = test.control("GET", "state").json
+        #expect(test.control("PUT", "state", state).status == 204)
+        #expect(test.control("GET", "state").json == state)
+    }
+
+    @Test(
+        arguments: [
+            ("no-leader", "Candidate|||3", 3), ("follower", "Follower|2|leader:7070|2", 2),
+            ("leader-change", "Leader|1|127.0.0.1:7070|3", 3), ("write-failure", "Leader|1|127.0.0.1:7070|2", 2),
+        ], [0, 2] as [Int64])
+    func theHealthCheckSeesWhatWritesSee(fault: (name: String, health: String, term: Int), after: Int64) {
+        var parameters: JSONObject = ["after": .int(after), "times": 1]
+        if fault.name == "follower" { parameters["leader"] = "http://leader:7070" }
+        become(fault.name, .object(parameters))
+        for _ in 0..<after {
+            #expect(health == "Leader|1|127.0.0.1:7070|2")
+            #expect(test.call("POST", "/credentials", ["createdBy": "t"]).status == 201)
+        }
+        saveAndLoad()
+        #expect([health, health] == [fault.health, fault.health])
+        #expect(write().status != 201)
+        #expect(health == "Leader|1|127.0.0.1:7070|\(fault.term)")
+        _ = test.control("DELETE", "faults")
+        saveAndLoad()
+        #expect(health == "Leader|1|127.0.0.1:7070|\(fault.term)")
+    }
+
+    @Test func eachElectionThatBeganRaisesTheTermUntilAReset() {
+        for after: JSON in [0, 0, 5] { become("no-leader", ["after": after]) }
+        _ = test.control("DELETE", "faults/no-leader")
+        for state: JSON in ["no_leader", "ready"] { _ = test.control("PUT", "cluster", ["state": state]) }
+        _ = test.control("PUT", "clock", ["mode": "frozen", "now": "2027-01-01T00:00:00Z"])
+        #expect(health.hasSuffix("|5"))
+        _ = test.control("POST", "reset")
+        #expect(health.hasSuffix("|2"))
+    }
+
+    @Test func aFollowerNamesTheListedNodeThatItRedirectsTo() {
+        test.call("POST", "/cluster/add-node?nodeId=7&nodeAddress=seven:7071&clientAddress=http://seven:7070")
+        become("key-revoked")
+        become("follower", ["leader": "http://seven:7070"])
+        #expect(health == "Follower|7|seven:7070|2")
+    }
+
+    @Test(arguments: ["add-self", "add-node?nodeId=1&nodeAddress=a&clientAddress=b"])
+    func node1LeavesTheListAndComesBack(request: String) {
+        var nodes: [JSON?]? { test.call("GET", "/cluster/list-nodes").data.arrayValue?.map { $0["nodeId"] } }
+        test.call("POST", "/cluster/remove-self")
+        #expect(nodes == [1])
+        test.call("POST", "/cluster/remove-node?nodeId=1")
+        saveAndLoad()
+        #expect(nodes == [])
+        #expect(write().status == 201)
+        for _ in 1...2 { test.call("POST", "/cluster/\(request)") }
+        #expect(nodes == [1])
+    }
+
     @Test func withoutALeaderWritesAreUnavailableAndReadsAreServed() {
         become("no-leader")
         #expect(write().status == 503)

@@ -245,6 +245,22 @@ extension TestWorld {
             return call("GET", "/ai/settings").data["openai_api_key"]?.text ?? ""
         case .settingsWithoutModel: return "\(call("GET", "/ai/settings").data["model"] == nil)"
 
+        // Reports and backups
+        case .reportedJobsStayActive, .reportTimesNeedOffset:
+            let executor = localExecutor(), job = soundJob(["executorId": executor, "spec": nil])
+            let row: JSON = [
+                "jobId": .int(job), "uniqueId": "a", "state": 1, "lastExecutionTime": "2026-01-01T09:00:00",
+            ]
+            call("POST", "/local-executors/\(executor.text)/executions", [row])
+            return "\(log(job)) \(get(job)["status"]?.text ?? "")"
+        case .restoreKeepsClock:
+            call("POST", "/cluster/backup")
+            try advance(by: "PT1H")
+            call("POST", "/cluster/restore", ["filePath": "db-20260101-000000.db"])
+            return control("GET", "clock").text
+        case .backupsBelongToSystem:
+            return status("GET", "/async-tasks/\(call("POST", "/cluster/backup").data["requestId"]?.stringValue ?? "")")
+
         // The cluster and the form of responses
         case .clusterFaultsAreServerErrors:
             return status("POST", "/cluster/promote-node?nodeId=9", as: Self.theOperator)

@@ -32,6 +32,31 @@ import Testing
         }
     }
 
+    @Test func anAdvanceWaitsForAWorker() async throws {
+        let seed: JSON = [
+            "extends": "quickstart", "executors": [["id": 457, "name": "laptop", "command": "true"]],
+            "jobs": [["spec": "0 0 * * * *", "startDate": "2026-01-01T01:00:00Z", "executorId": 457]],
+        ]
+        var options = TestWorld.Options(seed: .document(seed))
+        options.leaseTTL = .minutes(90)
+        try await withWorld(options) { world in
+            let start = try await world.now(), client = world.client()
+            let worker = Task {
+                for hour in 1...5 {
+                    while try await world.now() < start + Double(hour) * 3600 { await Task.yield() }
+                    let rows = try await client.pullLocalExecutorJobs(457).map {
+                        LocalExecutionReport(jobID: $0.id, uniqueID: "run-\(hour)", state: .success)
+                    }
+                    _ = try await client.reportLocalExecutions(457, rows)
+                }
+            }
+            #expect(try await world.advance(by: .hours(3), waitForWorkers: true).succeeded == 3)
+            #expect(try await world.advance(to: "2026-01-01T05:00:00Z", waitForWorkers: true).succeeded == 2)
+            try await worker.value
+            #expect(try await world.advance(by: .hours(2)).failed == 1)
+        }
+    }
+
     @Test func aLostFieldIsNamed() async throws {
         struct Short: Encodable {
             let id: Int64

@@ -16,6 +16,28 @@ test("the server starts although the test has stubbed spawn", async (t) => {
   assert.deepEqual(await (await newWorld(t)).jobs(), []);
 });
 
+test("an advance waits for a worker", async (t) => {
+  const executors = [{ id: 457, name: "laptop", command: "true" }];
+  const jobs = [{ spec: "0 0 * * * *", startDate: "2026-01-01T01:00:00Z", executorId: 457 }];
+  const world = await newWorld(t, { seed: { extends: "quickstart", executors, jobs }, leaseTtl: 90 * 60_000 });
+  async function work() {
+    for (let hour = 0; hour < 5;) {
+      const now = await world.now();
+      if (now.getUTCHours() === hour) continue;
+      const [job] = await world.api("GET", "/local-executors/457/jobs");
+      const row = { jobId: job.id, uniqueId: now, state: 1, lastExecutionTime: now };
+      await world.api("POST", "/local-executors/457/executions", [row]);
+      hour = now.getUTCHours();
+    }
+  }
+  const worker = work();
+  assert.equal((await world.advance("3h", { waitForWorkers: true })).succeeded, 3);
+  assert.equal((await world.advanceTo("2026-01-01T05:00:00Z", { waitForWorkers: true })).succeeded, 2);
+  await worker;
+  assert.equal((await world.advance("2h")).failed, 1);
+  await assert.rejects(world.advance("1h", { waitForWorker: true }), /did you mean waitForWorkers/);
+});
+
 test("checkDecoded reads a class as its users do", async (t) => {
   const world = await newWorld(t, { seed: { extends: "full" } });
   class Executor {

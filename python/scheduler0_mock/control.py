@@ -70,7 +70,7 @@ def camel(name: str) -> str:
 
 
 #: The members that are durations, wherever they stand.
-DURATIONS = ("by", "delay", "for", "jitter", "webhookTimeout")
+DURATIONS = ("by", "delay", "for", "jitter", "leaseTtl", "webhookTimeout")
 
 
 def members(values: Mapping[str, Any]) -> Dict[str, Any]:

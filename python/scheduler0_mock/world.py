@@ -145,12 +145,16 @@ class World:
         return read(Clock, self.call("PUT", "clock", members({"mode": mode, "now": now, **more})))
 
     def advance(
-        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False, **by: Any
+        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False,
+        wait_for_workers: bool = False, **by: Any,
     ) -> Advance:
         """Runs everything that falls due, each at its own instant, and answers when all has settled.
 
         How far: `days=7, hours=1` (as `timedelta` has them, or one), `"7d"`, `to=` an instant, or `next=3`: to the third instant
         from now at which a job runs. A dry run moves nothing and tells what would run.
+
+        With `wait_for_workers`, the clock stays at each run of a local executor until its result is reported, for at most
+        the webhook timeout.
         """
         if isinstance(to, str) and not re.match(r"\s*\d{4}-", rfc3339(to)) and not by:
             to, by = None, {"by": to}
@@ -159,15 +163,18 @@ class World:
         duration = to if isinstance(to, timedelta) else by["by"] if list(by) == ["by"] else timedelta(**by) if by else None
         instant = None if to is None or isinstance(to, timedelta) else rfc3339(to)
         body = members({"by": duration, "to": instant, "next": next, "dry_run": dry_run})
+        if wait_for_workers:
+            body["waitForWorkers"] = wait_for_workers
         return read(Advance, self.call("POST", "clock/advance", body))
 
     async def advance_async(
-        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False, **by: Any
+        self, to: Union[Instant, timedelta, None] = None, *, next: Optional[int] = None, dry_run: bool = False,
+        wait_for_workers: bool = False, **by: Any,
     ) -> Advance:
         """`advance` for asyncio tests: the event loop keeps running, and handles the webhooks."""
         import asyncio
 
-        advance = partial(self.advance, to, next=next, dry_run=dry_run, **by)
+        advance = partial(self.advance, to, next=next, dry_run=dry_run, wait_for_workers=wait_for_workers, **by)
         receiver = RECEIVERS.get(self.url)
         return await (receiver.wait_async(advance) if receiver else asyncio.to_thread(advance))
 
@@ -291,7 +298,7 @@ class World:
     # The whole
 
     def settings(self, **changes: Any) -> Dict[str, Any]:
-        """`api_level`, `profile`, `quirks`, `deliveries`, `execution_quota`: changes those given, answers all."""
+        """`api_level`, `profile`, `quirks`, `deliveries`, `execution_quota`, `lease_ttl`: changes those given, answers all."""
         if changes.get("api_level") is not None:
             self._api_level = changes["api_level"] = str(changes["api_level"])
         body = members(changes) or None

@@ -103,5 +103,23 @@ extension Probe {
             return try await server.send("POST", "/local-executors/\(server.executor())/executions", [report])
                 .decides("a report with state 7", present: 200, absent: .error(400, "state"))
         },
+        Probe("reported-jobs-stay-active") { server in
+            if !server.test.callers.ownsHome { try server.needsMayHarm("uses one execution of the account's quota") }
+            let job = try await server.reportedJob(states: [1], ["spec": nil, "status": "active"])
+            let status = try await server.read("/jobs/\(job)").field("status")
+            return Result(
+                present: status == "active", absent: status == "inactive",
+                "after its reported run, a one-time job is \(status.text)")
+        },
+        Probe("report-times-need-offset") { server in
+            // A row in state 0 is not counted against the quota.
+            let job = try await server.reportedJob(states: [0], offset: "")
+            let rows = try await server.read("/executions?jobId=\(job)&limit=50")["executions"]?.arrayValue ?? []
+            guard rows.count == 1 else { return Result(.inconclusive, "the log has \(rows.count) rows for one report") }
+            let time = rows[0].field("lastExecutionDatetime")
+            return Result(
+                present: time.isUnsetDate, absent: !time.isUnsetDate && time.instant != nil,
+                "a reported time without an offset is logged as \(time.text)")
+        },
     ]
 }

@@ -91,13 +91,13 @@ extension Prober {
     }
 
     /// A new job for which its local executor has reported one run in each state, a year apart.
-    func reportedJob(states: [Int64]) async throws -> Int64 {
+    func reportedJob(states: [Int64], _ changes: JSONObject = [:], offset: String = "Z") async throws -> Int64 {
         let executor = try await executor()
-        let job = try await job(["executorId": .int(executor)])
+        let job = try await job(JSONObject(changes.members + [("executorId", .int(executor))]))
         let reports = states.enumerated().map { index, state -> JSON in
             [
                 "jobId": .int(job), "uniqueId": .string(test.unique()), "state": .int(state),
-                "lastExecutionTime": .string("\(2020 + index)-01-01T00:00:00Z"),
+                "lastExecutionTime": .string("\(2020 + index)-01-01T00:00:00\(offset)"),
                 "nextExecutionTime": .string(Self.start), "executionVersion": .int(Int64(index + 1)),
             ]
         }

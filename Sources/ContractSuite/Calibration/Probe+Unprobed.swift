@@ -20,6 +20,11 @@ extension Probe {
             .explains(
                 row: 33, "a follower's redirect contains two JSON documents",
                 [.init("cluster-states: * answers 302 when follower", .malformedBody)]),
+        undecided("restore-keeps-clock", "never probed: a restore replaces the cluster's data"),
+        undecided("backups-belong-to-system", "never probed: a backup leaves a file on the server")
+            .explains(
+                row: 106, "only account 1 can read the task of a backup",
+                [.init("backups: a backup *", .wrongStatus(404), body: "task")]),
         undecided("patch-needs-trigger", "concerns Flask-APScheduler"),
         undecided("scheduler-never-recovers", "concerns Flask-APScheduler"),
     ]

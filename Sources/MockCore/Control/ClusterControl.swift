@@ -13,11 +13,8 @@ enum ClusterControl {
         let new = try ClusterState.fault(for: request.body.json).map {
             try FaultReader(world: request.world).read(row: $0)
         }
-        try FaultControl.change(request) { faults in
-            for fault in faults.active {
-                if case .some = ClusterState.setting(for: fault) { faults.switchOff(fault.name) }
-            }
-            if let new { faults.switchOn(new) }
+        try FaultControl.change(request, adding: new) { fault in
+            if case .some = ClusterState.setting(for: fault) { true } else { false }
         }
         return state(request)
     }

@@ -11,7 +11,7 @@ enum FaultControl {
         "setFault": { request in
             try request.world.mustNotAdvance()
             let fault = try FaultReader(world: request.world).read(request.body, name: request.name)
-            try change(request) { $0.switchOn(fault) }
+            try change(request, adding: fault) { _ in false }
             return ControlResponse.json(fault.json(at: request.engine.clock.latest))
         },
         "endFault": { request in
@@ -20,22 +20,31 @@ enum FaultControl {
                 throw ControlError(
                     status: 404, error: "no fault \"\(request.name)\" is on", hint: "GET /__admin/faults lists them")
             }
-            try change(request) { $0.switchOff(request.name) }
+            try change(request) { $0.name == request.name }
             return ControlResponse.done
         },
         "endFaults": { request in
             try request.world.mustNotAdvance()
-            try change(request) { $0.switchAllOff() }
+            try change(request) { _ in true }
             return ControlResponse.done
         },
     ]
 
     /// Changes and stores the faults. An untouched world stays untouched, so setting its clock still reloads the seed.
-    static func change(_ request: ControlRequest, _ change: (inout Faults) -> Void) throws {
+    static func change(
+        _ request: ControlRequest, adding new: ActiveFault? = nil, removing isRemoved: (ActiveFault) -> Bool
+    ) throws {
         let isUntouched = request.world.isUntouched
         let before = request.engine.faults
-        change(&request.engine.faults)
-        do { try request.access(request.engine.keepFaults) } catch {
+        let ended = before.active.filter { isRemoved($0) || $0.name == new?.name }
+        for fault in before.active where isRemoved(fault) { request.engine.faults.switchOff(fault.name) }
+        if let new { request.engine.faults.switchOn(new) }
+        do {
+            try request.transaction { db in
+                try Raft(engine: request.engine, db: db).keepElections(of: ended)
+                try request.engine.keepFaults(db)
+            }
+        } catch {
             request.engine.faults = before
             throw error
         }

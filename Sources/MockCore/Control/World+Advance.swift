@@ -7,6 +7,8 @@ public enum AdvanceStep: Sendable {
     case more
     /// Deliveries are on their way: carry them out, settle them, step again.
     case deliveries
+    /// Runs await their workers: step again when these have reported or timed out.
+    case workers
     /// The store has failed: step again after so long, in real time.
     case pause(Span)
     /// The target is reached, or cannot be.
@@ -26,7 +28,9 @@ extension World {
         }
         let target = try target(body)
         try checkExtent(until: target)
-        engine.begin(Advance(from: engine.clock.latest, target: target))
+        var advance = Advance(from: engine.clock.latest, target: target)
+        advance.waitsForWorkers = body.flag("waitForWorkers")
+        engine.begin(advance)
     }
 
     /// What an advance would run, as the jobs stand now; nothing moves.
@@ -103,7 +107,7 @@ extension World {
             hint: "advance in smaller steps, or start the server with a larger --max-events")
     }
 
-    /// In a row: six seconds in all.
+    /// An advance gives up after this many consecutive database errors, whose pauses add up to about six seconds.
     private static let mostFailures = 8
 
     /// Runs up to `atMost` events of the advance under way.
@@ -128,6 +132,7 @@ extension World {
         switch step {
         case .more: return .more
         case .deliveries: return .deliveries
+        case .workers: return .workers
         case .finished: return .finished(conclude(advance, isCutShort: engine.clock.latest != advance.target))
         }
     }
@@ -135,6 +140,7 @@ extension World {
     /// Ends the advance under way at the instant it has reached. Deliveries on their way are settled as they complete.
     public func endAdvance() -> HTTPResponse {
         guard let advance = engine.advance else { return ControlResponse.done }
+        if awaitedRunCount > 0 { stopWaitingForWorkers() }
         do { try engine.store.access { db in try engine.saveClock(db) } } catch { engine.failures.append("\(error)") }
         return conclude(advance, isCutShort: true)
     }

@@ -23,21 +23,18 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
 
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
-    /// The raft state the health check shows.
-    var raftState: String {
+    /// The node's role under this fault, or nil if the fault does not concern the cluster.
+    var role: Raft.Role? {
         switch self {
-        case .keyRevoked, .leaderNotReady, .writeFailure, .leaderChange: "Leader"
-        case .follower: "Follower"
-        case .noLeader: "Candidate"
-        case .starting: "Shutdown"
+        case .keyRevoked: nil
+        case .leaderNotReady, .writeFailure, .leaderChange: .leader
+        case .follower(let leader): .follower(leader: leader)
+        case .noLeader: .candidate
+        case .starting: .shutdown
         }
     }
 
-    /// The leader's `host:port` if this node is a follower, and nil otherwise.
-    var leaderAddress: String? {
-        guard case .follower(let leader) = self else { return nil }
-        return leader.split(separator: "/", maxSplits: 1).last.map { $0.drop { $0 == "/" } }.map(String.init)
-    }
+    var isElection: Bool { self == .noLeader || self == .leaderChange }
 
     func canMeet(_ route: Route) -> Bool { response(to: route, HTTPRequest(method: "GET", path: ""), number: 1) != nil }
 

@@ -31,6 +31,7 @@ struct ListIndex: Hashable {
     }
 
     static let executionsOfJob = ListIndex("executions", ["job_id", "date_created"], live: nil)
+    static let executionsOfRun = ListIndex("executions", ["job_id", "unique_id", "last_execution"], live: nil)
     static let executionsOfState = ListIndex("executions", ["state", "date_created"], live: nil)
 
     /// Fewer rows than this are sorted in microseconds without an index.

@@ -14,16 +14,20 @@ extension Scheduler0: MockedAPI {
     }
 
     var stateTables: [StateTable] { StateTable.scheduler0 }
-    var stateFields: [String] { ["tasks", "prompts", "raftIndex"] }
+    var stateFields: [String] { ["tasks", "prompts", "raftIndex", "raft"] }
 
     func exportState(_ db: Database) throws -> JSONObject {
-        ["tasks": taskPace.json, "prompts": prompts.json, "raftIndex": .int(try raftIndex(db))]
+        var state: JSONObject = ["tasks": taskPace.json, "prompts": prompts.json, "raftIndex": .int(try raftIndex(db))]
+        let raft = try Raft(engine: engine, db: db).state()
+        if !raft.isEmpty { state["raft"] = .object(raft) }
+        return state
     }
 
     func loadState(_ fields: StateFields, _ db: Database) throws {
         if let pace = try fields.setting("tasks", "TaskPace") { try setTaskPace(TaskPace(pace), db) }
         if let script = try fields.setting("prompts", "PromptScript") { try setPrompts(PromptScript(script), db) }
         if let index = try fields.count("raftIndex") { try engine.keep("raft_index", index, db) }
+        if let raft = try fields.setting("raft", "RaftState") { try Raft(engine: engine, db: db).load(raft) }
     }
 
     func loadRows(_ input: StateInput) throws -> Planning {

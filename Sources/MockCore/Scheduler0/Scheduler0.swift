@@ -23,10 +23,11 @@ final class Scheduler0 {
     /// The probable mistakes in the seed that was loaded last.
     var seedWarnings: [String] = []
     var pastRuns = PastRuns()
+    var workerNotices = WorkerNotices()
     /// The list indexes that are known to exist in the store.
     var listIndexes: Set<ListIndex> = []
-    /// Reloads the engine and every API after a backup has replaced the database. Set by the world.
-    var reloadWorld: (Database) throws -> Void = { _ in }
+    /// Replaces the database with a backup, and reloads the engine and every API. Set by the world.
+    var restoreWorld: (_ backup: Database, _ db: Database) throws -> Void = { _, _ in }
 
     init(engine: Engine, shared: SharedState, options: WorldOptions, document: APIDocument) throws {
         self.engine = engine
@@ -58,6 +59,7 @@ final class Scheduler0 {
         quotaCounts = AIQuotaCounts()
         pastRuns = PastRuns()
         quirkState = QuirkState()
+        workerNotices = WorkerNotices()
         listIndexes = []
         taskPace = try engine.value("task_pace", db).map { TaskPace(ControlValues(try JSON.parse($0))) } ?? .immediate
         prompts = try engine.value("prompts", db).map { PromptScript(ControlValues(try JSON.parse($0))) } ?? .none

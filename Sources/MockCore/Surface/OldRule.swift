@@ -7,15 +7,33 @@ enum OldRule {
     case accountsShareOtherJobs
     /// `webhook-early` ignored the quota, and its webhook was neither logged nor stored before the run was due.
     case earlyWebhooksLeaveNoTrace
+    /// A run could have both a reported result and the mock's own failure.
+    case reportsAreOnlyAdded
+    /// A report changed the job that it named, whichever executor the job had.
+    case reportsChangeAnyJob
+    /// `remove-node` left node 1 in the list.
+    case ownNodeStays
+    /// A restore freed the names of later backups, and completed every unfinished backup task.
+    case restoresForgetBackups
+    /// The four quirks of reports and backups did not exist.
+    case noReportOrBackupQuirks
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
         switch self {
         case .controlMeetsJobFaults, .accountsShareOtherJobs, .earlyWebhooksLeaveNoTrace: 2
+        case .reportsAreOnlyAdded, .reportsChangeAnyJob, .ownNodeStays: 2
+        case .restoresForgetBackups, .noReportOrBackupQuirks: 2
         }
     }
 }
 
 extension WorldOptions {
     func follows(_ rule: OldRule) -> Bool { replayedRevision.map { $0 <= rule.lastRevision } ?? false }
+
+    /// The quirks of the release whose rules this world follows.
+    var knownQuirks: Set<Quirk> {
+        guard follows(.noReportOrBackupQuirks) else { return Quirk.all }
+        return Quirk.all.filter { $0.rawValue < Quirk.reportedJobsStayActive.rawValue }
+    }
 }

@@ -459,6 +459,29 @@ extension Quirk {
                 [], "A local executor's runs are logged when it reports them.",
                 server: "A new job of a local executor also gets one execution in state 0 (scheduled).",
                 instead: "Filter executions by state when counting a local executor's runs.")
+        case .reportedJobsStayActive:
+            QuirkFacts(
+                [], "A local executor's one-time job becomes inactive when its result is reported.",
+                server: "The job stays active, and every pull lists it again.",
+                instead: "Let the worker remember the one-time jobs that it has run, or delete them.",
+                isReported: false, evidence: .inferred("a report only adds log rows and lowers the quota"))
+        case .reportTimesNeedOffset:
+            QuirkFacts(
+                [], "A time without an offset in a local executor's report is in UTC.",
+                server: "The report is accepted, but a time that is not RFC 3339 is stored as year 1.",
+                instead: "Write the times of a report with an offset, such as `2026-01-01T09:00:00Z`.")
+        case .restoreKeepsClock:
+            QuirkFacts(
+                [], "A restore brings back the whole world, with its clock and its sinks.",
+                server: "Time goes on, and receivers keep the webhooks that they got after the backup.",
+                instead: "Expect a job to run again after a restore. To take a test back in time, use a snapshot.",
+                isReported: false, evidence: .inferred("neither is in the database"))
+        case .backupsBelongToSystem:
+            QuirkFacts(
+                [106], "The task of a backup or restore belongs to the account that started it.",
+                server: "The task belongs to account 1. With any other account in the header, reading it returns 404.",
+                instead: "Start the task and read it with the operator's login and `X-Account-ID: 1`.",
+                isReported: false)
         }
     }
 }

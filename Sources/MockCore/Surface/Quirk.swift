@@ -101,8 +101,18 @@ public enum Quirk: Int, CaseIterable, Sendable {
     case strictJobDecoding
     case localJobsLogFirstRun
 
+    // Reports and backups
+    case reportedJobsStayActive
+    case reportTimesNeedOffset
+    case restoreKeepsClock
+    case backupsBelongToSystem
+
     /// Whether the mock never reproduces the quirk, and so warns about it under both profiles.
     package var isWarningOnly: Bool { self == .endlessCronSearch || self == .unusualClockChanges }
+
+    /// Whether the sweep's variant `real-server` switches the quirk on. The others would fail tests of correct code,
+    /// which may rely on how the default profile ends a one-time job, sets the clock back or shows a backup's task.
+    package var isSwept: Bool { ![.reportedJobsStayActive, .restoreKeepsClock, .backupsBelongToSystem].contains(self) }
 
     static let all = Set(allCases)
 
@@ -140,7 +150,7 @@ extension Set<Quirk> {
 extension WorldOptions {
     /// The profile's quirks, adjusted by those that were switched on or off individually.
     var chosenQuirks: Set<Quirk> {
-        quirks.reduce(into: profile == .server ? Set(Quirk.allCases) : []) { chosen, choice in
+        quirks.reduce(into: profile == .server ? knownQuirks : []) { chosen, choice in
             guard let quirk = Quirk(name: choice.key) else { return }
             if choice.value { chosen.insert(quirk) } else { chosen.remove(quirk) }
         }

@@ -50,6 +50,8 @@ public struct WorldOptions: Sendable {
     /// The seed from which the world's keys, secrets, request IDs and random faults are derived.
     public var randomSeed: UInt64 = 0
     public var leaseTTL = Span.minutes(5)
+    /// The setting `leaseTtl`, which overrides the server's `leaseTTL` in one world.
+    var leaseTTLSetting: Span?
     /// The origin that receives all webhooks in place of their own, without a trailing slash.
     package var forwardTo: String?
     /// The most events one advance of the clock may run.
@@ -86,6 +88,7 @@ extension WorldOptions {
         ]
         if let executionQuota { settings["executionQuota"] = executionQuota.json }
         if let webhookTimeout { settings["webhookTimeout"] = .string(webhookTimeout.text) }
+        if let leaseTTLSetting { settings["leaseTtl"] = .string(leaseTTLSetting.iso8601) }
         if flaskTimezone != .utc { settings["flaskTimezone"] = .string(flaskTimezone.identifier) }
         if !flaskAuth.isEmpty { settings["flaskAuth"] = .string(flaskAuth) }
         return .object(settings)
@@ -105,6 +108,12 @@ extension WorldOptions {
                 throw ControlError.body("webhookTimeout \"\(text)\" is not \(WebhookTimeout.expected)")
             }
             options.webhookTimeout = timeout
+        }
+        if let text = settings.text("leaseTtl") {
+            guard let span = settings.span("leaseTtl"), span > .zero else {
+                throw ControlError.body("leaseTtl \"\(text)\" is not a positive duration, such as 90s or 2h")
+            }
+            options.leaseTTLSetting = span
         }
         if let name = settings.text("flaskTimezone") {
             guard let zone = Zone(identifier: name) else {

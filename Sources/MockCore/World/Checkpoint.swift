@@ -1,4 +1,5 @@
 package import CivilTime
+package import WireJSON
 
 /// What a replay needs, besides a world's options, to begin in the middle of that world's life.
 ///
@@ -51,13 +52,19 @@ extension World {
         if checkpoint.isUntouched { noteSeeded() }
     }
 
-    /// A checkpoint holds neither active deliveries nor the stages of a test's set-up.
+    /// A checkpoint holds no active deliveries, no awaited or timed-out workers, and no stages of a test's set-up.
     package var isReadyForCheckpoint: Bool {
-        engine.deliveries.isEmpty && !awaitsSeed && shared.muted.copies.isEmpty
+        engine.deliveries.isEmpty && !awaitsSeed && shared.muted.copies.isEmpty && engine.awaitedRuns.isEmpty
+            && engine.advance?.timedOutExecutors.isEmpty != false
     }
 
-    /// Where the advance that is under way will end.
-    package var advanceTarget: Instant? { engine.advance?.target }
+    /// The body of a request that would finish the advance that is under way.
+    package var restOfAdvance: JSON? {
+        guard let advance = engine.advance else { return .none }
+        var body: JSONObject = ["to": .string(advance.target.rfc3339())]
+        if advance.waitsForWorkers { body["waitForWorkers"] = true }
+        return .object(body)
+    }
 
     /// The world as its database had it, before anything ran. Nil for a new world, and at a second call.
     package func takeResumedCheckpoint() throws -> Checkpoint? {

@@ -16,6 +16,22 @@ struct Sinks {
         """
     ]
 
+    /// Replaces the sinks of `target` and what they have received.
+    static func copy(from source: Database, to target: Database) throws {
+        try target.script("DELETE FROM sinks; DELETE FROM sink_requests")
+        _ = try source.all("SELECT * FROM sinks") { row in
+            try target.run("INSERT INTO sinks VALUES (?, ?, ?)", [row[0] as String, row[1] as String, row[2] as Int64])
+        }
+        _ = try source.all("SELECT * FROM sink_requests") { row in
+            try target.run(
+                "INSERT INTO sink_requests VALUES (?, ?, ?, ?, ?, ?, ?)",
+                [
+                    row[0] as Int64, row[1] as String, row[2] as Int64, row[3] as String, row[4] as String,
+                    row[5] as String, row[6] as String,
+                ])
+        }
+    }
+
     /// The limits for all sinks of a world together. Above them, the oldest requests of the largest sink are evicted.
     private static let mostRequests: Int64 = 100_000
     private static let mostBytes: Int64 = 32 << 20

@@ -41,16 +41,18 @@ extension World {
     /// Switches quirks on beside the world's own, without storing them. One that the user has switched off stays off.
     package func injectQuirks(_ quirks: Set<Quirk>) {
         let options = scheduler0.options
-        let wanted = options.chosenQuirks.union(quirks.filter { options.quirks[$0.name] != false })
+        let allowed = quirks.intersection(options.knownQuirks).filter { options.quirks[$0.name] != false }
+        let wanted = options.chosenQuirks.union(allowed)
         guard wanted != shared.quirks else { return }
         shared.quirks = wanted
         scheduler0.use(options)
     }
 
-    /// The names of the quirks that ``injectQuirks(_:)`` cannot change.
+    /// The names of the quirks that the variant `real-server` does not change.
     package var fixedQuirks: [String] {
         let options = scheduler0.options, chosen = options.chosenQuirks
-        return Quirk.allCases.filter { chosen.contains($0) || options.quirks[$0.name] == false }.map(\.name)
+        return Quirk.allCases.filter { !$0.isSwept || chosen.contains($0) || options.quirks[$0.name] == false }.map(
+            \.name)
     }
 
     package var hasDeletedOtherJobs: Bool { scheduler0.quirkState.otherJobs.values.contains { !$0.deleted.isEmpty } }

@@ -48,10 +48,13 @@ extension World {
     }
 
     /// Resets the tables and the clock to the seed. If `clock` is given, it overrides the clock of the options and the
-    /// seed, and the world keeps its faults and settings.
+    /// seed, and the world keeps its faults, its term and its settings.
     func resetToSeed(clock: WorldClock.Mode? = nil) throws {
         let faults = engine.faults
         let settings = try clock.map { _ in try engine.store.access { db in try WorldSettings.stored(db, engine) } }
+        let elections = try clock.map { _ in
+            try engine.store.access { try Raft(engine: engine, db: $0).pastElections() }
+        }
         try engine.store.clear()
         // Setting the clock of an untouched world is not a reset.
         let generation = engine.generation
@@ -69,6 +72,9 @@ extension World {
             if let key { seededStore?[key] = engine.store.contents }
         }
         try engine.store.access(reload)
+        if let elections, elections > 0 {
+            try engine.store.access { try Raft(engine: engine, db: $0).setPastElections(elections) }
+        }
         if clock != nil, !faults.isEmpty {
             engine.faults = faults
             engine.faults.restart(at: engine.clock.latest)

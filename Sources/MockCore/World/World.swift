@@ -65,7 +65,7 @@ public final class World {
         scheduler0 = try Scheduler0(engine: engine, shared: shared, options: options, document: document)
         flask = FlaskAPScheduler(engine: engine, shared: shared)
         apis = [scheduler0, flask]
-        scheduler0.reloadWorld = { [unowned self] db in try reload(db) }
+        scheduler0.restoreWorld = { [unowned self] backup, db in try restore(backup, into: db) }
     }
 
     /// Whether nothing has happened since the seed was loaded.

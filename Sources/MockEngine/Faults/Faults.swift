@@ -63,6 +63,12 @@ package struct ActiveFault: Sendable {
         self.since = since
     }
 
+    /// Whether the matches that `after` skips have passed.
+    package var hasBegun: Bool { matched >= rule.after }
+
+    /// Whether the fault has begun and has not ended.
+    package func isInEffect(at now: Instant) -> Bool { hasBegun && left(at: now) != 0 }
+
     /// How many more times the fault may apply, or nil for no limit.
     package func left(at now: Instant) -> Int64? {
         if let lasts = rule.lasts, now >= since + lasts { return 0 }
@@ -122,11 +128,6 @@ package struct Faults {
     package mutating func switchOff(_ name: String) {
         hasNews = hasNews || active.contains { $0.name == name }
         active.removeAll { $0.name == name }
-    }
-
-    package mutating func switchAllOff() {
-        hasNews = hasNews || !active.isEmpty
-        active = []
     }
 
     /// Replaces the active faults with ones that are already stored.

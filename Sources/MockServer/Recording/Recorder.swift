@@ -93,6 +93,8 @@ final class Recorder: Clearable, WorldObserver {
 
     func didChange(in turn: WorldTurn) { if isEnabled, turn.world.isAdvancing { takeCheckpointIfNeeded(in: turn) } }
 
+    func willTimeOutWorkers(in turn: WorldTurn) { if isEnabled { append(.workerTimeout, in: turn) } }
+
     func didReset(in turn: WorldTurn) { if contents.withLock(\.window.isIncomplete) { startOver(in: turn) } }
 
     func willStop(isDeleted: Bool, in turn: WorldTurn) { archive?.add(self, isDeleted: isDeleted) }
@@ -141,8 +143,7 @@ final class Recorder: Clearable, WorldObserver {
         let now = turn.now
         var start = Recording(world: name, options: world.options, began: turn.wall)
         start.lastDeliveryID = turn.deliveryNumbers.last
-        if let target = world.advanceTarget {
-            let body: JSON = ["to": .string(target.rfc3339())]
+        if let body = world.restOfAdvance {
             let rest = HTTPRequest(method: "POST", path: "/clock/advance", body: body.serialized())
             start.steps = [
                 .init(

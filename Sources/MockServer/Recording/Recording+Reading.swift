@@ -85,6 +85,7 @@ extension Recording {
         let request = fields["request"]
         switch try fields.text("kind") {
         case "tick": return .tick
+        case "workerTimeout": return .workerTimeout
         case "variant":
             if fields.json["variant"] == "" { return .variant("") }
             return .variant(try fields.read("variant") { try? Variant(id: $0.stringValue ?? "", .builtIn).id })

@@ -89,7 +89,7 @@ extension Recording.Step {
         case .webhook(let id, let url, let body):
             step.action = .webhook(id: id, url: generated.rewrite(url), body: generated.rewrite(body))
             responder = supplied
-        case .tick, .variant: break
+        case .tick, .workerTimeout, .variant: break
         }
         if let body = response?.body { step.response?.body = responder.rewrite(body) }
         return step

@@ -72,6 +72,7 @@ extension Recording {
         case .variant(let id):
             object["kind"] = "variant"
             object["variant"] = .string(id)
+        case .workerTimeout: object["kind"] = "workerTimeout"
         case .tick: break
         }
         if step.isContinued { object["continued"] = true }

@@ -12,6 +12,8 @@ package struct Recording: Sendable {
         case webhook(id: Int64, url: String, body: [UInt8])
         /// A running clock reached something that was due.
         case tick
+        /// An advance stopped waiting for reports that had not come.
+        case workerTimeout
         /// A sweep's variant begins; an empty ID ends it.
         case variant(String)
     }
@@ -22,7 +24,7 @@ package struct Recording: Sendable {
         var order: Int
         let at: Instant
         let wall: Instant
-        /// The response is nil for a tick, a variant and a step that has not finished.
+        /// The response is nil for a tick, a timeout, a variant and a step that has not finished.
         var response: Response?
         /// Marks the rest of an advance that began before the recording. Its response counts the earlier runs too.
         var isContinued = false

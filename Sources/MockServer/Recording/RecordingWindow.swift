@@ -47,7 +47,7 @@ struct RecordingWindow {
             switch action {
             case .request(_, let call): call.file == nil ? call.memoryBytes : Self.mostBytes
             case .webhook(_, _, let body): body.count
-            case .tick, .variant: 0
+            case .tick, .workerTimeout, .variant: 0
             }
         let step = Recording.Step(action: action, order: nextOrder, at: now, wall: wall)
         if reserve(300 + size) { held.steps.append(step) }

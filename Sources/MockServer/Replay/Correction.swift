@@ -18,6 +18,11 @@ struct Correction {
     private static let prompts = "some prompts that were refused get a schedule"
     private static let renumbered = "deliveries are numbered in the order in which they start"
     private static let keptSink = "a sink keeps its webhooks under any of its URLs"
+    private static let leadership = "the health check agrees with the cluster faults"
+    private static let cost = "prompts have a cost"
+    private static let usedUp = "the usage shows the fault ai-quota-used"
+    private static let statusWord = "the status has the Go client's word"
+    private static let backupCause = "the error gives its cause in words"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
     static let all = [
@@ -37,6 +42,20 @@ struct Correction {
         Correction(revision: 2, "PUT /__admin/jobs/*", .body("/reason"), idleReason),
         Correction(revision: 2, "GET /__admin/jobs/*/schedule", .body("/reason"), idleReason),
         Correction(revision: 2, "POST /__admin/deliveries/*/send", .text("=***"), "`secretary` names no secret"),
+        Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/leaderId"), leadership),
+        Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/leaderAddress"), leadership),
+        Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/raftStats/state"), leadership),
+        Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/raftStats/term"), leadership),
+        Correction(revision: 3, "GET /api/v1/healthcheck", .body("/data/raftStats/last_log_term"), leadership),
+        Correction(revision: 3, "GET /api/v1/ai/prompt-requests", .body("/data/requests/*/estimated_cost_usd"), cost),
+        Correction(revision: 3, "GET /api/v1/prompt-requests", .body("/data/requests/*/estimated_cost_usd"), cost),
+        Correction(revision: 3, "GET /api/v1/accounts/*/ai/usage", .body("/data/estimatedCostUsd"), cost),
+        Correction(revision: 3, "GET /api/v1/accounts/*/ai/usage", .body("/data/*/used"), usedUp),
+        Correction(revision: 3, "GET /api/v1/accounts/*/ai/usage", .body("/data/*/remaining"), usedUp),
+        Correction(revision: 3, "GET /api/v1/accounts/*/*", .body("/data/requestCount"), usedUp),
+        Correction(revision: 3, "GET /api/v1/cluster/backup-restore-progress", .body("/data/status"), statusWord),
+        Correction(revision: 3, "GET /api/v1/async-tasks/*", .text("unable to open"), backupCause),
+        Correction(revision: 3, "GET /api/v1/cluster/backup-restore-progress", .text("unable to open"), backupCause),
     ]
 
     /// The first `Recording.revision` with the corrected result.

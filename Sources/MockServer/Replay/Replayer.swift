@@ -37,6 +37,8 @@ struct Replayer {
     mutating func replay(count: Int) async -> ReplayVerdict { await replay(count: count, world.actor) }
 
     private mutating func replay(count: Int, _ actor: isolated WorldActor) async -> ReplayVerdict {
+        actor.moves.timesOutWorkers = false
+        defer { actor.moves.timesOutWorkers = true }
         var events: [(order: Int, index: Int, response: Recording.Response?)] = []
         for (index, step) in recording.steps.enumerated() {
             events.append((step.order, index, nil))
@@ -45,6 +47,7 @@ struct Replayer {
         let last = recording.steps.dropFirst(count).first?.order ?? .max
         for event in events.sorted(by: { $0.order < $1.order }) where event.order < last {
             let step = recording.steps[event.index]
+            await wait(actor) { actor.moves.gate.isOpen }
             let found: String?
             if let response = event.response {
                 found = await complete(step, event.index, response, actor)
@@ -55,9 +58,10 @@ struct Replayer {
             verdict.end(at: event.index, begun: recording.steps.count { $0.order <= event.order }, with: found)
             break
         }
-        // An advance that was cut short stops at its next webhook.
+        // An advance that was cut short stops at its next webhook or worker.
         await wait(actor) {
             requests.values.allSatisfy(\.pending.isDone) || client.waitingCount > 0 || actor.hasWaitingRequests
+                || actor.moves.gate.standsForWorkers
         }
         if actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
         world.sweep.endRun(in: actor.turn)
@@ -70,6 +74,7 @@ struct Replayer {
         actor.setWall(step.wall)
         switch step.action {
         case .tick: tick(actor)
+        case .workerTimeout: actor.timeOutWorkers()
         case .variant(let id): world.sweep.beginRun(try? Variant(id: id, .builtIn), in: actor.turn)
         case .webhook(let id, _, let body):
             if !actor.turn.world.isClockFrozen { tick(actor) }
@@ -95,7 +100,7 @@ struct Replayer {
         _ step: Recording.Step, _ index: Int, _ recorded: Recording.Response, _ actor: isolated WorldActor
     ) async -> String? {
         switch step.action {
-        case .tick, .variant: return nil
+        case .tick, .workerTimeout, .variant: return nil
         case .webhook(let id, _, _):
             openWebhooks.remove(id)
             actor.setWall(recorded.wall)
@@ -110,10 +115,9 @@ struct Replayer {
                 actor.setWall(recorded.wall)
                 requests[index]?.task.cancel()
             }
-            // A move of the clock that ended before its webhooks was interrupted, as by Ctrl-C at a breakpoint.
-            if target == .control, openWebhooks.contains(where: actor.turn.world.awaits) {
-                requests[index]?.task.cancel()
-            }
+            // A move of the clock that ended before its webhooks or workers was interrupted, as by Ctrl-C.
+            let isHeld = openWebhooks.contains(where: actor.turn.world.awaits) || actor.moves.gate.standsForWorkers
+            if target == .control, isHeld { requests[index]?.task.cancel() }
             let pending = requests[index]?.pending
             await wait(actor) { pending?.isDone != false }
             guard let response = pending?.response.withLock({ $0 }) else {
@@ -165,6 +169,7 @@ extension Recording.Action {
         case .request(let target, let call): "\(call.method) \(target == .control ? "/__admin" : "")\(call.path)"
         case .webhook(_, let url, _): "webhook to \(url)"
         case .tick: "tick"
+        case .workerTimeout: "worker timeout"
         case .variant(let id): "variant \(id)"
         }
     }

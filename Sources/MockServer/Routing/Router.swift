@@ -80,12 +80,22 @@ struct Router: Sendable {
 
     /// A request outside all prefixes. If it resembles one of the API, a client has a wrong base URL, and it is logged.
     private func notFound(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
-        var response = slashInName(call.path, world: name) ?? .pageNotFound
-        guard let nearest = document.contract.lookalikes(method: call.method, path: call.path).first,
-            let world = try? await worlds.open(name)
-        else { return response }
-        response.notes = Notes(
-            at: await world.withTurn { $0.now }, hint: "the API is at /api/v1: did you mean \(nearest)")
+        if ClientLogin.paths.contains(call.path) {
+            return await logged(ClientLogin.response, hint: ClientLogin.advice, to: call, world: name)
+        }
+        let response = slashInName(call.path, world: name) ?? .pageNotFound
+        guard let nearest = document.contract.lookalikes(method: call.method, path: call.path).first else {
+            return response
+        }
+        return await logged(response, hint: "the API is at /api/v1: did you mean \(nearest)", to: call, world: name)
+    }
+
+    private func logged(
+        _ response: HTTPResponse, hint: String, to call: HTTPRequest, world name: WorldName
+    ) async -> HTTPResponse {
+        guard let world = try? await worlds.open(name) else { return response }
+        var response = response
+        response.notes = Notes(at: await world.withTurn { $0.now }, hint: hint)
         logProblems(of: response, to: call, world: name)
         response.encode()
         await world.log(RequestRow(call, response, took: .zero))

@@ -25,8 +25,8 @@ struct FailureReport {
     var lines: [String] {
         let rows = requests.map { JSON.object($0.summary) }
         let parts = [
-            clock, otherClock, quota, lastRequests, webhooks, pendingWebhooks, unsentWebhooks, faults, ignored(rows),
-            differences(rows), quirks,
+            clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, unsentWebhooks, faults,
+            ignored(rows), differences(rows), quirks,
         ]
         return parts.flatMap(\.self)
     }
@@ -60,6 +60,8 @@ struct FailureReport {
         guard let notice = facts.quotaNotice else { return [] }
         return ["quota: \(notice)", "  To lift it, use the setting executionQuota \"unlimited\"."]
     }
+
+    private var workers: [String] { section("workers:", facts.workerNotices.map { ["  \($0)"] }) }
 
     // MARK: Requests
 

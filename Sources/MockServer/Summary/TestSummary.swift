@@ -47,6 +47,7 @@ struct WorldFacts: Sendable {
     let differences: [JSON]
     let quotaNotice: String?
     let unsentWebhookNotices: [String]
+    let workerNotices: [String]
     let metQuirks: [Quirk]
     /// The active quirks about unset dates. They affect nearly every response, so `metQuirks` does not track them.
     let dateQuirks: [Quirk]
@@ -69,6 +70,7 @@ struct WorldFacts: Sendable {
         clock = turn.world.clockOverview
         quotaNotice = turn.world.quotaNotice
         unsentWebhookNotices = turn.world.unsentWebhookNotices
+        workerNotices = turn.world.workerNotices
         metQuirks = turn.world.metQuirks
         dateQuirks = [Quirk.zeroDates, .lastExecutionUnset].filter { turn.world.isOn($0) }
     }

@@ -8,7 +8,7 @@ import WireJSON
 struct TestSetUp: Sendable {
     private static let defaultStart: JSON = "2026-01-01T00:00:00Z"
     private static let settingNames = [
-        "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout",
+        "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout", "leaseTtl",
     ]
 
     let environment: TestEnvironment

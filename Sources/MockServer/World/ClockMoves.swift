@@ -6,11 +6,15 @@ import MockCore
 final class ClockMoves {
     typealias Ticket = Int
 
+    let gate = RequestGate()
+    /// A replay switches this off, because its recording says when workers timed out.
+    var timesOutWorkers = true
+
     private let world: World
     private var lastTicket = 0
     private var current: Ticket?
     private var waiting: [CheckedContinuation<Void, Never>] = []
-    private var awaitingDeliveries: CheckedContinuation<Void, Never>?
+    private var sleeper: CheckedContinuation<Void, Never>?
     /// The moves that were asked to stop at the instant that they have reached.
     private var ended: Set<Ticket> = []
     /// The callers of `endCurrent` that wait for the current move's response.
@@ -25,13 +29,37 @@ final class ClockMoves {
         return lastTicket
     }
 
-    func begin(_ ticket: Ticket, isolation: isolated (any Actor)? = #isolation) async {
+    /// Runs `handler` when its turn has come, unless the world has been replaced since `generation`.
+    func run(
+        _ ticket: Ticket, generation: Int, thenAwaitingDeliveries: Bool, in actor: isolated WorldActor,
+        _ handler: (WorldTurn) -> HandlerResult
+    ) async -> HTTPResponse {
+        await begin(ticket)
+        var response = stopResponse ?? ControlError.superseded.response
+        defer { finish(ticket, with: response) }
+        guard stopResponse == nil, world.generation == generation else { return response }
+        let result = handler(actor.turn)
+        if case .advance = result {
+            response = await advance(ticket, in: actor)
+        } else {
+            response = await actor.resolve(writes: true) { _ in result }
+        }
+        if thenAwaitingDeliveries, response.status < 400 {
+            await awaitDeliveries(ticket)
+            response = ControlResponse.json(world.clockOverview)
+        }
+        return response
+    }
+
+    private func goesOn(_ ticket: Ticket) -> Bool { stopResponse == nil && !ended.contains(ticket) }
+
+    private func begin(_ ticket: Ticket, isolation: isolated (any Actor)? = #isolation) async {
         while current != nil { await withCheckedContinuation { waiting.append($0) } }
         current = ticket
         await awaitDeliveries(ticket)
     }
 
-    func finish(_ ticket: Ticket, with response: HTTPResponse) {
+    private func finish(_ ticket: Ticket, with response: HTTPResponse) {
         for ender in enders { ender.resume(returning: response) }
         enders = []
         ended.remove(ticket)
@@ -39,28 +67,47 @@ final class ClockMoves {
         if !waiting.isEmpty { waiting.removeFirst().resume() }
     }
 
-    func awaitDeliveries(_ ticket: Ticket, isolation: isolated (any Actor)? = #isolation) async {
-        while world.standsForDeliveries, stopResponse == nil, !ended.contains(ticket) {
-            await withCheckedContinuation { awaitingDeliveries = $0 }
+    private func awaitDeliveries(_ ticket: Ticket, isolation: isolated (any Actor)? = #isolation) async {
+        while world.standsForDeliveries, goesOn(ticket) {
+            await withCheckedContinuation { sleeper = $0 }
         }
     }
 
-    /// Runs the advance that the world has begun, until it reaches its target or is ended. At each instant with
-    /// deliveries it waits for them to complete.
-    func advance(
-        _ ticket: Ticket, isolation: isolated (any Actor)? = #isolation, afterStep: () -> Void
-    ) async -> HTTPResponse {
-        while stopResponse == nil, !ended.contains(ticket) {
+    /// Waits until the awaited runs have changed, for at most the webhook timeout. Each result therefore gives a worker
+    /// the full time for its next job.
+    private func awaitWorkers(_ ticket: Ticket, in actor: isolated WorldActor) async {
+        let count = world.awaitedRunCount, limit = timesOutWorkers ? world.webhookTimeout : nil
+        let timer = limit.map { limit in
+            Task {
+                try await Task.sleep(for: limit.duration)
+                if !Task.isCancelled, world.awaitedRunCount == count { actor.timeOutWorkers() }
+            }
+        }
+        defer { timer?.cancel() }
+        while world.awaitedRunCount == count, goesOn(ticket) {
+            await withCheckedContinuation { sleeper = $0 }
+        }
+        // The report's request has ended and the next run has not begun, so a recording can take a checkpoint.
+        actor.worldChanged()
+    }
+
+    /// Runs the advance that the world has begun, until it reaches its target or is ended. At each instant it waits for
+    /// the deliveries, and then for the workers.
+    private func advance(_ ticket: Ticket, in actor: isolated WorldActor) async -> HTTPResponse {
+        while goesOn(ticket) {
             let step = world.stepAdvance()
-            afterStep()
+            actor.worldChanged()
             switch step {
             case .more: await Task.yield()
             case .pause(let pause): try? await Task.sleep(for: pause.duration)
             case .deliveries: await awaitDeliveries(ticket)
+            case .workers: await awaitWorkers(ticket, in: actor)
             case .finished(let response): return response
             }
         }
-        return stopResponse ?? world.endAdvance()
+        if let stopResponse { return stopResponse }
+        defer { actor.worldChanged() }
+        return world.endAdvance()
     }
 
     /// Ends the current move between two instants, and returns its response; nil when there is none. Active deliveries
@@ -84,9 +131,9 @@ final class ClockMoves {
         worldChanged()
     }
 
-    /// Call this whenever a delivery may have completed.
+    /// Call this whenever a delivery or an awaited run may have ended.
     func worldChanged() {
-        awaitingDeliveries?.resume()
-        awaitingDeliveries = nil
+        gate.standsForWorkers = world.awaitedRunCount > 0 && !world.standsForDeliveries && current.map(goesOn) == true
+        sleeper.take()?.resume()
     }
 }

@@ -1,5 +1,6 @@
 import CivilTime
 import MockCore
+import OpenAPIContract
 import Synchronization
 
 /// One world and its turn-taking: calls are served one after the other, and other worlds run beside it.
@@ -16,7 +17,7 @@ actor WorldActor {
 
     private var wall: Instant
     private let polls = LongPolls()
-    private let moves: ClockMoves
+    let moves: ClockMoves
     private let extraWebhooks: ExtraWebhooks
     private let earlyWebhooks = EarlyWebhooks()
     private var deliveries = DeliveryQueue()
@@ -51,6 +52,7 @@ actor WorldActor {
 
     /// Handles a request to a mocked API.
     func handle(_ request: HTTPRequest) async -> HTTPResponse {
+        await moves.gate.pass()
         let input = begin(.api(request))
         let response = await resolve(writes: request.method != "GET") {
             $0.world.handle(request, wall: $0.wall)
@@ -66,6 +68,11 @@ actor WorldActor {
         _ call: ControlCall, _ properties: ControlProperties,
         by handler: @Sendable (isolated WorldActor) async -> HTTPResponse
     ) async -> HTTPResponse {
+        let gate = moves.gate
+        if properties.isObserved, properties.isRecorded, call.operation.method == "GET" { await gate.pass() }
+        let closesGate = properties.effect == .resets ? gate.callsInProgress > 0 : call.body.flag("waitForWorkers")
+        if closesGate { gate.callsInProgress += 1 }
+        defer { if closesGate { gate.callsInProgress -= 1 } }
         readClock()
         guard properties.isObserved else { return await handler(self) }
         let input = begin(.control(call, properties))
@@ -140,27 +147,19 @@ actor WorldActor {
         _ ticket: ClockMoves.Ticket, _ generation: Int, _ awaitsDeliveries: Bool,
         _ handler: (WorldTurn) -> HandlerResult
     ) async -> HTTPResponse {
-        await moves.begin(ticket)
-        var response = moves.stopResponse ?? ControlError.superseded.response
-        defer { moves.finish(ticket, with: response) }
-        guard !isStopped, world.generation == generation else { return response }
-        let result = handler(turn)
-        if case .advance = result {
-            response = await moves.advance(ticket) { worldChanged() }
-        } else {
-            response = await resolve(writes: true) { _ in result }
-        }
-        if awaitsDeliveries, response.status < 400 {
-            await moves.awaitDeliveries(ticket)
-            response = ControlResponse.json(world.clockOverview)
-        }
-        return response
+        await moves.run(ticket, generation: generation, thenAwaitingDeliveries: awaitsDeliveries, in: self, handler)
     }
 
     private func end(_ ticket: ClockMoves.Ticket) { moves.end(ticket) }
 
     /// Ends the move of the clock that is under way, and returns its response.
     func endAdvance() async -> HTTPResponse? { await moves.endCurrent() }
+
+    func timeOutWorkers() {
+        for each in hooks.observers { each.willTimeOutWorkers(in: turn) }
+        world.timeOutWorkers()
+        worldChanged()
+    }
 
     /// The wall clock as the core sees it never goes back.
     func setWall(_ instant: Instant) { wall = max(wall, instant) }
@@ -201,6 +200,8 @@ actor WorldActor {
         // Under a frozen clock a sink is deterministic, so its response is no input that a recording needs.
         if let sinkResponse, !sinkResponse.takesRealTime { return await Delivered(sinkResponse) }
         let input = begin(.webhook(delivery))
+        moves.gate.webhooksInProgress += 1
+        defer { moves.gate.webhooksInProgress -= 1 }
         let delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
         readClock()
         for each in hooks.observers { each.didSend(input, delivered, in: turn) }

@@ -11,6 +11,8 @@ protocol WorldObserver: Sendable {
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn)
     func didMeet(_ differences: [Differences.Entry])
     func didFail(_ run: FailedRun)
+    /// An advance is about to stop waiting for reports that have not come.
+    func willTimeOutWorkers(in turn: WorldTurn)
     /// Called after everything that may have changed the world or moved its clock.
     func didChange(in turn: WorldTurn)
     func didReset(in turn: WorldTurn)
@@ -24,6 +26,7 @@ extension WorldObserver {
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {}
     func didMeet(_ differences: [Differences.Entry]) {}
     func didFail(_ run: FailedRun) {}
+    func willTimeOutWorkers(in turn: WorldTurn) {}
     func didChange(in turn: WorldTurn) {}
     func didReset(in turn: WorldTurn) {}
     func willStop(isDeleted: Bool, in turn: WorldTurn) {}

@@ -18,16 +18,20 @@ struct AdvanceCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Advance to this date, such as 2026-01-01T09:00:00Z.", valueName: "date"))
     var to: String?
 
+    @Flag(help: "Hold the clock at each run of a local executor until its worker reports the result.")
+    var waitForWorkers = false
+
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
-        let target: JSONObject
+        var target: JSONObject
         switch (duration, next, to) {
         case (let duration?, false, nil): target = ["by": .string(duration)]
         case (nil, true, nil): target = ["next": 1]
         case (nil, false, let date?): target = ["to": .string(date)]
         default: throw CommandFailure.cannotStart("advance takes one of: a duration such as 1h, --next, --to DATE")
         }
+        if waitForWorkers { target["waitForWorkers"] = true }
         let client = try remote.connect()
         // Also when the advance is rejected because no job has a next run.
         defer { client.warnOfQuota() }
@@ -41,7 +45,7 @@ struct AdvanceCommand: ParsableCommand {
             let now = try client.callAndWait("PUT", "clock", ["mode": "frozen"]).date("now")
             client.note("The clock is now frozen at \(now); 'scheduler0-mock clock real' restarts it.")
         }
-        let result = try AdvanceResult(client) {
+        let result = try AdvanceResult(client, waitsForWorkers: waitForWorkers) {
             try client.callAndWait("POST", "clock/advance", .object(target), showsClock: true)
         }
         var json = result.json.objectValue ?? [:]

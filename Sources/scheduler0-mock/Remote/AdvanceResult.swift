@@ -29,7 +29,7 @@ struct AdvanceResult {
     private var held: [JSON] { rows.compactMap(\.job.held) }
 
     /// Compares the history of the jobs before and after `advance`.
-    init(_ client: ControlClient, advance: () throws -> JSON) throws {
+    init(_ client: ControlClient, waitsForWorkers: Bool, advance: () throws -> JSON) throws {
         let start = try client.call("GET", "clock").instant("now") ?? .epoch
         let lastDelivery = try client.newestID(in: "deliveries")
         let before = try client.jobList().rows("jobs").map { ListedJob($0) }
@@ -42,7 +42,7 @@ struct AdvanceResult {
         let response = try advance()
         let after = try client.jobList().rows("jobs").map { ListedJob($0) }
         let counts = try Self.counts(of: after, from: from, to: max(latest, response.instant("to") ?? start), client)
-        let reasons = try Self.failureReasons(of: after, since: lastDelivery, client)
+        let reasons = try Self.failureReasons(of: after, since: lastDelivery, waitsForWorkers, client)
         let open: JSON = response["cutShort"] == true ? client.openWebhooks : [:]
         let deleted = Self.deletedJobs(Set(counts.keys).subtracting(after.map(\.id)), before: before)
         rows = (after.map(\.json) + deleted).map { row -> Row in
@@ -86,15 +86,17 @@ struct AdvanceResult {
         return counts
     }
 
-    /// By job. During an advance, a local executor's run can fail only for want of a lease.
-    private static func failureReasons(of jobs: [ListedJob], since lastDelivery: Int64, _ client: ControlClient) throws
+    /// By job. Unless the advance waits for workers, a local executor's run can fail only for want of a lease.
+    private static func failureReasons(
+        of jobs: [ListedJob], since lastDelivery: Int64, _ waitsForWorkers: Bool, _ client: ControlClient
+    ) throws
         -> [JSON: String]
     {
         var leases: [JSON?: String] = [:]
         for executor in try client.call("GET", "local-executors").arrayValue ?? [] {
             let name = "local executor \(executor.shown("id"))", expiry = executor.date("leaseExpiresAt")
-            leases[executor["id"]] =
-                expiry.isEmpty ? "\(name) has no lease: it never pulled" : "\(name): its lease expired at \(expiry)"
+            let cause = waitsForWorkers ? "it reported a failure, or nothing in time" : "its lease expired at \(expiry)"
+            leases[executor["id"]] = expiry.isEmpty ? "\(name) has no lease: it never pulled" : "\(name): \(cause)"
         }
         var reasons: [JSON: String] = [:]
         for job in jobs { reasons[job.id] = leases[job.json["executorId"]] }

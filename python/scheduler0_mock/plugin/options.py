@@ -17,7 +17,7 @@ START = "2026-01-01T00:00:00Z"
 
 #: The marker's keywords; the second list has those of `World.settings`.
 MARKER = ["now", "clock", "seed", "faults", "strict", "sync_time", "variant", "accept", "accept_difference"]
-SETTINGS = ["api_level", "profile", "quirks", "deliveries", "execution_quota", "webhook_timeout"]
+SETTINGS = ["api_level", "profile", "quirks", "deliveries", "execution_quota", "webhook_timeout", "lease_ttl"]
 CLOCKS = ["frozen", "ticking", "real"]
 
 OPTIONS = {

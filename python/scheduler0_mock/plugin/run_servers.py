@@ -4,6 +4,8 @@ A test's own worlds report through `lifecycle`. This covers the others, such as 
 """
 
 import os
+import shutil
+import tempfile
 import threading
 from collections.abc import Callable
 from contextlib import suppress
@@ -13,6 +15,7 @@ from typing import Any, Optional
 import pytest
 
 from ..errors import MockError
+from ..files import real_files
 from ..server import Server
 from . import run_report
 from .options import EXEC, IS_RERUN, has_gate, marked, option
@@ -66,6 +69,8 @@ class RunServers:
         given = self._config.stash[EXEC]
         url, token, binary = (option(self._config, name) for name in ("url", "token", "binary"))
         more = {"api_level": given["apiLevel"]} if given.get("apiLevel") else {}
+        if not (given.get("url") or url):
+            more["backup_dir"] = self._temporary_folder()
         # Tests run one at a time, and waking a second thread costs more than a request.
         server = self.own = Server(url=given.get("url") or url, token=token, binary=binary, threads=1, **more)
         server._observer = self
@@ -75,6 +80,19 @@ class RunServers:
             self.own = None
             server.stop()
             raise
+
+    def _temporary_folder(self) -> str:
+        """Makes a folder outside the user's project, which is removed when the run ends."""
+        with real_files():
+            folder = tempfile.mkdtemp(prefix="scheduler0-mock-backups-")
+        owner = os.getpid()
+
+        def remove() -> None:
+            if os.getpid() == owner:
+                shutil.rmtree(folder, ignore_errors=True)
+
+        self._config.add_cleanup(remove)
+        return folder
 
     def observe_all(self) -> None:
         """Observes every `Server`, including those that fixtures and tests create themselves."""

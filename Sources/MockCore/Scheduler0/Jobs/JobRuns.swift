@@ -131,13 +131,7 @@ final class JobRuns: JobSource {
                 .deletedExecutorsWork, "the real server still runs the jobs of deleted executor \(executor)")
             return fail(run, because: "executor \(executor) was deleted")
         }
-        if type == .local {
-            // Only an executor that holds a lease is assumed to be alive and to run the job.
-            let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
-            let words = "the real server logs no failure for a run that no local executor pulled"
-            if isHeld || api.follows(.noLeases, words) { return .handedOver }
-            return fail(run, because: "local executor \(executor) has no lease, or its lease expired")
-        }
+        if type == .local { return try attempt(run, onLocalExecutor: executor) }
         if api.hasScripts, case .outcome(let outcome, let delay)? = try OutcomeScript.take(executor, db) {
             if outcome == .failure { return fail(run, because: "it is scripted to fail", after: delay) }
             return .ends(outcome, after: delay)
@@ -145,6 +139,23 @@ final class JobRuns: JobSource {
         guard type == .webhookURL, api.options.deliveries == .live else { return .ends(.success, after: .zero) }
         if Muting(api: api, db: db).mutes(run) { return .ends(.success, after: .zero) }
         return .calls(shared: run.job.aggregates ? executor : nil)
+    }
+
+    private func attempt(_ run: Run<Job>, onLocalExecutor executor: Int64) throws -> Attempt {
+        if let outcome = reportedOutcome(of: run) { return .reported(outcome) }
+        if api.engine.waits(for: executor) { return .handedOver }
+        // Only an executor that holds a lease is assumed to be alive and to run the job.
+        let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
+        let words = "the real server logs no failure for a run that no local executor pulled"
+        if isHeld || api.follows(.noLeases, words) { return .handedOver }
+        api.workerNotices.noteLeaseFailure(of: executor, during: api.engine.advance)
+        return fail(run, because: "local executor \(executor) has no lease, or its lease expired")
+    }
+
+    /// A report can come before its run, for example if a fault has postponed the run but the worker was on time.
+    private func reportedOutcome(of run: Run<Job>) -> Outcome? {
+        guard let reported = run.lastRun, !api.options.follows(.reportsAreOnlyAdded) else { return nil }
+        return reported >= run.runAt && reported <= run.attemptAt ? run.lastOutcome : nil
     }
 
     private func fail(_ run: Run<Job>, because reason: String, after delay: Span = .zero) -> Attempt {
@@ -168,6 +179,8 @@ final class JobRuns: JobSource {
         guard job.accountID != Accounts.systemID, job.executorType != .local else { return nil }
         return try Quota(api: api, db: db).budget(account: job.accountID)
     }
+
+    func worker(of job: Job) -> Int64? { job.executorType == .local ? job.executorID : nil }
 
     func plan(of job: Job) -> JobPlan {
         let timezone = job.executorType == .webhookURL ? job.timezone : nil

@@ -193,16 +193,4 @@ struct Planner {
             WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'
             """, [now, account])
     }
-
-    // MARK: Local executors
-
-    /// Records a run that a local executor has reported, and deactivates a one-time job.
-    /// Documented: product decisions, Leases.
-    func noteLocalRun(job id: Int64, account: Int64, at instant: Instant, state: Int64) throws {
-        guard let job = try StoredJob.find(id, account: account, in: db) else { return }
-        try schedules.recordRun(job: id, at: instant, state: state)
-        guard job.spec.isEmpty else { return }
-        try setInactive(job: id)
-        try unplan(job: id)
-    }
 }

@@ -1,4 +1,5 @@
 import CivilTime
+import OpenAPIContract
 import Scheduler0API
 import WireJSON
 
@@ -11,6 +12,14 @@ struct AIQuota {
 
         var feature: Feature { self == .prompt ? .prompts100KPerMonth : .classify100KPerMonth }
         var problem: Problem { self == .prompt ? .promptQuotaUsed : .classifyQuotaUsed }
+
+        /// The endpoints that use this quota.
+        var paths: [String] {
+            switch self {
+            case .prompt: ["/ai/prompt", "/prompt", "/ai/schedule"]
+            case .classify: ["/ai/prompt/classify", "/prompt/classify", "/ai/suggestions/analyze"]
+            }
+        }
     }
 
     static let ordinaryLimit: Int64 = 1000
@@ -18,7 +27,7 @@ struct AIQuota {
 
     let kind: Kind
     let limit: Int64
-    let used: Int64
+    private(set) var used: Int64
     let periodStart: Instant
     let reset: Instant
 
@@ -35,6 +44,21 @@ struct AIQuota {
     }
 
     var remaining: Int64 { max(0, limit - used) }
+
+    /// The quota as a read shows it: used up while `ai-quota-used` rejects its requests. The fault counts no match.
+    func shown(to request: Request) -> AIQuota {
+        let subjects = kind.paths.map { path in
+            let call = HTTPRequest(method: "POST", path: request.api.pathPrefix + path)
+            return call.faultSubject(request.api.contract.operation(of: call))
+        }
+        let isUsedUp = request.api.engine.faults.active.contains { fault in
+            (fault.effect as? AIFault)?.place == .quota && fault.isInEffect(at: request.now)
+                && subjects.contains(where: fault.rule.matches)
+        }
+        var shown = self
+        if isUsedUp { shown.used = max(used, limit) }
+        return shown
+    }
 
     var json: JSON { ["limit": .int(limit), "used": .int(used), "remaining": .int(remaining)] }
 
@@ -63,7 +87,7 @@ extension AIQuota {
         [
             "GET": { request in
                 let account = try Accounts.pathAccount(request)
-                let quota = try AIQuota(kind, account: account, request)
+                let quota = try AIQuota(kind, account: account, request).shown(to: request)
                 return HTTPResponse.success([
                     "id": .int(account), "accountId": .int(account), "requestCount": .int(quota.remaining),
                     "monthlyLimit": .int(quota.limit), "dateCreated": .string(quota.periodStart.rfc3339()),

@@ -150,12 +150,12 @@ enum Accounts {
 
     private static func usage(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
-        let prompt = try AIQuota(.prompt, account: id, request)
-        let classify = try AIQuota(.classify, account: id, request)
+        let prompt = try AIQuota(.prompt, account: id, request).shown(to: request)
+        let classify = try AIQuota(.classify, account: id, request).shown(to: request)
         return .success([
             "accountId": .int(id), "periodStart": .string(prompt.periodStart.rfc3339()),
             "nextResetDate": .string(prompt.reset.rfc3339()), "prompt": prompt.json, "classify": classify.json,
-            "estimatedCostUsd": 0,
+            "estimatedCostUsd": try PromptLog.totalCost(account: id, since: prompt.periodStart, request.db),
         ])
     }
 

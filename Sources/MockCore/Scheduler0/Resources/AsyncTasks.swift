@@ -42,11 +42,12 @@ enum AsyncTasks {
     }
 
     /// An account may read its own tasks. The operator and admin keys may also read the cluster's, which belong to
-    /// account 1.
+    /// account 1; the real server allows that only with account 1's header.
     /// Read in source: server-behaviour 12, task ownership.
     private static func mayRead(_ task: StoredTask, _ request: Request) throws -> Bool {
         if try task.accountID == request.accountID { return true }
-        return task.accountID == Accounts.systemID && request.caller.mayNameAnyAccount
+        guard task.accountID == Accounts.systemID, request.caller.mayNameAnyAccount else { return false }
+        return task.service == createJob || !request.api.meets(.backupsBelongToSystem)
     }
 
     /// Stores a task and returns its request ID. A task with an `output` is stored as already completed.

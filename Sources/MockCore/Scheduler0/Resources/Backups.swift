@@ -13,7 +13,8 @@ enum Backups {
     ]
 
     private static func backup(_ request: Request) throws -> HTTPResponse {
-        try start(AsyncTasks.backup, file: try fileName(request), words: "backup initiated", request)
+        let name = try BackupNames(api: request.api, db: request.db).take(at: request.now)
+        return try start(AsyncTasks.backup, file: name, words: "backup initiated", request)
     }
 
     /// The Go client 1.4.0 sends `{"destPath": "…"}` to this endpoint.
@@ -43,20 +44,17 @@ enum Backups {
 
     private static func start(_ service: String, file: String, words: String, _ request: Request) throws -> HTTPResponse
     {
-        let account = request.account?.id ?? Accounts.systemID
         let requestID = try AsyncTasks.enqueue(
-            service: service, input: ["file": .string(file)], account: account, request)
+            service: service, input: ["file": .string(file)], account: try owner(request), request)
         return .success(["status": .string(words), "requestId": .string(requestID)], status: 202)
     }
 
-    /// A name such as `db-20260212-114810.db`, from the world's time in UTC.
-    /// A second one in that second ends in `-2.db`.
-    private static func fileName(_ request: Request) throws -> String {
-        let digits = request.now.rfc3339().prefix(19).filter(\.isNumber)
-        let name = "db-\(digits.prefix(8))-\(digits.dropFirst(8))"
-        let earlier = try request.db.count(
-            "SELECT COUNT(*) FROM tasks WHERE service = ? AND input LIKE ?", [AsyncTasks.backup, "%\(name)%"])
-        return earlier == 0 ? "\(name).db" : "\(name)-\(earlier + 1).db"
+    /// The account that the task belongs to.
+    private static func owner(_ request: Request) throws -> Int64 {
+        guard let named = request.account?.id, named != Accounts.systemID else { return Accounts.systemID }
+        // A seed may lack the System account.
+        guard case .some = try Accounts.level(of: Accounts.systemID, request.db) else { return named }
+        return request.api.meets(.backupsBelongToSystem) ? Accounts.systemID : named
     }
 
     /// Reports the progress of the latest backup or restore. Documented: sdk-behaviour 2 (Go client 1.4.0).
@@ -72,19 +70,17 @@ enum Backups {
             ])
         }
         let end = last.state.hasEnded ? last.dateModified ?? last.dateCreated : nil
-        let file = (try? JSON.parse(last.input))?["file"] ?? ""
         return .success([
             "operationType": last.service == AsyncTasks.backup ? "backup" : "restore",
             "status": .string(word(last)), "progress": last.state.hasEnded ? 100 : 0,
             "message": .string(last.output), "startTime": .string(last.dateCreated.rfc3339()),
-            "endTime": end.map { .string($0.rfc3339()) } ?? .null, "backupPath": file,
+            "endTime": end.map { .string($0.rfc3339()) } ?? .null, "backupPath": .string(last.file),
         ])
     }
 
     private static func word(_ task: StoredTask) -> String {
         switch task.state {
-        case .notStarted: "pending"
-        case .inProgress: "in_progress"
+        case .notStarted, .inProgress: "in-progress"
         case .success: "completed"
         case .failed: "failed"
         }

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// A stub of `/cluster`. Node 1 is the leader and the only live node; added nodes are only listed.
+/// A stub of `/cluster`. Node 1 is the leader and the only live node; adding or removing one changes only the list.
 /// Read in source: server-behaviour 11.2.
 enum Cluster {
     static let handlers: [String: Handler] = [
@@ -9,7 +9,7 @@ enum Cluster {
         "promoteNode": { try known($0, says: "node promoted to voter") },
         "demoteNode": { try known($0, says: "node demoted to non-voter") },
         "transferLeadership": { _ in status("leadership transferred") }, "forceRebuild": forceRebuild,
-        "addSelf": { _ in status("added") }, "removeSelf": { _ in status("removed") },
+        "addSelf": addSelf, "removeSelf": { _ in status("removed") },
         "resetRaft": { _ in status("raft reset") }, "dumpScheduleQueue": scheduleQueue,
         "dumpJobExecutionsCache": { _ in HTTPResponse.success([:]) }, "dumpJobQueues": jobQueues,
         "dumpJobQueueVersions": jobQueueVersions,
@@ -26,7 +26,7 @@ enum Cluster {
             row -> JSON in
             ["clientAddress": .string(row[0]), "nodeAddress": .string(row[1]), "nodeId": .int(row[2])]
         }
-        return .success(.array([own] + others))
+        return .success(.array(try request.raft.isOwnNodeRemoved() ? others : [own] + others))
     }
 
     private static func addNode(_ request: Request) throws -> HTTPResponse {
@@ -49,11 +49,18 @@ enum Cluster {
             throw Problem.nodeToRemoveUnknown(id)
         }
         try request.db.run("DELETE FROM nodes WHERE id = ?", [id])
+        if id == Raft.ownID, !request.api.options.follows(.ownNodeStays) { try request.raft.setOwnNodeRemoved(true) }
         return status("node removed")
     }
 
+    private static func addSelf(_ request: Request) throws -> HTTPResponse {
+        if try !isKnown(Raft.ownID, request) { try request.raft.setOwnNodeRemoved(false) }
+        return status("added")
+    }
+
     private static func isKnown(_ id: Int64, _ request: Request) throws -> Bool {
-        try id == 1 || request.db.count("SELECT COUNT(*) FROM nodes WHERE id = ?", [id]) > 0
+        if id == Raft.ownID, try !request.raft.isOwnNodeRemoved() { return true }
+        return try request.db.count("SELECT COUNT(*) FROM nodes WHERE id = ?", [id]) > 0
     }
 
     private static func known(_ request: Request, says text: String) throws -> HTTPResponse {

@@ -4,7 +4,8 @@ import WireJSON
 /// The leases of local executors: each pull renews one. Documented: product decisions, Leases.
 enum Leases {
     static func renew(executor: Int64, jobs: Int, _ request: Request) throws {
-        let expiry = request.now + request.api.options.leaseTTL
+        let options = request.api.options
+        let expiry = min(request.now + (options.leaseTTLSetting ?? options.leaseTTL), WorldClock.end)
         try request.db.run(
             """
             INSERT INTO leases (executor_id, expires_at, last_pull_at, pulls) VALUES (?, ?, ?, 1)

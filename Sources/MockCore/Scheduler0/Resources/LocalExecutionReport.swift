@@ -9,12 +9,12 @@ struct LocalExecutionReport {
     let jobID: Int64
     let uniqueID: String
     let state: Int64
-    let lastExecution: Instant?
-    let nextExecution: Instant?
+    private(set) var lastExecution: Instant?
+    private(set) var nextExecution: Instant?
     let executionVersion: Int64
     let jobQueueVersion: Int64
 
-    init(_ json: JSON, _ api: Scheduler0) throws {
+    init(_ json: JSON, at pointer: String, _ api: Scheduler0) throws {
         let fields = try Fields(json, structName: "LocalExecutionReport")
         jobID = try fields.uint("jobId") ?? 0
         uniqueID = try fields.string("uniqueId") ?? ""
@@ -25,14 +25,21 @@ struct LocalExecutionReport {
         else { throw Problem.reportStateInvalid(state) }
         executionVersion = try fields.uint("executionVersion") ?? 0
         jobQueueVersion = try fields.uint("jobQueueVersion") ?? 0
-        lastExecution = try Self.time(fields.string("lastExecutionTime"))
-        nextExecution = try Self.time(fields.string("nextExecutionTime"))
+        let (last, next) = (try fields.string("lastExecutionTime"), try fields.string("nextExecutionTime"))
+        guard isComplete else { return }
+        lastExecution = Self.time(last, at: "\(pointer)/lastExecutionTime", api)
+        nextExecution = Self.time(next, at: "\(pointer)/nextExecutionTime", api)
     }
 
-    /// An invalid time is treated as unset, as on the real server.
-    private static func time(_ text: String?) throws -> Instant? {
-        guard let text, !text.isEmpty else { return nil }
-        return (try? Fields.date(text, field: "time", in: .utc)) ?? nil
+    /// An invalid time is treated as unset, as on the real server, for which only RFC 3339 is valid.
+    private static func time(_ text: String?, at pointer: String, _ api: Scheduler0) -> Instant? {
+        func read(_ text: String) -> Instant? { try? Fields.date(text, field: "time", in: .utc) }
+        // A time with a space, as from Python's `str`, is lost here too. It still deserves the warning.
+        guard let text, read(text.replacing(" ", with: "T")) ?? read(text) != nil else { return nil }
+        let instant = read(text)
+        if (try? GoTime.validate(text)) != nil { return instant }
+        let words = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
+        return api.follows(.reportTimesNeedOffset, at: pointer, words) ? nil : instant
     }
 
     var isComplete: Bool { jobID != 0 && !uniqueID.isEmpty }

@@ -74,9 +74,13 @@ enum LocalExecutors {
         guard case .array(let elements) = json.isNull ? .array([]) : json else {
             throw Problem.wrongType(found: json.goKind, goType: "[]models.LocalExecutionReport", field: "")
         }
-        _ = try find(request)
-        let reports = try elements.map { try LocalExecutionReport($0, request.api) }.filter(\.isComplete)
-        for report in reports { try log(report, request) }
+        let executor = try find(request)
+        let reports = try elements.enumerated()
+            .map { try LocalExecutionReport($0.element, at: "/\($0.offset)", request.api) }.filter(\.isComplete)
+        for report in reports {
+            try log(report, request)
+            try apply(report, from: executor.id, request)
+        }
         let runs = Int64(reports.count { $0.state != ExecutionState.scheduled.rawValue })
         // A report never deactivates jobs, even if it uses up the quota. Read in source: server-behaviour 8, Quota.
         try Quota(api: request.api, db: request.db).take(runs, account: request.accountID)
@@ -96,9 +100,14 @@ enum LocalExecutors {
                 request.accountID, report.jobID, project ?? 0, report.state, report.executionVersion,
                 report.jobQueueVersion, report.lastExecution, report.nextExecution, report.uniqueID, request.now,
             ])
-        guard report.state == 1 || report.state == 2 else { return }
-        try Planner(api: request.api, db: request.db).noteLocalRun(
-            job: report.jobID, account: request.accountID, at: report.lastExecution ?? request.now,
-            state: report.state)
+    }
+
+    /// A row for another executor's job is only logged. Read in source: server-behaviour 8, Report effects.
+    private static func apply(_ report: LocalExecutionReport, from executor: Int64, _ request: Request) throws {
+        guard let outcome = Outcome(rawValue: report.state),
+            let job = try StoredJob.find(report.jobID, account: request.accountID, in: request.db),
+            job.executorID == executor || request.api.options.follows(.reportsChangeAnyJob)
+        else { return }
+        try ReportedResult(report: report, outcome: outcome, job: job, request: request).apply()
     }
 }

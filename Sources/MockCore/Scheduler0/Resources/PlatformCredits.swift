@@ -13,6 +13,10 @@ struct PlatformCredits {
         "/credit": ["POST": credit], "/auto-topup": ["PUT": setTopUp], "/ledger": ["GET": ledger],
     ]
 
+    /// The price of one token without the markup, in millionths of a dollar.
+    static let inputPrice: Int64 = 3
+    static let outputPrice: Int64 = 15
+
     /// A new account's credit, in millionths of a dollar.
     private static let welcome: Int64 = 5_000_000
     /// The number of ledger entries to keep, for all accounts together.
@@ -52,8 +56,8 @@ struct PlatformCredits {
     /// Charges for a response of a platform model, even if the response is unusable.
     mutating func pay(input: Int64, output: Int64, model: String, promptRequest: Int64) throws {
         guard balance > 0 else { return }
-        // A million input tokens cost $3 and a million output tokens $15. The charge is 1.2 times that, rounded up.
-        let cost = ((3 * input + 15 * output) * 6 + 4) / 5
+        // The charge is 1.2 times the price, rounded up.
+        let cost = ((Self.inputPrice * input + Self.outputPrice * output) * 6 + 4) / 5
         try add(Entry(amount: -min(cost, balance), kind: "consume", model: model, promptRequest: promptRequest))
         if topUp.isOn, balance < topUp.threshold { try add(Entry(amount: topUp.amount, kind: "auto_topup")) }
     }
@@ -99,7 +103,7 @@ struct PlatformCredits {
         ])
     }
 
-    private static func dollars(_ micros: Int64) -> JSON {
+    static func dollars(_ micros: Int64) -> JSON {
         micros.isMultiple(of: 1_000_000) ? .int(micros / 1_000_000) : .double(Double(micros) / 1_000_000)
     }
 

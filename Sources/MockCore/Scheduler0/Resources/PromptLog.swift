@@ -36,6 +36,20 @@ enum PromptLog {
         return id
     }
 
+    /// The SQL for a row's cost in millionths of a dollar. Read in source: server-behaviour 10.6.
+    private static let cost =
+        "\(PlatformCredits.inputPrice) * input_tokens + \(PlatformCredits.outputPrice) * output_tokens"
+
+    /// The cost of an account's prompts in dollars.
+    static func totalCost(account: Int64, since start: Instant, _ db: Database) throws -> JSON {
+        let micros = try db.count(
+            """
+            SELECT CAST(TOTAL(\(cost)) AS INTEGER) FROM prompt_requests
+            WHERE account_id = ? AND kind = 'prompt' AND date_created >= ?
+            """, [account, start])
+        return PlatformCredits.dollars(micros)
+    }
+
     private static func list(_ request: Request) throws -> HTTPResponse {
         let call = request.call
         var condition = "account_id = ? AND kind = 'prompt'"
@@ -62,7 +76,7 @@ enum PromptLog {
         let rows = try request.db.all(
             """
             SELECT id, account_id, prompt, provider, model, output, input_tokens, output_tokens, status, error,
-                date_created FROM prompt_requests
+                date_created, \(cost) FROM prompt_requests
             WHERE \(condition) ORDER BY date_created \(order), id \(order) LIMIT ? OFFSET ?
             """, SQLArguments(arguments + [limit, offset]), json)
         return .success(
@@ -82,7 +96,7 @@ enum PromptLog {
             "id": .int(row[0]), "account_id": .int(row[1]), "prompt": .string(row[2]), "provider": .string(row[3]),
             "model": .string(row[4]), "output": .string(row[5]), "input_tokens": .int(input),
             "output_tokens": .int(output), "total_tokens": .int(input + output), "duration_ms": 0,
-            "estimated_cost_usd": 0, "status": .string(row[8]),
+            "estimated_cost_usd": PlatformCredits.dollars(row[11]), "status": .string(row[8]),
         ]
         if let error = row[9] as String? { object.append("error", .string(error)) }
         object.append("date_created", .string((row[10] as Instant).rfc3339()))

@@ -15,18 +15,17 @@ struct Backup {
     private var folder: BackupFolder { BackupFolder(api.options.backupDirectory) }
     private var queue: TaskQueue { TaskQueue(api: api, db: db) }
 
-    private func file(_ task: StoredTask) -> String { (try? JSON.parse(task.input))?["file"]?.stringValue ?? "" }
+    /// The value in a backup file that has the ID of the task that wrote it.
+    private static let writerKey = "written_by_task"
 
     func write(_ task: StoredTask) throws {
-        let name = file(task)
-        let path = folder.url(name).path
+        let path = folder.url(task.file).path
         do {
-            try folder.create()
-            try DataFile.check(path: path)
-            DataFile.createIfMissing(path: path)
+            try folder.prepareFile(at: path)
             let copy = try Database(path: path)
             try DataFile.check(copy, api.engine.store.schema)
             try db.copy(to: copy)
+            try api.engine.keep(Self.writerKey, task.id, copy)
             // A backup must be a single file, without a write-ahead log.
             try copy.script("PRAGMA journal_mode = DELETE")
             try queue.end(task, .success, output: "Backup completed (local only), path: \(path)")
@@ -37,15 +36,18 @@ struct Backup {
 
     /// The file is validated first, so that an invalid backup changes nothing.
     func restore(_ task: StoredTask) throws {
-        let path = folder.url(file(task)).path
+        let path = folder.url(task.file).path
         guard FileManager.default.fileExists(atPath: path) else {
             return try queue.fail(task, "backup file does not exist: \(path)")
         }
         do {
             let copy = try DatabaseUpgrade(path: path, schema: api.engine.store.schema).readBackup()
             guard try isWorld(copy) else { throw RestoreFailure.noBackup }
-            try copy.copy(to: db)
-            try api.reloadWorld(db)
+            let names = BackupNames(api: api, db: db), usedNames = try names.used()
+            let unfinished = try unfinishedBackups(in: copy)
+            try api.restoreWorld(copy, db)
+            try names.remember(usedNames)
+            try settle(unfinished, restoredBy: task)
             try adopt(task)
         } catch {
             try queue.fail(task, "\(path) is not a backup of this server: \(Store.reason(error))")
@@ -79,12 +81,39 @@ struct Backup {
         var description: String { "it has no data in a format that this version reads" }
     }
 
-    /// Marks both tasks as completed in the restored data, which lacks the restore's and has the backup's as
-    /// unfinished.
+    /// A backup task as the file has it, and as the world had it just before the restore.
+    private typealias UnfinishedBackup = (restored: StoredTask, latest: StoredTask?)
+
+    private func unfinishedBackups(in copy: Database) throws -> [UnfinishedBackup] {
+        let tasks = try copy.all(
+            "SELECT \(StoredTask.columns) FROM tasks WHERE service = ? AND state < 2 ORDER BY id", [AsyncTasks.backup],
+            StoredTask.init)
+        return try tasks.map { task in
+            (task, try StoredTask.find(task.requestID, db).flatMap { $0.input == task.input ? $0 : nil })
+        }
+    }
+
+    /// Completes the task that wrote the restored file. Any other backup stays in the queue, unless it has run since
+    /// and would now overwrite its own file.
+    private func settle(_ unfinished: [UnfinishedBackup], restoredBy restore: StoredTask) throws {
+        let tasks = unfinished.map(\.restored), writerID = try api.engine.number(Self.writerKey, db)
+        try api.engine.forget(Self.writerKey, db)
+        // A file of 0.2.0 or earlier does not name its task, and may have been renamed.
+        let writer = tasks.first { $0.id == writerID } ?? tasks.first { $0.fileName == restore.fileName } ?? tasks.first
+        for (task, latest) in unfinished {
+            let path = folder.url(task.file).path
+            if task.id == writer?.id || api.options.follows(.restoresForgetBackups) {
+                try db.run("UPDATE tasks SET state = 2, output = 'Backup completed' WHERE id = ?", [task.id])
+            } else if let latest {
+                if latest.state.hasEnded { try queue.end(task, latest.state, output: latest.output) }
+            } else if FileManager.default.fileExists(atPath: path) {
+                try queue.fail(task, "backup to \(path) was not resumed after a restore: the file exists")
+            }
+        }
+    }
+
+    /// Marks the restore's task as completed in the restored data, which usually lacks it.
     private func adopt(_ task: StoredTask) throws {
-        try db.run(
-            "UPDATE tasks SET state = 2, output = 'Backup completed' WHERE service = ? AND state < 2",
-            [AsyncTasks.backup])
         if let known = try StoredTask.find(task.requestID, db) {
             return try queue.end(known, .success, output: "Restore completed")
         }

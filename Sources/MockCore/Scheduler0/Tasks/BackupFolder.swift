@@ -4,6 +4,10 @@
     import Foundation
 #endif
 
+#if canImport(Glibc)
+    import Glibc
+#endif
+
 /// The folder for backups. Check a client's path with `contains`, so that no file outside it is read or written.
 struct BackupFolder {
     private let root: URL
@@ -28,5 +32,27 @@ struct BackupFolder {
         path.hasPrefix("/") ? URL(fileURLWithPath: path) : root.appendingPathComponent(path)
     }
 
-    func create() throws { try FileManager.default.createDirectory(at: root, withIntermediateDirectories: true) }
+    /// Creates the folder and an empty file, where they are missing. It calls the system itself, because the errors of
+    /// Foundation and SQLite do not give the cause in words.
+    func prepareFile(at path: String) throws {
+        var folder = root.path.hasPrefix("/") ? "" : "."
+        for name in root.path.split(separator: "/") {
+            folder += "/\(name)"
+            if access(folder, F_OK) != 0, mkdir(folder, 0o777) != 0, errno != EEXIST {
+                throw Failure(code: errno, action: "create the folder \(folder)")
+            }
+        }
+        try DataFile.check(path: path)
+        // Only the owner may read the file, because it holds secrets.
+        let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        guard file >= 0 else { throw Failure(code: errno, action: "open the file") }
+        close(file)
+    }
+
+    private struct Failure: Error, CustomStringConvertible {
+        let code: Int32
+        let action: String
+
+        var description: String { "cannot \(action): \(String(cString: strerror(code)).lowercased())" }
+    }
 }

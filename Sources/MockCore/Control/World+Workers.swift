@@ -1,0 +1,27 @@
+import CivilTime
+
+/// The server's access to an advance with `waitForWorkers`.
+extension World {
+    /// The number of runs that hold the clock until their workers report.
+    package var awaitedRunCount: Int { engine.awaitedRuns.count }
+
+    /// What may explain a failed test of a worker.
+    package var workerNotices: [String] { (try? engine.store.access(scheduler0.workerNotices.sentences)) ?? [] }
+
+    /// Call this when no report has come within the webhook timeout.
+    package func timeOutWorkers() {
+        do { try engine.releaseAwaitedRuns(checkingAll: true) } catch { engine.failures.append("\(error)") }
+        for run in engine.awaitedRuns {
+            guard let notice = scheduler0.workerNotices.noteTimeout(of: run, at: engine.clock.latest) else { continue }
+            shared.hints.append(notice)
+        }
+        stopWaitingForWorkers()
+    }
+
+    /// Lets the leases decide the awaited runs, and the later runs of their executors in this advance.
+    func stopWaitingForWorkers() {
+        let executors = engine.awaitedRuns.map(\.executor)
+        engine.advance?.timedOutExecutors.formUnion(executors)
+        engine.catchUp()
+    }
+}

@@ -1,0 +1,73 @@
+import CivilTime
+
+/// Applies a success or failure that a job's own local executor has reported. Documented: product decisions, Leases.
+struct ReportedResult {
+    let report: LocalExecutionReport
+    let outcome: Outcome
+    let job: StoredJob
+    let request: Request
+
+    private var api: Scheduler0 { request.api }
+    private var db: Database { request.db }
+    private var planner: Planner { Planner(api: api, db: db) }
+    private var schedules: Schedules { Schedules(engine: api.engine, db: db, source: JobRuns.number) }
+    private var time: Instant { report.lastExecution ?? request.now }
+
+    /// Call this after the report's row has been logged.
+    func apply() throws {
+        if !api.options.follows(.reportsAreOnlyAdded) { try giveToItsRun() }
+        try schedules.recordRun(job: job.id, at: time, state: outcome.rawValue)
+        guard job.spec.isEmpty else { return }
+        if !api.meets(.reportedJobsStayActive) { try planner.setInactive(job: job.id) }
+        try planner.unplan(job: job.id)
+    }
+
+    private func giveToItsRun() throws {
+        try ListIndex.executionsOfRun.make(request)
+        if try isRepeated() { return }
+        if let failure = try leaseFailure() {
+            try db.run("DELETE FROM executions WHERE id = ?", [failure])
+            api.pastRuns = PastRuns()
+        } else if try !api.engine.awaitedRuns.isEmpty && !isOfEarlierRun() {
+            try api.engine.endAwaitedRun(of: job.id, outcome, JobRuns(api: api, db: db), db)
+        }
+    }
+
+    /// A worker sends a row again if it got no response.
+    private func isRepeated() throws -> Bool {
+        try db.count(
+            """
+            SELECT COUNT(*) FROM executions
+            WHERE account_id = ? AND job_id = ? AND unique_id = ? AND last_execution IS ? AND state IN (1, 2)
+            """, [job.accountID, job.id, report.uniqueID, report.lastExecution]) > 1
+    }
+
+    /// The ID of the failure that the mock itself has logged for the reported run.
+    private func leaseFailure() throws -> Int64? {
+        let row = try db.first(
+            """
+            SELECT \(StoredExecution.columns) FROM executions
+            WHERE account_id = ? AND job_id = ? AND unique_id IS NULL AND last_execution <= ? AND state <> 0
+            ORDER BY last_execution DESC LIMIT 1
+            """, [job.accountID, job.id, time], StoredExecution.init)
+        guard let row, row.state == Outcome.failure.rawValue else { return nil }
+        var nextRuns = [row.nextExecution]
+        // A change of the job since then may have brought its next run forward.
+        if let changed = job.dateModified, changed >= row.dateCreated {
+            let timetable = planner.timetable(of: job)
+            nextRuns.append(timetable.first(from: changed, created: job.dateCreated, lastRun: row.lastExecution))
+        }
+        return nextRuns.compactMap(\.self).allSatisfy { time < $0 } ? row.id : nil
+    }
+
+    /// Whether the result is that of a past run which had none yet. A time that fits no such run, such as one from the
+    /// real clock, is taken to mean the current run.
+    private func isOfEarlierRun() throws -> Bool {
+        guard let plan = try schedules.find(job: job.id), plan.version > 1, let run = plan.runAt, time < run else {
+            return false
+        }
+        guard let last = plan.lastRun else { return time >= job.dateCreated }
+        let unreported = planner.timetable(of: job).first(from: last, created: job.dateCreated, lastRun: last)
+        return unreported.map { $0 <= time } ?? false
+    }
+}

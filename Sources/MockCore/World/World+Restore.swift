@@ -1,0 +1,27 @@
+import CivilTime
+
+extension World {
+    /// Replaces the world's data with a backup that has been validated. Inferred: server-behaviour 12, restore.
+    func restore(_ backup: Database, into db: Database) throws {
+        guard scheduler0.meets(.restoreKeepsClock) else {
+            try backup.copy(to: db)
+            return try reload(db)
+        }
+        // The changes are made in a temporary copy, so that a failure leaves the world as it was.
+        let merged = try Database(path: "")
+        try backup.copy(to: merged)
+        try merged.transaction {
+            try engine.setClock(engine.clock.mode, merged)
+            try Sinks.copy(from: db, to: merged)
+        }
+        let kept = (engine.clock, engine.advance, sinkUsage)
+        try merged.copy(to: db)
+        try reload(db)
+        (engine.clock, engine.advance, sinkUsage) = kept
+        // As after a restart, recurring jobs skip the runs that they have missed.
+        try engine.transaction(db) {
+            try Housekeeping.clockWasSet(api: scheduler0, db: db)
+            try Planner(api: scheduler0, db: db).skipMissedTicks()
+        }
+    }
+}
