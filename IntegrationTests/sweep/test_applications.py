@@ -72,7 +72,7 @@ def test_a_bug_is_a_finding(sweep, application, bug, test, cause):
     [
         ("gym", "debited-after-leaving", "leaving", ["transient-503", "outage"], "gave up silently"),
         ("standup", "utc-offset-frozen", "changing_the_hour", ["daylight-saving"], "in this season"),
-        ("trials", "delete-before-replace", "extension", ["transient-503"], "had deleted the old job first"),
+        ("trials", "delete-before-replace", "extension", ["transient-503", "outage"], "had deleted the old job first"),
     ],
 )
 def test_a_bug_that_may_be_deliberate_is_a_risk(sweep, application, bug, test, causes, words):
