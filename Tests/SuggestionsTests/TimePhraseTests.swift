@@ -119,6 +119,7 @@ struct TimePhraseTests {
             "by 5 people", "on the 5th floor", "24/7", "to room 3", "by Monday's standard", "one by one",
             "in March style?",
             "with 2 pills", "at 99", "yesterday", "from last Friday", "from Monday", "since two days ago", "in 1/2",
+            "from earlier today", "from earlier this week", "from earlier this",
         ])
     func distractors(phrase: String) throws {
         let temporal = try #require(try suggestion("I will send the report \(phrase)")["temporal"])

@@ -66,7 +66,8 @@ extension TemporalReader {
             let next = text(index + 1)
             let isPeriod = EnglishCalendar.units[next] != nil || EnglishCalendar.dayParts[next] != nil
             return isPeriod || EnglishCalendar.weekdays[next] != nil || next == "weekend" ? index + 2 : nil
-        case "earlier": return ["today", "this"].contains(text(index + 1)) ? index + 3 : nil
+        case "earlier" where text(index + 1) == "today": return index + 2
+        case "earlier": return text(index + 1) == "this" && !text(index + 2).isEmpty ? index + 3 : nil
         case "this":
             switch EnglishCalendar.dayParts[text(index + 1)] {
             case .morning: return now.hour >= 12 ? index + 2 : nil
