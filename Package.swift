@@ -161,7 +161,7 @@ let package = Package(
         tests(
             "MockCoreTests",
             [
-                "SeededTesting", "CivilTime", "MockCore", "MockEngine", "OpenAPIContract", "WireJSON",
+                "SeededTesting", "CivilTime", "MockCore", "MockEngine", "MockServer", "OpenAPIContract", "WireJSON",
                 "CScheduler0SQLite",
             ]),
         tests(

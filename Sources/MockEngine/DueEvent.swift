@@ -32,9 +32,18 @@ package struct DueEvent: Hashable, Comparable {
                 """, [source]
             ) { DueEvent(at: $0[0], sequence: $0[1], subject: .runs(source: source)) }
         case .timer:
-            try db.first(
-                "SELECT due_at, sequence, name, subject FROM timers ORDER BY due_at, sequence LIMIT 1"
-            ) { DueEvent(at: $0[0], sequence: $0[1], subject: .timer(name: $0[2], subject: $0[3])) }
+            try db.first(TimerColumn.firstDue) { row in
+                let row = row.named(TimerColumn.self)
+                return DueEvent(
+                    at: row[.dueAt], sequence: row[.sequence], subject: .timer(name: row[.name], subject: row[.subject])
+                )
+            }
         }
     }
+}
+
+private enum TimerColumn: Int, SelectedColumn {
+    case dueAt, sequence, name, subject
+
+    static let firstDue = "SELECT \(list) FROM timers ORDER BY due_at, sequence LIMIT 1"
 }

@@ -31,26 +31,28 @@ package struct Run<Job> {
     package internal(set) var isManual = false
     package let job: Job
 
-    /// The columns that `init` reads. A query must select them before its own.
-    package static var columns: String {
-        "job_id, due_at, run_at, attempt_at, attempt, version, last_run, last_state, pending_state"
-    }
-    package static var columnCount: Int { 9 }
-
     package init(_ row: Row, job: Job) {
-        jobID = row[0]
-        let lastAttempt = row[3] as Instant?
-        let due = row[1] as Instant? ?? lastAttempt ?? .epoch
+        let row = row.named(RunColumn.self)
+        jobID = row[.jobID]
+        let lastAttempt = row[.attemptAt] as Instant?
+        let due = row[.dueAt] as Instant? ?? lastAttempt ?? .epoch
         dueAt = due
-        runAt = row[2] as Instant? ?? due
+        runAt = row[.runAt] as Instant? ?? due
         attemptAt = lastAttempt ?? due
-        attempt = row[4]
+        attempt = row[.attempt]
         hasBegun = attempt > 0 || lastAttempt != nil
         wasBrokenOff = lastAttempt == due
-        version = row[5]
-        lastRun = row[6]
-        lastOutcome = (row[7] as Int64?).flatMap(Outcome.init(rawValue:))
-        pending = (row[8] as Int64?).flatMap(Outcome.init(rawValue:))
+        version = row[.version]
+        lastRun = row[.lastRun]
+        lastOutcome = (row[.lastState] as Int64?).flatMap(Outcome.init(rawValue:))
+        pending = (row[.pendingState] as Int64?).flatMap(Outcome.init(rawValue:))
         self.job = job
     }
+}
+
+/// The columns of `schedules` that a `Run` reads.
+enum RunColumn: Int, SelectedColumn {
+    case jobID, dueAt, runAt, attemptAt, attempt, version, lastRun, lastState, pendingState
+
+    static let count = allCases.count
 }

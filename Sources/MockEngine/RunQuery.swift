@@ -4,9 +4,9 @@ package import CivilTime
 package struct RunQuery: Sendable {
     private let selection: String
 
-    /// `columns` start at position `Run.columnCount` of each row. `joins` may refer to `job_id`.
+    /// Read the `columns` with `Row.job`. `joins` may refer to `job_id`.
     package init(source: Int64, columns: String, joins: String) {
-        selection = "SELECT \(Run<Void>.columns), \(columns) FROM schedules \(joins) WHERE schedules.source = \(source)"
+        selection = "SELECT \(RunColumn.list), \(columns) FROM schedules \(joins) WHERE schedules.source = \(source)"
     }
 
     package func due<Job>(
@@ -24,4 +24,9 @@ package struct RunQuery: Sendable {
     package func planned<Job>(until limit: Instant, _ db: Database, _ decode: (Row) -> Run<Job>) throws -> [Run<Job>] {
         try db.all("\(selection) AND due_at <= ? ORDER BY due_at, sequence", [limit], decode)
     }
+}
+
+extension Row {
+    /// The job's own columns in a row of a `RunQuery`.
+    package func job<Column>(_ columns: Column.Type) -> NamedRow<Column> { named(columns, after: RunColumn.count) }
 }

@@ -25,16 +25,24 @@ package struct Schedules {
     /// The SQL condition for a run that has not begun.
     static let notBegun = "attempt = 0 AND attempt_at IS NULL"
 
+    private enum Column: Int, SelectedColumn {
+        case dueAt, runAt, version, hasBegun, lastRun, lastState, attempt
+
+        var sql: String { self == .hasBegun ? "NOT (\(Schedules.notBegun))" : sqlName }
+    }
+
+    private static let columns = Column.list
+
     package func find(job: Int64) throws -> Entry? {
         try db.first(
-            """
-            SELECT due_at, run_at, version, attempt > 0 OR attempt_at IS NOT NULL, last_run, last_state, attempt
-            FROM schedules WHERE source = ? AND job_id = ?
-            """, [source, job]
+            "SELECT \(Self.columns) FROM schedules WHERE source = ? AND job_id = ?", [source, job]
         ) { row in
-            Entry(
-                dueAt: row[0], runAt: row[1], version: row[2], hasBegun: row[3], lastRun: row[4],
-                lastOutcome: (row[5] as Int64?).flatMap(Outcome.init(rawValue:)), failedAttempts: row[6])
+            let row = row.named(Column.self)
+            return Entry(
+                dueAt: row[.dueAt], runAt: row[.runAt], version: row[.version], hasBegun: row[.hasBegun],
+                lastRun: row[.lastRun],
+                lastOutcome: (row[.lastState] as Int64?).flatMap(Outcome.init(rawValue:)), failedAttempts: row[.attempt]
+            )
         }
     }
 

@@ -116,6 +116,15 @@ import Testing
         }
     }
 
+    @Test(arguments: ["MockCore", "MockEngine"])
+    func wideRowsAreReadByName(_ folder: String) throws {
+        for source in try Self.sources(under: "Sources/\(folder)") {
+            for line in source.lines where line.contains("row[3]") || line.contains("$0[3]") {
+                Issue.record("\(source.path) reads a fourth column by position; declare a SelectedColumn: \(line)")
+            }
+        }
+    }
+
     /// The type a line declares at the top of a file.
     private static func declaredType(_ line: Substring) -> String? {
         guard line.first?.isLetter == true else { return nil }

@@ -2,15 +2,16 @@ import CivilTime
 import WireJSON
 
 /// Handles `/clock`. The steps of an advance are in `World+Advance.swift`.
-enum ClockControl {
-    static let handlers: [String: ControlHandler] = [
-        "getClock": { ControlResponse.json(try overview($0.engine)) }, "setClock": set,
-        "advanceClock": { request in
-            if request.body.flag("dryRun") { return try request.world.forecast(request.body) }
-            try request.world.beginAdvance(request.body)
-            return HandlerResult.advance
-        },
-    ]
+package enum ClockControl {
+    package static func getClock(_ request: ControlRequest) throws -> HTTPResponse {
+        ControlResponse.json(try overview(request.engine))
+    }
+
+    package static func advanceClock(_ request: ControlRequest) throws -> any HandlerReturn {
+        if request.body.flag("dryRun") { return try request.world.forecast(request.body) }
+        try request.world.beginAdvance(request.body)
+        return HandlerResult.advance
+    }
 
     static func overview(_ engine: Engine) throws -> JSON {
         let due = try engine.store.access { db in try engine.agenda.firstRun(db)?.at }
@@ -22,7 +23,7 @@ enum ClockControl {
 
     /// Sets the clock. Setting it back repeats no run, because a job's next run is always after its last. An untouched
     /// world loads its seed again, so that the seed's dates are relative to the new time.
-    private static func set(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func setClock(_ request: ControlRequest) throws -> HTTPResponse {
         let engine = request.engine
         if !request.body.has("now") { try request.world.loadAwaitedSeed() }
         guard !request.world.isAdvancing, !request.world.standsForDeliveries else {

@@ -1,34 +1,38 @@
 import WireJSON
 
 /// Handles `/faults`, which lists faults and switches them on and off. Documented: product decisions, section 8.
-enum FaultControl {
-    static let handlers: [String: ControlHandler] = [
-        "listFaults": { request in
-            let engine = request.engine
-            return ControlResponse.json(["faults": engine.faults.json(at: engine.clock.latest)])
-        },
-        "listFaultCatalogue": { _ in ControlResponse.json(["faults": .array(FaultEntry.all.map(\.json))]) },
-        "setFault": { request in
-            try request.world.mustNotAdvance()
-            let fault = try FaultReader(world: request.world).read(request.body, name: request.name)
-            try change(request, adding: fault) { _ in false }
-            return ControlResponse.json(fault.json(at: request.engine.clock.latest))
-        },
-        "endFault": { request in
-            try request.world.mustNotAdvance()
-            guard request.engine.faults.active.contains(where: { $0.name == request.name }) else {
-                throw ControlError(
-                    status: 404, error: "no fault \"\(request.name)\" is on", hint: "GET /__admin/faults lists them")
-            }
-            try change(request) { $0.name == request.name }
-            return ControlResponse.done
-        },
-        "endFaults": { request in
-            try request.world.mustNotAdvance()
-            try change(request) { _ in true }
-            return ControlResponse.done
-        },
-    ]
+package enum FaultControl {
+    package static func listFaults(_ request: ControlRequest) -> HTTPResponse {
+        let engine = request.engine
+        return ControlResponse.json(["faults": engine.faults.json(at: engine.clock.latest)])
+    }
+
+    package static func listFaultCatalogue(_ request: ControlRequest) -> HTTPResponse {
+        ControlResponse.json(["faults": .array(FaultEntry.all.map(\.json))])
+    }
+
+    package static func setFault(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.world.mustNotAdvance()
+        let fault = try FaultReader(world: request.world).read(request.body, name: request.name)
+        try change(request, adding: fault) { _ in false }
+        return ControlResponse.json(fault.json(at: request.engine.clock.latest))
+    }
+
+    package static func endFault(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.world.mustNotAdvance()
+        guard request.engine.faults.active.contains(where: { $0.name == request.name }) else {
+            throw ControlError(
+                status: 404, error: "no fault \"\(request.name)\" is on", hint: "GET /__admin/faults lists them")
+        }
+        try change(request) { $0.name == request.name }
+        return ControlResponse.done
+    }
+
+    package static func endFaults(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.world.mustNotAdvance()
+        try change(request) { _ in true }
+        return ControlResponse.done
+    }
 
     /// Changes and stores the faults. An untouched world stays untouched, so setting its clock still reloads the seed.
     static func change(

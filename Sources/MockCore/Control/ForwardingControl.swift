@@ -1,14 +1,11 @@
 /// Sends a world's webhooks to the application under test: `/forwarding`.
-enum ForwardingControl {
-    static let handlers: [String: ControlHandler] = [
-        "setForwarding": forward,
-        "endForwarding": { request in
-            request.world.shared.forwarding = nil
-            return ControlResponse.done
-        },
-    ]
+package enum ForwardingControl {
+    package static func endForwarding(_ request: ControlRequest) -> HTTPResponse {
+        request.world.shared.forwarding = nil
+        return ControlResponse.done
+    }
 
-    private static func forward(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func setForwarding(_ request: ControlRequest) throws -> HTTPResponse {
         let forwarding = try Forwarding(request.body)
         if forwarding.path != nil || forwarding.secret != nil {
             let query = "SELECT COUNT(*) FROM executors WHERE id = ?"

@@ -2,24 +2,27 @@ import CivilTime
 import WireJSON
 
 /// Handles `/functions`, which stubs the functions of Flask-APScheduler's jobs and lists their calls.
-enum FunctionControl {
-    static let handlers: [String: ControlHandler] = [
-        "listFunctionCalls": { request in
-            try request.access { db in ControlResponse.json(["calls": try calls(of: nil, request, db)]) }
-        },
-        "getFunction": { request in try request.access { db in try overview(request, db) } },
-        "setFunction": { request in
-            let behaviour = FunctionBehaviour(request.body)
-            return try request.access { db in
-                try request.world.flask.setFunction(request.name, behaviour, db)
-                return try overview(request, db)
-            }
-        },
-        "forgetFunction": { request in
-            try request.access { db in try request.world.flask.forgetFunction(request.name, db) }
-            return ControlResponse.done
-        },
-    ]
+package enum FunctionControl {
+    package static func listFunctionCalls(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.access { db in ControlResponse.json(["calls": try calls(of: nil, request, db)]) }
+    }
+
+    package static func getFunction(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.access { db in try overview(request, db) }
+    }
+
+    package static func setFunction(_ request: ControlRequest) throws -> HTTPResponse {
+        let behaviour = FunctionBehaviour(request.body)
+        return try request.access { db in
+            try request.world.flask.setFunction(request.name, behaviour, db)
+            return try overview(request, db)
+        }
+    }
+
+    package static func forgetFunction(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.access { db in try request.world.flask.forgetFunction(request.name, db) }
+        return ControlResponse.done
+    }
 
     private static func overview(_ request: ControlRequest, _ db: Database) throws -> HTTPResponse {
         var object = (request.world.flask.behaviours[request.name] ?? .usual).json.objectValue ?? [:]

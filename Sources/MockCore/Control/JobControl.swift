@@ -2,16 +2,13 @@ import CivilTime
 import WireJSON
 
 /// Handles the operations that list planned runs, run a job manually and list local executors.
-enum JobControl {
-    static let handlers: [String: ControlHandler] = [
-        "explainJob": explain, "listSchedule": schedule, "runJob": run,
-        "listLocalExecutors": { request in
-            ControlResponse.json(try request.access { db in try Leases.overview(db, now: request.engine.clock.now) })
-        },
-    ]
+package enum JobControl {
+    package static func listLocalExecutors(_ request: ControlRequest) throws -> HTTPResponse {
+        ControlResponse.json(try request.access { db in try Leases.overview(db, now: request.engine.clock.now) })
+    }
 
     /// Lists the next runs of all jobs, earliest first.
-    private static func schedule(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func listSchedule(_ request: ControlRequest) throws -> HTTPResponse {
         let now = request.engine.clock.latest
         let end = min(now + (request.parameters.span("for") ?? .days(1)), WorldClock.end)
         let most = Int(request.parameters.number("limit") ?? 0)
@@ -38,7 +35,7 @@ enum JobControl {
     }
 
     /// Runs a job once, now.
-    private static func run(_ request: ControlRequest) throws -> any HandlerReturn {
+    package static func runJob(_ request: ControlRequest) throws -> any HandlerReturn {
         let id = request.parameters.json["id"] ?? .null, engine = request.engine, at = engine.clock.latest
         let (api, job) = try request.job()
         let source = api.jobSource, generation = engine.generation
@@ -68,7 +65,7 @@ enum JobControl {
     }
 
     /// The next instants of a job and, when there are none, why.
-    private static func explain(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func explainJob(_ request: ControlRequest) throws -> HTTPResponse {
         let count = Int(request.parameters.number("count") ?? 0)
         let (api, job) = try request.job()
         let (reason, next) = try request.access { db in try api.nextRuns(of: job, count: count, db) }

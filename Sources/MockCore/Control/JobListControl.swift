@@ -1,10 +1,8 @@
 import WireJSON
 
 /// `/jobs`: lists the jobs of all APIs, and creates or changes one without an API key.
-enum JobListControl {
-    static let handlers: [String: ControlHandler] = ["listAllJobs": list, "makeJob": make, "changeJob": change]
-
-    private static func list(_ request: ControlRequest) throws -> HTTPResponse {
+package enum JobListControl {
+    package static func listAllJobs(_ request: ControlRequest) throws -> HTTPResponse {
         let limit = request.parameters.number("limit") ?? 0
         let lists = try request.access { db in try request.world.apis.map { try $0.listJobs(limit: limit, db) } }
         let jobs = lists.flatMap(\.jobs).prefix(Int(limit)).map(\.json)
@@ -13,12 +11,12 @@ enum JobListControl {
         ])
     }
 
-    private static func make(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func makeJob(_ request: ControlRequest) throws -> HTTPResponse {
         let job = try write(request) { db in try request.scheduler0.createJob(request.body, db) }
         return ControlResponse.json(job.json, status: 201)
     }
 
-    private static func change(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func changeJob(_ request: ControlRequest) throws -> HTTPResponse {
         let (api, number) = try request.job()
         let job = try write(request) { db in try api.changeJob(number, request.body, db) }
         guard let job else { throw request.missingJob }

@@ -1,22 +1,24 @@
 import WireJSON
 
 /// Scripted outcomes of an executor: `/executors/<id>/outcomes`.
-enum OutcomeControl {
-    static let handlers: [String: ControlHandler] = [
-        "getOutcomes": { try scripted($0) { _ in } },
-        "setOutcomes": { request in
-            try scripted(request) { db in
-                try OutcomeScript.store(request.body.json, executor: request.id, db)
-                request.scheduler0.hasScripts = true
-            }
-        },
-        "forgetOutcomes": { request in
-            _ = try scripted(request) { db in
-                try OutcomeScript.remove(executor: request.id, db)
-            }
-            return ControlResponse.done
-        },
-    ]
+package enum OutcomeControl {
+    package static func getOutcomes(_ request: ControlRequest) throws -> HTTPResponse {
+        try scripted(request) { _ in }
+    }
+
+    package static func setOutcomes(_ request: ControlRequest) throws -> HTTPResponse {
+        try scripted(request) { db in
+            try OutcomeScript.store(request.body.json, executor: request.id, db)
+            request.scheduler0.hasScripts = true
+        }
+    }
+
+    package static func forgetOutcomes(_ request: ControlRequest) throws -> HTTPResponse {
+        _ = try scripted(request) { db in
+            try OutcomeScript.remove(executor: request.id, db)
+        }
+        return ControlResponse.done
+    }
 
     /// Applies `change`, and returns the script with the number of outcomes that have been used.
     private static func scripted(_ request: ControlRequest, _ change: (Database) throws -> Void) throws -> HTTPResponse

@@ -1,10 +1,8 @@
 import WireJSON
 
 /// `/resources`: the projects, executors and credentials of all accounts, as the API returns them.
-enum ResourceControl {
-    static let handlers: [String: ControlHandler] = ["listResources": list]
-
-    private static func list(_ request: ControlRequest) throws -> HTTPResponse {
+package enum ResourceControl {
+    package static func listResources(_ request: ControlRequest) throws -> HTTPResponse {
         let api = request.scheduler0, limit = request.parameters.number("limit") ?? 0
         func rows(_ table: String, _ columns: String, _ json: (Row) -> JSON) throws -> JSON {
             let source = "FROM \(table) WHERE date_deleted IS NULL"

@@ -3,10 +3,8 @@ import ScheduleLanguage
 import WireJSON
 
 /// Handles `/sentence`, which shows how the schedule grammar reads a sentence.
-enum SentenceControl {
-    static let handlers: [String: ControlHandler] = ["readSentence": read]
-
-    private static func read(_ request: ControlRequest) throws -> HTTPResponse {
+package enum SentenceControl {
+    package static func readSentence(_ request: ControlRequest) throws -> HTTPResponse {
         let text = request.body.text("text") ?? "", name = request.body.text("timezone") ?? "UTC"
         guard let zone = Zone(identifier: name) else {
             throw ControlError.body("unknown time zone \"\(name)\"", hint: "use a name such as Europe/Berlin")

@@ -1,24 +1,27 @@
 import WireJSON
 
 /// Handles `/settings`, the options that can change while a world runs. Documented: product decisions, section 5.
-struct SettingsControl {
-    static let handlers: [String: ControlHandler] = [
-        "getSettings": { ControlResponse.json(SettingsControl(world: $0.world).json) },
-        "getLogin": { request in
-            let key = request.parameters.text("apiKey")
-            return ControlResponse.json(
-                try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json(key: key) })
-        },
-        "getQuota": { request in
-            ControlResponse.json(
-                try request.access { db in try QuotaStops(api: request.scheduler0, db: db).overview() })
-        },
-        "setSettings": { request in
-            let control = SettingsControl(world: request.world)
-            try control.change(request.body)
-            return ControlResponse.json(control.json)
-        },
-    ]
+package struct SettingsControl {
+    package static func getSettings(_ request: ControlRequest) -> HTTPResponse {
+        ControlResponse.json(SettingsControl(world: request.world).json)
+    }
+
+    package static func getLogin(_ request: ControlRequest) throws -> HTTPResponse {
+        let key = request.parameters.text("apiKey")
+        return ControlResponse.json(
+            try request.access { db in try SeedLogin(api: request.scheduler0, db: db).json(key: key) })
+    }
+
+    package static func getQuota(_ request: ControlRequest) throws -> HTTPResponse {
+        ControlResponse.json(
+            try request.access { db in try QuotaStops(api: request.scheduler0, db: db).overview() })
+    }
+
+    package static func setSettings(_ request: ControlRequest) throws -> HTTPResponse {
+        let control = SettingsControl(world: request.world)
+        try control.change(request.body)
+        return ControlResponse.json(control.json)
+    }
 
     let world: World
 

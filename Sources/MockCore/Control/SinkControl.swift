@@ -2,26 +2,34 @@ import CivilTime
 import WireJSON
 
 /// Handles `/sinks/<name>`, which lists a sink's requests and scripts its responses.
-enum SinkControl {
-    static let handlers: [String: ControlHandler] = [
-        "getSink": { request in try request.access { db in try overview(request, db) } },
-        "setSinkAnswers": { request in
-            try request.access { db in
-                try db.run(
-                    "INSERT OR REPLACE INTO sinks (name, answers, position) VALUES (?, ?, 0)",
-                    [request.name, (request.body.json["answers"] ?? []).text])
-                return try overview(request, db)
-            }
-        },
-        "forgetSink": { request in
-            try request.transaction { db in
-                try db.run("DELETE FROM sinks WHERE name = ?", [request.name])
-                try db.run("DELETE FROM sink_requests WHERE sink = ?", [request.name])
-            }
-            request.world.sinkUsage?.forget(request.name)
-            return ControlResponse.done
-        },
-    ]
+package enum SinkControl {
+    package static func getSink(_ request: ControlRequest) throws -> HandlerResult {
+        try request.access { db in try overview(request, db) }
+    }
+
+    package static func setSinkAnswers(_ request: ControlRequest) throws -> HandlerResult {
+        try request.access { db in
+            try db.run(
+                "INSERT OR REPLACE INTO sinks (name, answers, position) VALUES (?, ?, 0)",
+                [request.name, (request.body.json["answers"] ?? []).text])
+            return try overview(request, db)
+        }
+    }
+
+    package static func forgetSink(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.transaction { db in
+            try db.run("DELETE FROM sinks WHERE name = ?", [request.name])
+            try db.run("DELETE FROM sink_requests WHERE sink = ?", [request.name])
+        }
+        request.world.sinkUsage?.forget(request.name)
+        return ControlResponse.done
+    }
+
+    private enum Column: Int, SelectedColumn {
+        case id, dateCreated, method, path, headers, body
+    }
+
+    private static let columns = Column.list
 
     private static func overview(_ request: ControlRequest, _ db: Database) throws -> HandlerResult {
         let query = ListQuery(request.parameters)
@@ -29,13 +37,16 @@ enum SinkControl {
             "SELECT COUNT(*) FROM sink_requests WHERE sink = ? AND id > ?", [request.name, query.since ?? 0])
         let received = try db.all(
             """
-            SELECT id, date_created, method, path, headers, body FROM sink_requests
+            SELECT \(columns) FROM sink_requests
             WHERE sink = ? AND id > ? ORDER BY id \(query.since == nil ? "DESC" : "ASC") LIMIT ?
             """, [request.name, query.since ?? 0, query.limit]
         ) { row -> JSON in
-            [
-                "id": .int(row[0]), "at": .string((row[1] as Instant).rfc3339()), "method": .string(row[2]),
-                "path": .string(row[3]), "headers": try JSON.parse(row[4] as String), "body": .string(row[5]),
+            let row = row.named(Column.self)
+            return [
+                "id": .int(row[.id]), "at": .string((row[.dateCreated] as Instant).rfc3339()),
+                "method": .string(row[.method]),
+                "path": .string(row[.path]), "headers": try JSON.parse(row[.headers] as String),
+                "body": .string(row[.body]),
             ]
         }
         var sink: JSONObject = [

@@ -1,21 +1,21 @@
 import WireJSON
 
 /// Saved copies of a world, kept in memory: `/snapshots`.
-enum SnapshotControl {
-    static let handlers: [String: ControlHandler] = [
-        "listSnapshots": { ControlResponse.json(["snapshots": names($0.world)]) }, "saveSnapshot": save,
-        "restoreSnapshot": restore,
-        "forgetSnapshot": { request in
-            guard request.world.snapshots.removeValue(forKey: request.name) != nil else { throw missing(request.name) }
-            return ControlResponse.done
-        },
-    ]
+package enum SnapshotControl {
+    package static func listSnapshots(_ request: ControlRequest) -> HTTPResponse {
+        ControlResponse.json(["snapshots": names(request.world)])
+    }
+
+    package static func forgetSnapshot(_ request: ControlRequest) throws -> HTTPResponse {
+        guard request.world.snapshots.removeValue(forKey: request.name) != nil else { throw missing(request.name) }
+        return ControlResponse.done
+    }
 
     private static let most = 100
 
     private static func names(_ world: World) -> JSON { .array(world.snapshots.keys.sorted().map(JSON.string)) }
 
-    private static func save(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func saveSnapshot(_ request: ControlRequest) throws -> HTTPResponse {
         let world = request.world
         guard world.snapshots[request.name] != nil || world.snapshots.count < most else {
             throw ControlError(status: 409, error: "a world keeps at most \(most) snapshots", hint: "DELETE one first")
@@ -24,7 +24,7 @@ enum SnapshotControl {
         return ControlResponse.json(["snapshots": names(world), "name": .string(request.name)], status: 201)
     }
 
-    private static func restore(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func restoreSnapshot(_ request: ControlRequest) throws -> HTTPResponse {
         guard let copy = request.world.snapshots[request.name] else { throw missing(request.name) }
         try request.world.mustNotAdvance()
         let backups = try request.access { try BackupNames(api: request.scheduler0, db: $0).used() }

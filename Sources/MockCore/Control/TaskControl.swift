@@ -2,18 +2,22 @@ import Scheduler0API
 import WireJSON
 
 /// Handles `/tasks`, which sets the pace of async tasks and changes a task's state manually.
-enum TaskControl {
-    static let handlers: [String: ControlHandler] = [
-        "getTasks": { request in try request.access { db in try overview(request.scheduler0, db) } },
-        "setTaskPace": { request in
-            let pace = TaskPace(request.body)
-            return try request.access { db in
-                try TaskQueue(api: request.scheduler0, db: db).setPace(pace)
-                return try overview(request.scheduler0, db)
-            }
-        },
-        "moveTask": { request in try request.access { db in ControlResponse.json(try move(request, db)) } },
-    ]
+package enum TaskControl {
+    package static func getTasks(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.access { db in try overview(request.scheduler0, db) }
+    }
+
+    package static func setTaskPace(_ request: ControlRequest) throws -> HTTPResponse {
+        let pace = TaskPace(request.body)
+        return try request.access { db in
+            try TaskQueue(api: request.scheduler0, db: db).setPace(pace)
+            return try overview(request.scheduler0, db)
+        }
+    }
+
+    package static func moveTask(_ request: ControlRequest) throws -> HTTPResponse {
+        try request.access { db in ControlResponse.json(try move(request, db)) }
+    }
 
     private static func overview(_ api: Scheduler0, _ db: Database) throws -> HTTPResponse {
         let tasks = try TaskQueue(api: api, db: db).newest()

@@ -2,9 +2,7 @@ import CivilTime
 import WireJSON
 
 /// What ran and will run, as marks on a line: `/timeline`.
-enum TimelineControl {
-    static let handlers: [String: ControlHandler] = ["getTimeline": show]
-
+package enum TimelineControl {
     /// Runs of one kind that are no further apart than the step.
     private struct Mark {
         let state: String
@@ -21,7 +19,7 @@ enum TimelineControl {
         }
     }
 
-    private static func show(_ request: ControlRequest) throws -> HTTPResponse {
+    package static func getTimeline(_ request: ControlRequest) throws -> HTTPResponse {
         let now = request.engine.clock.latest, parameters = request.parameters
         let from = parameters.instant("from") ?? now - .days(1), to = parameters.instant("to") ?? now + .days(1)
         guard from < to else {

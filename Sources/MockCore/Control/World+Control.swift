@@ -3,23 +3,10 @@ import OpenAPIContract
 import WireJSON
 
 /// Handles one control request, whose parameters and body have been validated.
-typealias ControlHandler = @Sendable (ControlRequest) throws -> any HandlerReturn
-
-/// The handlers of the control operations that need only a world, by operation ID. The server's `ControlTable` lists all
-/// operations, and refers to these as `.core`.
-package enum ControlHandlers {
-    package static var operationIDs: Set<String> { Set(all.keys) }
-
-    static let all: [String: ControlHandler] = [
-        ClockControl.handlers, JobControl.handlers, OutcomeControl.handlers, SinkControl.handlers, TaskControl.handlers,
-        FaultControl.handlers, PromptControl.handlers, FunctionControl.handlers, SettingsControl.handlers,
-        StateControl.handlers, SnapshotControl.handlers, JobListControl.handlers, TimelineControl.handlers,
-        SentenceControl.handlers, ResourceControl.handlers, ClusterControl.handlers, ForwardingControl.handlers,
-    ].reduce(into: [:]) { all, some in all.merge(some) { _, last in last } }
-}
+package typealias ControlHandler = @Sendable (ControlRequest) throws -> any HandlerReturn
 
 /// A validated control request together with its world.
-struct ControlRequest {
+package struct ControlRequest {
     let world: World
     let parameters: ControlValues
     let body: ControlValues
@@ -67,14 +54,13 @@ extension World {
     /// Handles a control request.
     ///
     /// - Parameter loadsSeed: A world that still awaits its seed loads it first.
-    package func control(_ call: ControlCall, loadsSeed: Bool = true, wall: Instant) -> HandlerResult {
+    package func control(
+        _ call: ControlCall, by handler: ControlHandler, loadsSeed: Bool = true, wall: Instant
+    ) -> HandlerResult {
         engine.clock.observe(wall)
         engine.catchUp()
         do {
             if loadsSeed { try loadAwaitedSeed() }
-            guard let handler = ControlHandlers.all[call.operation.id] else {
-                throw WorldError.noHandler(operation: call.operation.id)
-            }
             let answer = try handler(
                 ControlRequest(
                     world: self, parameters: call.parameters, body: call.body, rawBody: call.rawBody)

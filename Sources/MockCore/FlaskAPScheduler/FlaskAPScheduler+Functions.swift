@@ -17,19 +17,26 @@ extension FlaskAPScheduler {
         behaviours[name] = nil
     }
 
+    private enum CallColumn: Int, SelectedColumn {
+        case id, at, `func`, jobID, args, kwargs
+    }
+
+    private static let callColumns = CallColumn.list
+
     /// The last `limit` calls of one function, or of all if `name` is nil, oldest first.
     func calls(of name: String?, limit: Int64, _ db: Database) throws -> JSON {
         let rows = try db.all(
             """
-            SELECT id, at, func, job_id, args, kwargs FROM flask_calls WHERE ?1 IS NULL OR func = ?1
+            SELECT \(Self.callColumns) FROM flask_calls WHERE ?1 IS NULL OR func = ?1
             ORDER BY id DESC LIMIT ?2
             """, [name, limit]
         ) { row -> JSON in
-            [
-                "id": .int(row[0]), "at": .string((row[1] as Instant).rfc3339()), "func": .string(row[2]),
-                "jobId": .string(FlaskRuns.prefix + (row[3] as String)),
-                "args": PythonJSON.read(row[4] as String) ?? .null,
-                "kwargs": PythonJSON.read(row[5] as String) ?? .null,
+            let row = row.named(CallColumn.self)
+            return [
+                "id": .int(row[.id]), "at": .string((row[.at] as Instant).rfc3339()), "func": .string(row[.func]),
+                "jobId": .string(FlaskRuns.prefix + (row[.jobID] as String)),
+                "args": PythonJSON.read(row[.args] as String) ?? .null,
+                "kwargs": PythonJSON.read(row[.kwargs] as String) ?? .null,
             ]
         }
         return .array(rows.reversed())

@@ -34,28 +34,31 @@ struct FlaskJob {
 }
 
 extension FlaskJob {
-    static let columns = """
-        number, id, name, func, args, kwargs, trigger, next_run, misfire_grace_time, max_instances, coalesce, executor,
-        job_store, replaces, state
-        """
+    private enum Column: Int, SelectedColumn {
+        case number, id, name, `func`, args, kwargs, trigger, nextRun, misfireGraceTime, maxInstances, coalesce
+        case executor, jobStore, replaces, state
+    }
+
+    static let columns = Column.list
 
     init(_ row: Row) {
-        func json(_ column: Int) -> JSON? { (row[column] as String?).flatMap(PythonJSON.read) }
-        number = row[0]
-        id = row[1]
-        name = row[2]
-        function = row[3]
-        args = json(4) ?? []
-        kwargs = json(5) ?? [:]
-        trigger = row[6]
-        nextRun = row[7]
-        misfireGraceTime = json(8) ?? .null
-        maxInstances = json(9) ?? 1
-        coalesces = row[10]
-        executor = row[11]
-        jobStore = row[12]
-        replaces = row[13]
-        state = State(rawValue: row[14]) ?? .taken
+        let row = row.named(Column.self)
+        func json(_ column: Column) -> JSON? { (row[column] as String?).flatMap(PythonJSON.read) }
+        number = row[.number]
+        id = row[.id]
+        name = row[.name]
+        function = row[.func]
+        args = json(.args) ?? []
+        kwargs = json(.kwargs) ?? [:]
+        trigger = row[.trigger]
+        nextRun = row[.nextRun]
+        misfireGraceTime = json(.misfireGraceTime) ?? .null
+        maxInstances = json(.maxInstances) ?? 1
+        coalesces = row[.coalesce]
+        executor = row[.executor]
+        jobStore = row[.jobStore]
+        replaces = row[.replaces]
+        state = State(rawValue: row[.state]) ?? .taken
     }
 
     static func find(_ id: String, _ db: Database) throws -> FlaskJob? {
@@ -65,14 +68,30 @@ extension FlaskJob {
     /// Writes the job; a new one gets its number.
     mutating func save(_ db: Database) throws {
         let isNew = number == 0
-        let marks = Array(repeating: "?", count: 15).joined(separator: ", ")
+        let marks = Column.allCases.map { _ in "?" }.joined(separator: ", ")
         let row = try db.insert(
             "INSERT OR REPLACE INTO flask_jobs (\(Self.columns)) VALUES (\(marks))",
-            [
-                isNew ? nil as Int64? : number, id, name, function, PythonJSON.text(args), PythonJSON.text(kwargs),
-                trigger, nextRun, PythonJSON.text(misfireGraceTime), PythonJSON.text(maxInstances),
-                coalesces, executor, jobStore, replaces, state.rawValue,
-            ])
+            SQLArguments(Column.allCases.map(value)))
         if isNew { number = row }
+    }
+
+    private func value(of column: Column) -> any StoredValue {
+        switch column {
+        case .number: number == 0 ? nil as Int64? : number
+        case .id: id
+        case .name: name
+        case .func: function
+        case .args: PythonJSON.text(args)
+        case .kwargs: PythonJSON.text(kwargs)
+        case .trigger: trigger
+        case .nextRun: nextRun
+        case .misfireGraceTime: PythonJSON.text(misfireGraceTime)
+        case .maxInstances: PythonJSON.text(maxInstances)
+        case .coalesce: coalesces
+        case .executor: executor
+        case .jobStore: jobStore
+        case .replaces: replaces
+        case .state: state.rawValue
+        }
     }
 }

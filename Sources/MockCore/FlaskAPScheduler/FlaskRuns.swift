@@ -37,21 +37,26 @@ final class FlaskRuns: JobSource {
 
     // MARK: Reading
 
+    private enum Column: Int, SelectedColumn {
+        case id, `func`, args, kwargs, trigger, nextRun, misfireGraceTime, maxInstances, coalesce, executor
+    }
+
     private static let selection = RunQuery(
         source: number,
-        columns: "id, func, args, kwargs, trigger, next_run, misfire_grace_time, max_instances, coalesce, executor",
+        columns: Column.list,
         joins: "JOIN flask_jobs ON flask_jobs.number = job_id")
 
     private func run(_ row: Row) -> Run<Job> {
-        let first = Run<Job>.columnCount
-        func number(_ column: Int) -> Int64? {
-            let json = (row[first + column] as String?).flatMap(PythonJSON.read) ?? .null
+        let columns = row.job(Column.self)
+        func number(_ column: Column) -> Int64? {
+            let json = (columns[column] as String?).flatMap(PythonJSON.read) ?? .null
             return json.isNull ? nil : json.boolValue == nil ? json.intValue ?? .max : 1
         }
         let job = Job(
-            id: row[first], function: row[first + 1], args: row[first + 2] ?? "[]", kwargs: row[first + 3] ?? "{}",
-            trigger: api.trigger(row[first + 4]), next: (row[first + 5] as String?).flatMap(FlaskJob.moment),
-            graceTime: number(6), maxInstances: number(7) ?? 1, coalesces: row[first + 8], executor: row[first + 9])
+            id: columns[.id], function: columns[.func], args: columns[.args] ?? "[]", kwargs: columns[.kwargs] ?? "{}",
+            trigger: api.trigger(columns[.trigger]), next: (columns[.nextRun] as String?).flatMap(FlaskJob.moment),
+            graceTime: number(.misfireGraceTime), maxInstances: number(.maxInstances) ?? 1,
+            coalesces: columns[.coalesce], executor: columns[.executor])
         return Run(row, job: job)
     }
 

@@ -47,7 +47,7 @@ public struct WebhookResult: Sendable {
 }
 
 /// Lets a handler return either an `HTTPResponse` or a `HandlerResult`.
-protocol HandlerReturn { var result: HandlerResult { get } }
+package protocol HandlerReturn { var result: HandlerResult { get } }
 
-extension HTTPResponse: HandlerReturn { var result: HandlerResult { .response(self) } }
-extension HandlerResult: HandlerReturn { var result: HandlerResult { self } }
+extension HTTPResponse: HandlerReturn { package var result: HandlerResult { .response(self) } }
+extension HandlerResult: HandlerReturn { package var result: HandlerResult { self } }

@@ -18,17 +18,14 @@ struct Sinks {
 
     /// Replaces the sinks of `target` and what they have received.
     static func copy(from source: Database, to target: Database) throws {
-        try target.script("DELETE FROM sinks; DELETE FROM sink_requests")
-        _ = try source.all("SELECT * FROM sinks") { row in
-            try target.run("INSERT INTO sinks VALUES (?, ?, ?)", [row[0] as String, row[1] as String, row[2] as Int64])
-        }
-        _ = try source.all("SELECT * FROM sink_requests") { row in
-            try target.run(
-                "INSERT INTO sink_requests VALUES (?, ?, ?, ?, ?, ?, ?)",
-                [
-                    row[0] as Int64, row[1] as String, row[2] as Int64, row[3] as String, row[4] as String,
-                    row[5] as String, row[6] as String,
-                ])
+        for table in ["sinks", "sink_requests"] {
+            try target.script("DELETE FROM \(table)")
+            let columns = 0..<Int(try source.count("SELECT COUNT(*) FROM pragma_table_info(?)", [table]))
+            let insert = "INSERT INTO \(table) VALUES (\(columns.map { _ in "?" }.joined(separator: ", ")))"
+            // SQLite turns the text of a number back into a number when it stores it in an INTEGER column.
+            _ = try source.all("SELECT * FROM \(table)") { row in
+                try target.run(insert, SQLArguments(columns.map { row[$0] as String? }))
+            }
         }
     }
 

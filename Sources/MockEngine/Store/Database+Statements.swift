@@ -1,6 +1,6 @@
 import CScheduler0SQLite
 
-/// Runs SQL with cached statements. Arguments are bound, and columns are read, by position.
+/// Runs SQL with cached statements. Arguments are bound by position.
 extension Database {
     package func first<T>(_ sql: String, _ arguments: SQLArguments = [], _ decode: (Row) throws -> T) throws -> T? {
         try execute(sql, arguments) { statement in

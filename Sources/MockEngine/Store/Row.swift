@@ -6,7 +6,8 @@ package struct Row {
 
     package init(_ statement: OpaquePointer) { self.statement = statement }
 
-    /// Reads a column. A nullable column must be read as an optional, or a null traps.
+    /// Reads a column by position, which suits a query of up to three columns. Wider ones use `SelectedColumn`.
+    /// A nullable column must be read as an optional, or a null traps.
     package subscript<Value: StoredValue>(index: Int) -> Value {
         precondition(
             Value.mayBeNull || sqlite3_column_type(statement, CInt(index)) != SQLITE_NULL,

@@ -8,8 +8,8 @@ struct ControlOperation: Sendable {
     typealias TurnHandler = @Sendable (WorldCall, WorldTurn) throws -> HandlerResult
 
     enum Handler: Sendable {
-        /// The handler of the same ID in the core's `ControlHandlers`.
-        case core
+        /// Needs only the world. These handlers are in `MockCore/Control`.
+        case core(ControlHandler)
         /// Runs in one turn of the world's actor, and again if it has to wait.
         case turn(TurnHandler)
         /// Runs in the world's actor, and may suspend.
@@ -55,7 +55,7 @@ extension ControlOperation {
         let context = WorldCall(call: call, properties: properties, world: world)
         return await world.actor.control(call, properties) { actor in
             switch handler {
-            case .core: return await WorldControl.runInCore(context, actor)
+            case .core(let run): return await WorldControl.runInCore(run, context, actor)
             case .world(let run): return await run(context, actor)
             case .turn(let run):
                 return await actor.resolve(writes: call.operation.method != "GET") { turn in

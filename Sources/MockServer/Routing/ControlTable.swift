@@ -26,57 +26,57 @@ enum ControlTable {
         "takeReports": .init(.server(SharedWorldControl.takeReports)),
         "setAlias": .init(.server(SharedWorldControl.setAlias)),
         "removeAlias": .init(.server(SharedWorldControl.removeAlias)),
-        "getLogin": .init(.core, isObserved: false),
+        "getLogin": .init(.core(SettingsControl.getLogin), isObserved: false),
 
         // The clock
-        "getClock": .init(.core, .readsClock),
-        "setClock": .init(.core, .setsClock, loadsSeed: false),
-        "advanceClock": .init(.core, .advancesClock),
+        "getClock": .init(.core(ClockControl.getClock), .readsClock),
+        "setClock": .init(.core(ClockControl.setClock), .setsClock, loadsSeed: false),
+        "advanceClock": .init(.core(ClockControl.advanceClock), .advancesClock),
         "endAdvance": .init(.world(WorldControl.endAdvance)),
 
         // Jobs
-        "listAllJobs": .init(.core),
-        "makeJob": .init(.core, event: "job"),
-        "changeJob": .init(.core, event: "job"),
-        "runJob": .init(.core, .runsJob, event: "job"),
-        "explainJob": .init(.core),
-        "listSchedule": .init(.core),
-        "getTimeline": .init(.core, isRecorded: false),
-        "readSentence": .init(.core),
+        "listAllJobs": .init(.core(JobListControl.listAllJobs)),
+        "makeJob": .init(.core(JobListControl.makeJob), event: "job"),
+        "changeJob": .init(.core(JobListControl.changeJob), event: "job"),
+        "runJob": .init(.core(JobControl.runJob), .runsJob, event: "job"),
+        "explainJob": .init(.core(JobControl.explainJob)),
+        "listSchedule": .init(.core(JobControl.listSchedule)),
+        "getTimeline": .init(.core(TimelineControl.getTimeline), isRecorded: false),
+        "readSentence": .init(.core(SentenceControl.readSentence)),
 
         // Executors and sinks
-        "listLocalExecutors": .init(.core),
-        "getOutcomes": .init(.core),
-        "setOutcomes": .init(.core),
-        "forgetOutcomes": .init(.core),
-        "getSink": .init(.core),
-        "setSinkAnswers": .init(.core),
-        "forgetSink": .init(.core),
+        "listLocalExecutors": .init(.core(JobControl.listLocalExecutors)),
+        "getOutcomes": .init(.core(OutcomeControl.getOutcomes)),
+        "setOutcomes": .init(.core(OutcomeControl.setOutcomes)),
+        "forgetOutcomes": .init(.core(OutcomeControl.forgetOutcomes)),
+        "getSink": .init(.core(SinkControl.getSink)),
+        "setSinkAnswers": .init(.core(SinkControl.setSinkAnswers)),
+        "forgetSink": .init(.core(SinkControl.forgetSink)),
         "getForwarding": .init(.turn(ForwardingOverview.show), isObserved: false),
-        "setForwarding": .init(.core),
-        "endForwarding": .init(.core),
-        "unmuteJobs": .init(.core),
+        "setForwarding": .init(.core(ForwardingControl.setForwarding)),
+        "endForwarding": .init(.core(ForwardingControl.endForwarding)),
+        "unmuteJobs": .init(.core(StateControl.unmuteJobs)),
 
         // Faults
-        "listFaults": .init(.core),
-        "listFaultCatalogue": .init(.core, isRecorded: false),
-        "setFault": .init(.core, event: "fault"),
-        "endFault": .init(.core, event: "fault"),
-        "endFaults": .init(.core, event: "fault"),
-        "getClusterState": .init(.core),
-        "setClusterState": .init(.core),
+        "listFaults": .init(.core(FaultControl.listFaults)),
+        "listFaultCatalogue": .init(.core(FaultControl.listFaultCatalogue), isRecorded: false),
+        "setFault": .init(.core(FaultControl.setFault), event: "fault"),
+        "endFault": .init(.core(FaultControl.endFault), event: "fault"),
+        "endFaults": .init(.core(FaultControl.endFaults), event: "fault"),
+        "getClusterState": .init(.core(ClusterControl.getClusterState)),
+        "setClusterState": .init(.core(ClusterControl.setClusterState)),
 
         // Tasks, prompts and Flask-APScheduler's functions
-        "getTasks": .init(.core),
-        "setTaskPace": .init(.core, event: "task"),
-        "moveTask": .init(.core, event: "task"),
-        "getPrompts": .init(.core),
-        "setPrompts": .init(.core),
-        "forgetPrompts": .init(.core),
-        "listFunctionCalls": .init(.core),
-        "getFunction": .init(.core),
-        "setFunction": .init(.core),
-        "forgetFunction": .init(.core),
+        "getTasks": .init(.core(TaskControl.getTasks)),
+        "setTaskPace": .init(.core(TaskControl.setTaskPace), event: "task"),
+        "moveTask": .init(.core(TaskControl.moveTask), event: "task"),
+        "getPrompts": .init(.core(PromptControl.getPrompts)),
+        "setPrompts": .init(.core(PromptControl.setPrompts)),
+        "forgetPrompts": .init(.core(PromptControl.forgetPrompts)),
+        "listFunctionCalls": .init(.core(FunctionControl.listFunctionCalls)),
+        "getFunction": .init(.core(FunctionControl.getFunction)),
+        "setFunction": .init(.core(FunctionControl.setFunction)),
+        "forgetFunction": .init(.core(FunctionControl.forgetFunction)),
 
         // Logs
         "listRequests": .init(.world(RequestLog.list), isRecorded: false),
@@ -87,22 +87,22 @@ enum ControlTable {
         "listPendingDeliveries": .init(.turn(PendingDeliveries.list), isObserved: false),
         "getDelivery": .init(.turn(DeliveryLog.find), isRecorded: false),
         "sendDelivery": .init(.world(DeliveryLog.sendAgain)),
-        "listDifferences": .init(.core, isRecorded: false),
+        "listDifferences": .init(.core(StateControl.listDifferences), isRecorded: false),
         "getRecording": .init(.world(Recorder.export), isObserved: false),
 
         // The whole world
         "resetWorld": .init(.world(WorldControl.reset), .resets, loadsSeed: false, event: "clock"),
         "reloadSeed": .init(.world(SeedControl.reload), .resets, isRecorded: false, loadsSeed: false, event: "clock"),
-        "getQuota": .init(.core, isRecorded: false),
-        "getSettings": .init(.core),
-        "setSettings": .init(.core, loadsSeed: false, event: "clock"),
+        "getQuota": .init(.core(SettingsControl.getQuota), isRecorded: false),
+        "getSettings": .init(.core(SettingsControl.getSettings)),
+        "setSettings": .init(.core(SettingsControl.setSettings), loadsSeed: false, event: "clock"),
         "listResources": .init(.turn(ResourceList.list), isRecorded: false),
-        "getState": .init(.core, isRecorded: false),
+        "getState": .init(.core(StateControl.getState), isRecorded: false),
         "setState": .init(.world(WorldControl.loadState), .replacesState, event: "clock"),
-        "listSnapshots": .init(.core),
-        "saveSnapshot": .init(.core, event: "clock"),
-        "forgetSnapshot": .init(.core, event: "clock"),
-        "restoreSnapshot": .init(.core, event: "clock"),
+        "listSnapshots": .init(.core(SnapshotControl.listSnapshots)),
+        "saveSnapshot": .init(.core(SnapshotControl.saveSnapshot), event: "clock"),
+        "forgetSnapshot": .init(.core(SnapshotControl.forgetSnapshot), event: "clock"),
+        "restoreSnapshot": .init(.core(SnapshotControl.restoreSnapshot), event: "clock"),
 
         // The sweep
         "beginSweepRun": .init(.turn(SweepControl.beginRun), isObserved: false),
@@ -118,14 +118,13 @@ enum ControlTable {
 
     /// Where the table and the OpenAPI document of the control API disagree. A server starts only if nowhere.
     static func mismatches(with document: ControlDocument) -> [String] {
-        let documented = document.contract.operations, core = ControlHandlers.operationIDs
+        let documented = document.contract.operations
         var found = Set(operations.keys).subtracting(documented.map(\.id)).map { "\($0) is not in control.json" }
         for operation in documented {
             guard let row = operations[operation.id] else {
                 found.append("\(operation.id) is not in ControlTable")
                 continue
             }
-            if case .core = row.handler, !core.contains(operation.id) { found.append("\(operation.id) has no handler") }
             if row.properties.movesClock != (operation.extensions["x-moves-clock"] == true) {
                 found.append("x-moves-clock of \(operation.id) disagrees with its effect in ControlTable")
             }

@@ -5,7 +5,7 @@ import WireJSON
 /// `GET /resources`: the core's list, with the executors' URLs and commands masked as in the logs.
 enum ResourceList {
     static func list(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
-        let result = turn.world.control(context.call, wall: turn.wall)
+        let result = turn.world.control(context.call, by: ResourceControl.listResources, wall: turn.wall)
         guard case .response(let response) = result, case .json(.object(var lists)) = response.body,
             var executors = lists["executors"]?.objectValue
         else { return result }

@@ -1,12 +1,15 @@
 import MockCore
 import OpenAPIContract
+import WireJSON
 
 /// Control calls that go to the core, and those that need more than one turn of the world's actor.
 enum WorldControl {
-    static func runInCore(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
+    static func runInCore(
+        _ run: @escaping ControlHandler, _ context: WorldCall, _ actor: isolated WorldActor
+    ) async -> HTTPResponse {
         let call = context.call, properties = context.properties
         let handler: @Sendable (WorldTurn) -> HandlerResult = { turn in
-            turn.world.control(call, loadsSeed: properties.loadsSeed, wall: turn.wall)
+            turn.world.control(call, by: run, loadsSeed: properties.loadsSeed, wall: turn.wall)
         }
         guard properties.movesClock else { return await actor.resolve(writes: call.operation.method != "GET", handler) }
         // Setting the clock forward may start runs. The response waits for their webhooks, as that of an advance does.
@@ -19,7 +22,7 @@ enum WorldControl {
 
     static func reset(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         while actor.turn.world.isAdvancing { _ = await actor.endAdvance() }
-        return await runInCore(context, actor)
+        return await runInCore(StateControl.resetWorld, context, actor)
     }
 
     /// Parses the state document outside the actor, so that the world can serve requests meanwhile.
@@ -36,5 +39,18 @@ enum WorldControl {
             if error.status == 500 { world.failures.append(error.error) }
             return error.response
         }
+    }
+}
+
+extension WorldTurn {
+    /// Sends a control request straight to the core, without notifying observers. Returns the response's JSON body, or
+    /// nil if there is no immediate one.
+    func control(_ call: HTTPRequest) -> JSON? {
+        guard let read = try? ControlDocument.builtIn.read(call),
+            case .core(let handler)? = try? ControlTable.operation(of: read).handler,
+            case .response(let response) = world.control(read, by: handler, wall: wall),
+            case .json(let json) = response.body
+        else { return nil }
+        return json
     }
 }

@@ -54,12 +54,7 @@ struct WorldFacts: Sendable {
 
     init(_ turn: WorldTurn) {
         func list(_ name: String, query: [(name: String, value: String)] = []) -> [JSON] {
-            let request = HTTPRequest(method: "GET", path: "/\(name)", query: query)
-            guard let call = try? ControlDocument.builtIn.read(request),
-                case .response(let response) = turn.world.control(call, wall: turn.wall),
-                case .json(let json) = response.body
-            else { return [] }
-            return json[name]?.arrayValue ?? []
+            turn.control(HTTPRequest(method: "GET", path: "/\(name)", query: query))?[name]?.arrayValue ?? []
         }
         jobs = list("jobs", query: [("limit", "\(FailureReport.shortList)")])
         faults = list("faults")

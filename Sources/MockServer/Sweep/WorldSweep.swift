@@ -160,14 +160,3 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
         isStopped.store(true, ordering: .relaxed)
     }
 }
-
-extension WorldTurn {
-    /// Sends a control request straight to the core, without notifying observers. Returns the response's JSON body, or
-    /// nil if there is no immediate one.
-    func control(_ call: HTTPRequest) -> JSON? {
-        guard let read = try? ControlDocument.builtIn.read(call),
-            case .response(let response) = world.control(read, wall: wall), case .json(let json) = response.body
-        else { return nil }
-        return json
-    }
-}

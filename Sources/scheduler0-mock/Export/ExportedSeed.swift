@@ -6,7 +6,18 @@ import Sockets
 import WireJSON
 
 /// A seed made from the API's rows. Only the fields named here are copied, so no unknown secret field can pass.
+/// `test_fields.py` fails if the OpenAPI document gains a field that is neither copied nor left out on purpose.
 struct ExportedSeed: Sendable {
+    private static let projectFields = ["name", "description"]
+    private static let executorFields = [
+        "name", "description", "tags", "type", "cloudProvider", "region", "webhookMethod", "command", "workingDir",
+        "payloadAggregation",
+    ]
+    private static let jobFields = [
+        "projectId", "executorId", "spec", "data", "startDate", "endDate", "lastExecutionDate", "timezone",
+        "timezoneOffset", "retryMax", "status",
+    ]
+
     private(set) var json = JSON.null
     /// Where the copy departs from the source.
     private(set) var notes: [String] = []
@@ -22,7 +33,7 @@ struct ExportedSeed: Sendable {
         var executors = executors.map { JSON.object(executor($0)) }
         let jobs = jobs.map { JSON.object(job($0)) }
         notes += secrets.notes
-        projects += placeholders("project", for: jobs, besides: projects).map { .object(copy($0, "name")) }
+        projects += placeholders("project", for: jobs, besides: projects).map { .object(copy($0, ["name"])) }
         executors += placeholders("executor", for: jobs, besides: executors).map { .object(executor($0)) }
         let credential: JSON = [
             "id": 1, "accountId": account, "apiKey": "api-key", "apiSecret": "api-secret",
@@ -38,10 +49,10 @@ struct ExportedSeed: Sendable {
     }
 
     /// The named fields that have a value. The real server writes a missing date as the year 1.
-    private func copy(_ row: JSON, _ fields: String) -> JSONObject {
+    private func copy(_ row: JSON, _ fields: [String]) -> JSONObject {
         var copy: JSONObject = ["id": row["id"] ?? .null, "accountId": account]
         let empty: [JSON] = [.null, "", 0, false, [], "0001-01-01T00:00:00Z"]
-        for field in "\(fields) createdBy dateCreated".split(separator: " ").map(String.init) {
+        for field in fields + ["createdBy", "dateCreated"] {
             if let value = row[field], !empty.contains(value) { copy.append(field, value) }
         }
         return copy
@@ -54,7 +65,7 @@ struct ExportedSeed: Sendable {
     }
 
     private mutating func project(_ row: JSON) -> JSONObject {
-        var copy = secrets.cleaned(copy(row, "name description"), kind: "project")
+        var copy = secrets.cleaned(copy(row, Self.projectFields), kind: "project")
         // Names must be unique, and two may have differed only in their secrets.
         if let name = copy["name"]?.stringValue, copy["name"] != row["name"] {
             copy["name"] = .string("\(name) (\(row.number("id")))")
@@ -63,8 +74,7 @@ struct ExportedSeed: Sendable {
     }
 
     private mutating func executor(_ row: JSON) -> JSONObject {
-        var copy = copy(
-            row, "name description tags type cloudProvider region webhookMethod command workingDir payloadAggregation")
+        var copy = copy(row, Self.executorFields)
         let name = "executor \(row.number("id"))"
         if !["webhook_url", "cloud_function", "local"].contains(row.shown("type")) {
             notes.append("\(name) has the unknown type '\(row.shown("type"))'; the copy is a webhook executor")
@@ -91,10 +101,7 @@ struct ExportedSeed: Sendable {
     }
 
     private mutating func job(_ row: JSON) -> JSONObject {
-        var copy = copy(
-            row,
-            "projectId executorId spec data startDate endDate lastExecutionDate timezone timezoneOffset retryMax status"
-        )
+        var copy = copy(row, Self.jobFields)
         copy = secrets.cleaned(copy, kind: "job")
         guard let spec = copy["spec"]?.stringValue else { return copy }
         // The real server lists no last run. Without one, `--profile server` would repeat the job's first run at once.

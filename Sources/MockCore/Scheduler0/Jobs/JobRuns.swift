@@ -35,17 +35,28 @@ final class JobRuns: JobSource {
 
     // MARK: Reading
 
+    private enum Column: Int, SelectedColumn {
+        case accountID, projectID, spec, timezone, startDate, endDate, retryMax, isActive, executorID
+        case executorType, aggregates
+
+        var sql: String {
+            switch self {
+            case .accountID: "jobs.account_id"
+            case .isActive: "jobs.status = 'active' AND jobs.date_deleted IS NULL"
+            case .executorType: "executors.type"
+            case .aggregates: "COALESCE(payload_aggregation, 0)"
+            default: sqlName
+            }
+        }
+    }
+
     private static let selection = selection("AND executors.date_deleted IS NULL")
     private static let selectionWithDeleted = selection("")
 
     private static func selection(_ executors: String) -> RunQuery {
         RunQuery(
             source: number,
-            columns: """
-                jobs.account_id, project_id, spec, timezone, start_date, end_date, retry_max,
-                jobs.status = 'active' AND jobs.date_deleted IS NULL, executor_id, executors.type,
-                COALESCE(payload_aggregation, 0)
-                """,
+            columns: Column.list,
             joins: "JOIN jobs ON jobs.id = job_id LEFT JOIN executors ON executors.id = executor_id \(executors)")
     }
 
@@ -54,14 +65,16 @@ final class JobRuns: JobSource {
     }
 
     private static func run(_ row: Row) -> Run<Job> {
-        let first = Run<Job>.columnCount
+        let columns = row.job(Column.self)
         // Jobs of the System account may have any retryMax. This many retries, 5 s apart, take 340 years.
-        let retryMax = min(row[first + 6] as Int64, Int64(Int32.max))
+        let retryMax = min(columns[.retryMax] as Int64, Int64(Int32.max))
         let job = Job(
-            accountID: row[first], projectID: row[first + 1], spec: row[first + 2], timezone: row[first + 3],
-            start: row[first + 4], end: row[first + 5], retryMax: retryMax, isActive: row[first + 7],
-            executorID: row[first + 8], executorType: (row[first + 9] as String?).flatMap(ExecutorType.init(rawValue:)),
-            aggregates: row[first + 10])
+            accountID: columns[.accountID], projectID: columns[.projectID], spec: columns[.spec],
+            timezone: columns[.timezone],
+            start: columns[.startDate], end: columns[.endDate], retryMax: retryMax, isActive: columns[.isActive],
+            executorID: columns[.executorID],
+            executorType: (columns[.executorType] as String?).flatMap(ExecutorType.init(rawValue:)),
+            aggregates: columns[.aggregates])
         return Run(row, job: job)
     }
 

@@ -5,6 +5,9 @@ import CivilTime
 /// It reads the execution log on first use, and only new rows after that. A million runs can then be scanned in
 /// milliseconds, and a world that never shows them has no cost.
 struct PastRuns {
+    private enum Column: Int, SelectedColumn {
+        case id, jobID, state, lastExecution
+    }
 
     /// The runs by job ID, each list in order of time.
     private(set) var jobs: [Int64: [PastRun]] = [:]
@@ -16,10 +19,12 @@ struct PastRuns {
     mutating func readNews(_ db: Database) throws {
         if try db.count("SELECT MAX(id) FROM executions") < lastID { self = PastRuns() }
         _ = try db.all(
-            "SELECT id, job_id, state, last_execution FROM executions WHERE id > ? AND state > 0 ORDER BY id", [lastID]
+            "SELECT \(Column.list) FROM executions WHERE id > ? AND state > 0 ORDER BY id", [lastID]
         ) { row in
-            lastID = row[0]
-            if let at = row[3] as Instant? { add(row[1], at, succeeded: row[2] as Int64 == Outcome.success.rawValue) }
+            let row = row.named(Column.self)
+            lastID = row[.id]
+            guard let at = row[.lastExecution] as Instant? else { return }
+            add(row[.jobID], at, succeeded: row[.state] as Int64 == Outcome.success.rawValue)
         }
         if count > Self.most { forgetOldest() }
     }

@@ -129,28 +129,30 @@ struct StoredAISettings {
     let dateCreated: Instant
     let dateModified: Instant?
 
+    private enum Column: Int, SelectedColumn {
+        case provider, model, activeModels, openaiAPIKey, anthropicAPIKey, bedrockAccessKeyID, bedrockSecretKey
+        case openrouterAPIKey, bedrockRegion, dateCreated, dateModified
+    }
+
+    private static let columns = Column.list
+    private static let keyColumns = [
+        Column.openaiAPIKey, .anthropicAPIKey, .bedrockAccessKeyID, .bedrockSecretKey, .openrouterAPIKey,
+    ].reduce(into: [String: Column]()) { $0[$1.sqlName] = $1 }
+
     static func find(_ account: Int64, _ db: Database) throws -> StoredAISettings? {
         try db.first(
-            """
-            SELECT provider, model, active_models, openai_api_key, anthropic_api_key, bedrock_access_key_id,
-                bedrock_secret_key, openrouter_api_key, bedrock_region, date_created, date_modified
-            FROM ai_settings WHERE account_id = ?
-            """, [account], StoredAISettings.init)
+            "SELECT \(columns) FROM ai_settings WHERE account_id = ?", [account], StoredAISettings.init)
     }
 
     private init(_ row: Row) {
-        provider = row[0]
-        model = row[1]
-        activeModels = (try? JSON.parse(row[2] as String))?.arrayValue ?? []
-        let names = [
-            "openai_api_key", "anthropic_api_key", "bedrock_access_key_id", "bedrock_secret_key", "openrouter_api_key",
-        ]
-        var keys: [String: String] = [:]
-        for (index, name) in names.enumerated() { keys[name] = row[3 + index] as String? }
-        self.keys = keys
-        region = row[8]
-        dateCreated = row[9]
-        dateModified = row[10]
+        let row = row.named(Column.self)
+        provider = row[.provider]
+        model = row[.model]
+        activeModels = (try? JSON.parse(row[.activeModels] as String))?.arrayValue ?? []
+        keys = Self.keyColumns.compactMapValues { row[$0] as String? }
+        region = row[.bedrockRegion]
+        dateCreated = row[.dateCreated]
+        dateModified = row[.dateModified]
     }
 
     /// The models that handle prompts, in the order in which they are tried.

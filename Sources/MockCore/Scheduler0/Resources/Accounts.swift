@@ -89,20 +89,28 @@ enum Accounts {
 
     // MARK: Execution count and tokens
 
+    private enum CountColumn: Int, SelectedColumn {
+        case executionCount, tokens, dateCreated, countModified, nextResetDate
+    }
+
+    private static let countColumns = CountColumn.list
+
     /// `executionCount` is the remaining quota, not the number of runs so far. Read in source: server-behaviour 9.3.
     private static func executionCount(_ request: Request) throws -> HTTPResponse {
         let id = try pathAccount(request)
         request.api.quirkState.fewerExecutions.reportCount(request.api, account: id)
         reportSpentTokens(id, request)
         let json = try request.db.first(
-            "SELECT execution_count, tokens, date_created, count_modified, next_reset_date FROM accounts WHERE id = ?",
+            "SELECT \(countColumns) FROM accounts WHERE id = ?",
             [id]
         ) { row -> JSON in
-            [
-                "id": .int(id), "accountId": .int(id), "executionCount": .int(row[0]), "tokens": .int(row[1]),
-                "dateCreated": .string((row[2] as Instant).rfc3339()),
-                "dateModified": .string((row[3] as Instant).rfc3339()),
-                "nextResetDate": .string((row[4] as Instant).rfc3339()),
+            let row = row.named(CountColumn.self)
+            return [
+                "id": .int(id), "accountId": .int(id), "executionCount": .int(row[.executionCount]),
+                "tokens": .int(row[.tokens]),
+                "dateCreated": .string((row[.dateCreated] as Instant).rfc3339()),
+                "dateModified": .string((row[.countModified] as Instant).rfc3339()),
+                "nextResetDate": .string((row[.nextResetDate] as Instant).rfc3339()),
             ]
         }
         return .success(json ?? .null)

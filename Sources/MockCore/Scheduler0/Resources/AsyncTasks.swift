@@ -88,18 +88,23 @@ struct StoredTask {
     let dateCreated: Instant
     let dateModified: Instant?
 
-    static let columns = "id, request_id, account_id, service, input, output, state, date_created, date_modified"
+    private enum Column: Int, SelectedColumn {
+        case id, requestID, accountID, service, input, output, state, dateCreated, dateModified
+    }
+
+    static let columns = Column.list
 
     init(_ row: Row) {
-        id = row[0]
-        requestID = row[1]
-        accountID = row[2]
-        service = row[3]
-        input = row[4]
-        output = row[5]
-        state = TaskState(rawValue: row[6]) ?? .failed
-        dateCreated = row[7]
-        dateModified = row[8]
+        let row = row.named(Column.self)
+        id = row[.id]
+        requestID = row[.requestID]
+        accountID = row[.accountID]
+        service = row[.service]
+        input = row[.input]
+        output = row[.output]
+        state = TaskState(rawValue: row[.state]) ?? .failed
+        dateCreated = row[.dateCreated]
+        dateModified = row[.dateModified]
     }
 
     static func find(_ requestID: String, _ db: Database) throws -> StoredTask? {

@@ -21,24 +21,30 @@ enum Leases {
         try db.count("SELECT COUNT(*) FROM leases WHERE executor_id = ? AND expires_at > ?", [executor, now]) > 0
     }
 
+    private enum Column: Int, SelectedColumn {
+        case id, accountID, name, expiresAt, lastPullAt, pulls
+    }
+
+    private static let columns = Column.list
+
     /// What `GET /__admin/local-executors` shows.
     static func overview(_ db: Database, now: Instant) throws -> JSON {
         .array(
             try db.all(
                 """
-                SELECT id, account_id, name, expires_at, last_pull_at, pulls
-                FROM executors LEFT JOIN leases ON executor_id = id
+                SELECT \(columns) FROM executors LEFT JOIN leases ON executor_id = id
                 WHERE type = 'local' AND date_deleted IS NULL ORDER BY id
                 """
             ) { row in
-                let expiry = row[3] as Instant?
-                let lastPull = row[4] as Instant?
+                let row = row.named(Column.self)
+                let expiry = row[.expiresAt] as Instant?
+                let lastPull = row[.lastPullAt] as Instant?
                 return [
-                    "id": .int(row[0]), "accountId": .int(row[1]), "name": .string(row[2]),
+                    "id": .int(row[.id]), "accountId": .int(row[.accountID]), "name": .string(row[.name]),
                     "leaseHeld": .bool(expiry.map { $0 > now } ?? false),
                     "leaseExpiresAt": expiry.map { .string($0.rfc3339()) } ?? .null,
                     "lastPullAt": lastPull.map { .string($0.rfc3339()) } ?? .null,
-                    "pulls": .int(row[5] as Int64? ?? 0),
+                    "pulls": .int(row[.pulls] as Int64? ?? 0),
                 ]
             })
     }

@@ -43,12 +43,22 @@ struct PlatformCredits {
     private(set) var balance: Int64
     private var topUp: TopUp
 
+    private enum Column: Int, SelectedColumn {
+        case balance, topsUp, threshold, amount
+    }
+
+    private static let columns = Column.list
+
     /// Reads an account's credits, and grants the welcome credit on first use.
     init(ofAccount account: Int64, _ request: Request) throws {
         (self.request, self.account) = (request, account)
         let row = try request.db.first(
-            "SELECT balance, tops_up, threshold, amount FROM ai_credits WHERE account_id = ?", [account]
-        ) { (balance: $0[0] as Int64, topUp: TopUp(isOn: $0[1], threshold: $0[2], amount: $0[3])) }
+            "SELECT \(Self.columns) FROM ai_credits WHERE account_id = ?", [account]
+        ) { row in
+            let row = row.named(Column.self)
+            let topUp = TopUp(isOn: row[.topsUp], threshold: row[.threshold], amount: row[.amount])
+            return (balance: row[.balance] as Int64, topUp: topUp)
+        }
         (balance, topUp) = (row?.balance ?? 0, row?.topUp ?? TopUp())
         if row == nil { try add(Entry(amount: Self.welcome, kind: "welcome")) }
     }
@@ -149,33 +159,38 @@ struct PlatformCredits {
         return Int64((dollars * 1_000_000).rounded())
     }
 
+    private enum LedgerColumn: Int, SelectedColumn {
+        case id, amount, kind, balanceAfter, model, promptRequestID, paymentIntentID, idempotencyKey, dateCreated
+    }
+
+    private static let ledgerColumns = LedgerColumn.list
+
     private static func ledger(_ request: Request) throws -> HTTPResponse {
         let credits = try open(request)
         let limit = request.call.query("limit").flatMap(Int64.init(goUnsigned:)) ?? 50
         let offset = request.call.query("offset").flatMap(Int64.init(goUnsigned:)) ?? 0
         let rows = try request.db.all(
-            """
-            SELECT id, amount, kind, balance_after, model, prompt_request_id, payment_intent_id, idempotency_key,
-                date_created
-            FROM credit_ledger WHERE account_id = ? ORDER BY id DESC LIMIT ? OFFSET ?
-            """, [credits.account, limit, offset]
+            "SELECT \(ledgerColumns) FROM credit_ledger WHERE account_id = ? ORDER BY id DESC LIMIT ? OFFSET ?",
+            [credits.account, limit, offset]
         ) { json($0, account: credits.account) }
         return .success(["ledger": .array(rows), "limit": .int(limit), "offset": .int(offset)])
     }
 
     private static func json(_ row: Row, account: Int64) -> JSON {
+        let row = row.named(LedgerColumn.self)
         var object: JSONObject = [
-            "id": .int(row[0]), "accountId": .int(account), "amountMicros": .int(row[1]), "kind": .string(row[2]),
-            "balanceAfterMicros": .int(row[3]),
+            "id": .int(row[.id]), "accountId": .int(account), "amountMicros": .int(row[.amount]),
+            "kind": .string(row[.kind]),
+            "balanceAfterMicros": .int(row[.balanceAfter]),
         ]
-        if let model = row[4] as String? {
+        if let model = row[.model] as String? {
             object.append("provider", "platform")
             object.append("model", .string(model))
         }
-        if let prompt = row[5] as Int64? { object.append("promptRequestId", .int(prompt)) }
-        if let payment = row[6] as String? { object.append("stripePaymentIntentId", .string(payment)) }
-        object.append("idempotencyKey", .string(row[7] as String? ?? ""))
-        object.append("dateCreated", .string((row[8] as Instant).rfc3339()))
+        if let prompt = row[.promptRequestID] as Int64? { object.append("promptRequestId", .int(prompt)) }
+        if let payment = row[.paymentIntentID] as String? { object.append("stripePaymentIntentId", .string(payment)) }
+        object.append("idempotencyKey", .string(row[.idempotencyKey] as String? ?? ""))
+        object.append("dateCreated", .string((row[.dateCreated] as Instant).rfc3339()))
         return .object(object)
     }
 }

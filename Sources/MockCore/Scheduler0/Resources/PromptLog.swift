@@ -50,6 +50,15 @@ enum PromptLog {
         return PlatformCredits.dollars(micros)
     }
 
+    private enum Column: Int, SelectedColumn {
+        case id, accountID, prompt, provider, model, output, inputTokens, outputTokens, status, error
+        case dateCreated, cost
+
+        var sql: String { self == .cost ? PromptLog.cost : sqlName }
+    }
+
+    private static let columns = Column.list
+
     private static func list(_ request: Request) throws -> HTTPResponse {
         let call = request.call
         var condition = "account_id = ? AND kind = 'prompt'"
@@ -75,8 +84,7 @@ enum PromptLog {
             "SELECT COUNT(*) FROM prompt_requests WHERE \(condition)", SQLArguments(arguments))
         let rows = try request.db.all(
             """
-            SELECT id, account_id, prompt, provider, model, output, input_tokens, output_tokens, status, error,
-                date_created, \(cost) FROM prompt_requests
+            SELECT \(columns) FROM prompt_requests
             WHERE \(condition) ORDER BY date_created \(order), id \(order) LIMIT ? OFFSET ?
             """, SQLArguments(arguments + [limit, offset]), json)
         return .success(
@@ -90,16 +98,18 @@ enum PromptLog {
     }
 
     private static func json(_ row: Row) -> JSON {
-        let input = row[6] as Int64
-        let output = row[7] as Int64
+        let row = row.named(Column.self)
+        let input = row[.inputTokens] as Int64
+        let output = row[.outputTokens] as Int64
         var object: JSONObject = [
-            "id": .int(row[0]), "account_id": .int(row[1]), "prompt": .string(row[2]), "provider": .string(row[3]),
-            "model": .string(row[4]), "output": .string(row[5]), "input_tokens": .int(input),
+            "id": .int(row[.id]), "account_id": .int(row[.accountID]), "prompt": .string(row[.prompt]),
+            "provider": .string(row[.provider]),
+            "model": .string(row[.model]), "output": .string(row[.output]), "input_tokens": .int(input),
             "output_tokens": .int(output), "total_tokens": .int(input + output), "duration_ms": 0,
-            "estimated_cost_usd": PlatformCredits.dollars(row[11]), "status": .string(row[8]),
+            "estimated_cost_usd": PlatformCredits.dollars(row[.cost]), "status": .string(row[.status]),
         ]
-        if let error = row[9] as String? { object.append("error", .string(error)) }
-        object.append("date_created", .string((row[10] as Instant).rfc3339()))
+        if let error = row[.error] as String? { object.append("error", .string(error)) }
+        object.append("date_created", .string((row[.dateCreated] as Instant).rfc3339()))
         return .object(object)
     }
 }

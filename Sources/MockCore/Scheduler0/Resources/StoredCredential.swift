@@ -19,26 +19,29 @@ struct StoredCredential {
     let dateModified: Instant?
     let dateDeleted: Instant?
 
-    static let columns = """
-        id, account_id, api_key, secret, scopes, archived, expires_at, created_by, modified_by, deleted_by,
-        archived_by, date_created, date_modified, date_deleted
-        """
+    private enum Column: Int, SelectedColumn {
+        case id, accountID, apiKey, secret, scopes, archived, expiresAt, createdBy, modifiedBy, deletedBy
+        case archivedBy, dateCreated, dateModified, dateDeleted
+    }
+
+    static let columns = Column.list
 
     init(_ row: Row) {
-        id = row[0]
-        accountID = row[1]
-        apiKey = row[2]
-        secret = row[3]
-        scopes = Self.scopes(row[4])
-        archived = row[5]
-        expiresAt = row[6]
-        createdBy = row[7]
-        modifiedBy = row[8]
-        deletedBy = row[9]
-        archivedBy = row[10]
-        dateCreated = row[11]
-        dateModified = row[12]
-        dateDeleted = row[13]
+        let row = row.named(Column.self)
+        id = row[.id]
+        accountID = row[.accountID]
+        apiKey = row[.apiKey]
+        secret = row[.secret]
+        scopes = Self.scopes(row[.scopes])
+        archived = row[.archived]
+        expiresAt = row[.expiresAt]
+        createdBy = row[.createdBy]
+        modifiedBy = row[.modifiedBy]
+        deletedBy = row[.deletedBy]
+        archivedBy = row[.archivedBy]
+        dateCreated = row[.dateCreated]
+        dateModified = row[.dateModified]
+        dateDeleted = row[.dateDeleted]
     }
 
     private static func scopes(_ text: String) -> [Scope] {

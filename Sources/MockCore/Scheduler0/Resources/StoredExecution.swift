@@ -16,24 +16,27 @@ struct StoredExecution {
     let reportedID: String?
     let dateCreated: Instant
 
-    static let columns = """
-        id, account_id, job_id, project_id, state, version, queue_version, last_execution, next_execution,
-        previous_run, unique_id, date_created
-        """
+    private enum Column: Int, SelectedColumn {
+        case id, accountID, jobID, projectID, state, version, queueVersion, lastExecution, nextExecution
+        case previousRun, uniqueID, dateCreated
+    }
+
+    static let columns = Column.list
 
     init(_ row: Row) {
-        id = row[0]
-        accountID = row[1]
-        jobID = row[2]
-        projectID = row[3]
-        state = row[4]
-        version = row[5]
-        queueVersion = row[6]
-        lastExecution = row[7]
-        nextExecution = row[8]
-        previousRun = row[9]
-        reportedID = row[10]
-        dateCreated = row[11]
+        let row = row.named(Column.self)
+        id = row[.id]
+        accountID = row[.accountID]
+        jobID = row[.jobID]
+        projectID = row[.projectID]
+        state = row[.state]
+        version = row[.version]
+        queueVersion = row[.queueVersion]
+        lastExecution = row[.lastExecution]
+        nextExecution = row[.nextExecution]
+        previousRun = row[.previousRun]
+        reportedID = row[.uniqueID]
+        dateCreated = row[.dateCreated]
     }
 
     /// The ID that a local executor reported, or else a computed ID that all rows of one run share.

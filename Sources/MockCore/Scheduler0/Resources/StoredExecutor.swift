@@ -27,35 +27,38 @@ struct StoredExecutor {
     let dateCreated: Instant
     let dateModified: Instant?
 
-    static let columns = """
-        id, account_id, name, description, tags, type, cloud_provider, region, cloud_resource_url, cloud_api_key,
-        cloud_api_secret, webhook_url, webhook_method, webhook_secret, command, working_dir, payload_aggregation,
-        created_by, modified_by, deleted_by, date_created, date_modified
-        """
+    private enum Column: Int, SelectedColumn {
+        case id, accountID, name, description, tags, type, cloudProvider, region, cloudResourceURL, cloudAPIKey
+        case cloudAPISecret, webhookURL, webhookMethod, webhookSecret, command, workingDir, payloadAggregation
+        case createdBy, modifiedBy, deletedBy, dateCreated, dateModified
+    }
+
+    static let columns = Column.list
 
     init(_ row: Row) {
-        id = row[0]
-        accountID = row[1]
-        name = row[2]
-        description = row[3]
-        tags = (try? JSON.parse(row[4] as String))?.arrayValue?.compactMap(\.stringValue) ?? []
-        type = ExecutorType(rawValue: row[5]) ?? .webhookURL
-        cloudProvider = row[6]
-        region = row[7]
-        cloudResourceURL = row[8]
-        cloudAPIKey = row[9]
-        cloudAPISecret = row[10]
-        webhookURL = row[11]
-        webhookMethod = row[12]
-        webhookSecret = row[13]
-        command = row[14]
-        workingDirectory = row[15]
-        aggregatesPayload = row[16]
-        createdBy = row[17]
-        modifiedBy = row[18]
-        deletedBy = row[19]
-        dateCreated = row[20]
-        dateModified = row[21]
+        let row = row.named(Column.self)
+        id = row[.id]
+        accountID = row[.accountID]
+        name = row[.name]
+        description = row[.description]
+        tags = (try? JSON.parse(row[.tags] as String))?.arrayValue?.compactMap(\.stringValue) ?? []
+        type = ExecutorType(rawValue: row[.type]) ?? .webhookURL
+        cloudProvider = row[.cloudProvider]
+        region = row[.region]
+        cloudResourceURL = row[.cloudResourceURL]
+        cloudAPIKey = row[.cloudAPIKey]
+        cloudAPISecret = row[.cloudAPISecret]
+        webhookURL = row[.webhookURL]
+        webhookMethod = row[.webhookMethod]
+        webhookSecret = row[.webhookSecret]
+        command = row[.command]
+        workingDirectory = row[.workingDir]
+        aggregatesPayload = row[.payloadAggregation]
+        createdBy = row[.createdBy]
+        modifiedBy = row[.modifiedBy]
+        deletedBy = row[.deletedBy]
+        dateCreated = row[.dateCreated]
+        dateModified = row[.dateModified]
     }
 
     static func find(

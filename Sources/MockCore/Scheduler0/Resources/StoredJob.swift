@@ -22,25 +22,31 @@ struct StoredJob {
         set { values[keyPath: member] = newValue }
     }
 
-    static let columns = """
-        jobs.id, account_id, project_id, executor_id, spec, data, start_date, end_date, timezone, timezone_offset,
-        retry_max, status, created_by, modified_by, deleted_by, date_created, date_modified, date_deleted, last_run
-        """
+    private enum Column: Int, SelectedColumn {
+        case id, accountID, projectID, executorID, spec, data, startDate, endDate, timezone, timezoneOffset
+        case retryMax, status, createdBy, modifiedBy, deletedBy, dateCreated, dateModified, dateDeleted, lastRun
+
+        var sql: String { self == .id ? "jobs.id" : sqlName }
+    }
+
+    static let columns = Column.list
     static let tables = "jobs " + Schedules.lastRunJoin(source: JobRuns.number, on: "jobs.id")
 
     init(_ row: Row) {
-        id = row[0]
-        accountID = row[1]
+        let row = row.named(Column.self)
+        id = row[.id]
+        accountID = row[.accountID]
         values = JobValues(
-            projectID: row[2], executorID: row[3], spec: row[4], data: row[5], startDate: row[6], endDate: row[7],
-            timezone: row[8], timezoneOffset: row[9], retryMax: row[10],
-            status: JobStatus(rawValue: row[11]) ?? .inactive, createdBy: row[12])
-        modifiedBy = row[13]
-        deletedBy = row[14]
-        dateCreated = row[15]
-        dateModified = row[16]
-        dateDeleted = row[17]
-        lastRun = row[18]
+            projectID: row[.projectID], executorID: row[.executorID], spec: row[.spec], data: row[.data],
+            startDate: row[.startDate], endDate: row[.endDate],
+            timezone: row[.timezone], timezoneOffset: row[.timezoneOffset], retryMax: row[.retryMax],
+            status: JobStatus(rawValue: row[.status]) ?? .inactive, createdBy: row[.createdBy])
+        modifiedBy = row[.modifiedBy]
+        deletedBy = row[.deletedBy]
+        dateCreated = row[.dateCreated]
+        dateModified = row[.dateModified]
+        dateDeleted = row[.dateDeleted]
+        lastRun = row[.lastRun]
     }
 
     /// Builds a job without reading a row, for one that was just inserted or is never stored.

@@ -12,17 +12,22 @@ struct StoredProject {
     let dateCreated: Instant
     let dateModified: Instant?
 
-    static let columns = "id, account_id, name, description, created_by, modified_by, date_created, date_modified"
+    private enum Column: Int, SelectedColumn {
+        case id, accountID, name, description, createdBy, modifiedBy, dateCreated, dateModified
+    }
+
+    static let columns = Column.list
 
     init(_ row: Row) {
-        id = row[0]
-        accountID = row[1]
-        name = row[2]
-        description = row[3]
-        createdBy = row[4]
-        modifiedBy = row[5]
-        dateCreated = row[6]
-        dateModified = row[7]
+        let row = row.named(Column.self)
+        id = row[.id]
+        accountID = row[.accountID]
+        name = row[.name]
+        description = row[.description]
+        createdBy = row[.createdBy]
+        modifiedBy = row[.modifiedBy]
+        dateCreated = row[.dateCreated]
+        dateModified = row[.dateModified]
     }
 
     /// The project of the request's account that is not deleted.
