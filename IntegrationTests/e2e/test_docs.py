@@ -65,6 +65,11 @@ def test_the_readme_shows_the_warning_that_its_test_gets_without_a_start_date(py
     assert (result.ret, blocks("README.md", "text")[0] in result.stdout.str()) == (0, True)
 
 
+def test_the_readmes_check_of_an_sdk_passes(pytester):
+    pytester.makepyfile(blocks("README.md", "python")[1])
+    pytester.runpytest_subprocess("--scheduler0-mock-strict").assert_outcomes(passed=1)
+
+
 def test_the_manual_names_every_subcommand_and_option(cli):
     manual = "".join(page.read_text() for page in (ROOT / "docs").glob("*.md"))
     commands = [json.loads(cli("--experimental-dump-help").stdout)["command"]]

@@ -115,16 +115,9 @@ def test_a_server_that_cannot_start_is_reported(module, program, message):
 
 
 def test_the_manuals_sample_passes(module):
-    (module / "app_test.go").write_text(
-        'package app\nimport ("net/http"; "os"; "strings"; "testing"; "time"; "scheduler0mock")\n'
-        + "".join(samples("go")) + """
-type application struct{}
-var app application
-func (application) Handler() http.Handler { return http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}) }
-func (application) Schedule(url, key, secret, account string) {
-    http.Post(url+"/__admin/jobs", "application/json", strings.NewReader(`{"spec":"0 0 9 * * *"}`))
-}
-""")
+    whole_file, shared_world = samples("go")
+    (module / "app_test.go").write_text(whole_file)
+    (module / "shared_test.go").write_text('package app\nimport ("os"; "testing"; "scheduler0mock")\n' + shared_world)
     assert "PASS: TestDailyReport" in succeed(module, "go", "test", "-v")
 
 

@@ -94,7 +94,7 @@ def test_the_manuals_sample_passes_with_the_package_from_a_folder(tmp_path):
     (tmp_path / "package.json").write_text("{}")
     (install,) = [sample for sample in samples("sh") if "npm install" in sample]
     succeed(tmp_path, "sh", "-ec", install.replace("../scheduler0-mock", str(ROOT)))
-    (tmp_path / "a.test.mjs").write_text(samples("js")[0] + SCHEDULE_REPORT)
+    (tmp_path / "a.test.mjs").write_text(samples("js")[0])
     assert "# pass 1" in succeed(tmp_path, "node", "--test", "--test-reporter=tap")
 
 
