@@ -103,6 +103,24 @@ def test_a_handler_is_missing_if_every_webhook_of_a_job_says_so(world, statuses,
     assert list(hazards(world)) == [f"missing-handler POST /hooks/due {status}" for status in expected]
 
 
+def test_a_missing_handler_behind_a_redirect_names_it(world):
+    def application(environ, start_response):
+        start_response("302 Found" if environ["PATH_INFO"] == "/due" else "405 No", [("Location", "/due/")])
+        return []
+
+    world.deliver_to(application, "/due")
+    RawWorld(world.url).job("0 0 9 * * *")
+    world.advance(days=1)
+    assert "405 from POST /due, after a redirect that was followed with GET" in str(hazards(world))
+
+
+def test_the_sweep_of_a_command_names_the_hazards_of_its_passing_run(cli):
+    script = """curl -s $SCHEDULER0_BASE_URL/api/v1/executions-totals; curl -s $SCHEDULER0_BASE_URL/api/v1/projects \\
+        -H X-API-Key:api-key -H X-Secret-Key:api-secret -H X-Account-ID:123; true"""
+    result = cli("sweep", "--budget=1", "--", "sh", "-c", script)
+    assert (result.returncode, "The passing run has the hazard old-path: " in result.stdout) == (0, True), result.stdout
+
+
 def test_sinks_and_faults_are_not_missing_handlers(world):
     RawWorld(world.url).job("0 0 9 * * *")
     world.sink("quickstart").answer(404)

@@ -62,6 +62,7 @@ def test_it(scheduler0_mock, name):
         "marks_first": ["failure-acknowledged"],
     }, result.output
     assert "no handler reached before its response:\n  Mock.close\n" in result.output
+    assert "1 variant: the handler repeated a failed call" in result.output
     assert_first_finding_reproduces(result, run_pytest)
 
 
@@ -73,18 +74,29 @@ def checks(url, webhook): requests.post(url).raise_for_status()
 async def post(url): return requests.request("POST", url)
 async def ignores_none(url, webhook): await post(url)
 async def checks_none(url, webhook): return 200 if await post(url) else 502
+
+import asyncio, functools
+@functools.wraps(post)
+def decorated(url, post=post): return post(url)
+def delegates(url, post=post): return post(url)
+@functools.wraps(post)
+def blocks(url, post=post): return asyncio.run(post(url))
+async def ignores_decorated(url, webhook): await decorated(url)
+async def ignores_delegated(url, webhook): await delegates(url)
+def checks_blocking(url, webhook): return 200 if blocks(url) else 502
 """
     tests = """
 import requests
 
-@pytest.mark.parametrize("name", ["ignores", "checks", "ignores_none", "checks_none"])
+@pytest.mark.parametrize("name", [name for name in vars(app) if name.startswith(("ignores", "checks"))])
 def test_it(scheduler0_mock, name):
     busy, provider = requests.Response(), scheduler0_mock.sink("mail")
     busy.status_code = 503
     with pytest.raises(TypeError, match="either error= or returns="):
         scheduler0_mock.must_succeed(requests, "post", error=OSError, returns=busy)
     scheduler0_mock.must_succeed(requests, "post", returns=busy)
-    scheduler0_mock.must_succeed(app, "post", returns=None)
+    for function in ("post", "decorated", "delegates", "blocks"):
+        scheduler0_mock.must_succeed(app, function, returns=None)
     scheduler0_mock.deliver_to(functools.partial(getattr(app, name), provider.url))
     add_job(scheduler0_mock)
     scheduler0_mock.advance(days=1)
@@ -93,7 +105,8 @@ def test_it(scheduler0_mock, name):
     result = sweep(tmp_path, application, tests, only("dependency-fails"))
     assert rules(result, "dependency-fails") == {
         **dict.fromkeys(["ignores", "ignores_none"], ["failure-acknowledged"]),
-        **dict.fromkeys(["checks", "checks_none"], ["test-passed"]),
+        **dict.fromkeys(["ignores_decorated", "ignores_delegated"], ["failure-acknowledged"]),
+        **dict.fromkeys(["checks", "checks_none", "checks_blocking"], ["test-passed"]),
     }, result.output
 
 

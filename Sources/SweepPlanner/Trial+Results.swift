@@ -23,6 +23,7 @@ extension Trial {
             if mayHaveStrayJob, lost.missedItsRecord { result.remedy = Variant.remedyForMissingRecord }
         } else if verdict.rule == Rule.repeatRefused.name, let failure = trace.refusedRepeat {
             result.show(handlerFailure: failure)
+            result.event? += ", and the handler responded with an error"
             result.reproduction = Variant.checkingRepeat.id
             result.remedy = Variant.checkingRepeat.remedy(route: nil, catalogue)
         }

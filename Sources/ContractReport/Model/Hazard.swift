@@ -27,4 +27,7 @@ extension Finding.Kind {
 extension Finding {
     /// The name of its difference or hazard, if it is about one.
     package var name: String? { kind.name(ofCause: summary?.cause ?? "") }
+
+    /// Its name and what happened, if it is about a difference or a hazard.
+    package var namedMessage: String? { name.flatMap { name in summary.map { "\(name): \($0.message)" } } }
 }

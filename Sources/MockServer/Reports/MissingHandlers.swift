@@ -49,8 +49,12 @@ final class MissingHandlers: Sendable {
     private static func finding(_ completed: CompletedDelivery, _ status: Int) -> Finding {
         let path = URLParts(completed.mask.shown(completed.delivery.url)).path
         let call = "\(completed.delivery.method) \(path.isEmpty ? "/" : path)"
-        return Hazard.missingHandler.finding(
-            about: "\(call) \(status)", "every webhook of a job got \(status) from \(call)",
-            advice: "Check that the executor's \(status == 404 ? "URL" : "method") matches a route of the application.")
+        var message = "every webhook of a job got \(status) from \(call)"
+        var advice = "Check that the executor's \(status == 404 ? "URL" : "method") matches a route of the application."
+        if let redirect = completed.delivered.redirects.last {
+            message += ", after a redirect that was followed with \(redirect.method)"
+            advice = "Give the executor the handler's final URL."
+        }
+        return Hazard.missingHandler.finding(about: "\(call) \(status)", message, advice: advice)
     }
 }

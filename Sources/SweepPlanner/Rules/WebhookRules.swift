@@ -128,7 +128,7 @@ extension Rule {
 
     static let dependencyCallRepeated = Rule(
         "dependency-call-repeated", .tiedToTiming, for: [.dependencyFails],
-        when: "The handler repeated a failed declared call. The test noticed only the delay or the attempt."
+        when: "The handler repeated a failed declared call. The test may have noticed only the delay or the attempt."
     ) { facts in
         facts.webhook.repeatedDependency ? Verdict(.tiedToTiming) : nil
     }

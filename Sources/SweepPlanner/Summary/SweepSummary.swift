@@ -97,7 +97,7 @@ package struct SweepSummary: Encodable, Sendable {
         let remedy = result.isReproducible ? result.remedy.map { "\nRemedy: \($0)" } : nil
         return Row(
             test: test.name, variant: result.variant, outcome: outcome,
-            text: result.outcome.skipReason ?? result.sentence + (remedy ?? ""), command: result.command,
+            text: result.skipReason ?? result.sentence + (remedy ?? ""), command: result.command,
             rule: result.rule)
     }
 
@@ -154,8 +154,13 @@ extension VariantResult.Outcome {
         }
     }
 
+}
+
+extension VariantResult {
     var skipReason: String? {
-        switch self {
+        switch outcome {
+        case .tiedToTiming where rule == Rule.dependencyCallRepeated.name:
+            "the handler repeated a failed call, and the test noticed; check that the retry repeats no other work"
         case .tiedToDates: "the test is tied to its dates (compared with neutral dates)"
         case .tiedToTiming: "the test depends on when a webhook arrives, which the event changes"
         case .countsRequests: "the test asserts on the request log, which a retry changes"

@@ -37,7 +37,7 @@ package struct SweptTest: Codable, Sendable {
 
     /// How many variants were left out of the plan or could not be judged, by reason.
     var skipCounts: [String: Int] {
-        skipped.merging(results.compactMap(\.outcome.skipReason).map { ($0, 1) }, uniquingKeysWith: &+)
+        skipped.merging(results.compactMap(\.skipReason).map { ($0, 1) }, uniquingKeysWith: &+)
     }
 
     func accepts(_ result: VariantResult) -> Bool {

@@ -34,6 +34,13 @@ struct CommandSweep {
         selectors = TestSelector.all(passing.uses, otherRun: again.uses)
     }
 
+    /// The command's output is hidden, and with it any warning that its test package has printed.
+    var warnings: [String] {
+        passing.hazards.filter { $0.severity != .accepted }.compactMap(\.namedMessage).map {
+            PlainText.oneLine("The passing run has the hazard \($0)")
+        }
+    }
+
     private static func passed(_ run: SweepRunner.Run, _ problem: String) throws(CommandFailure) -> SweepRunner.Run {
         if run.exitCode == 0 { return run }
         Standard.error.write(Array(run.output.utf8))

@@ -1,3 +1,4 @@
+import ContractReport
 import MockCore
 import MockServer
 import SweepPlanner
@@ -17,6 +18,8 @@ struct SweepRunner {
         let exitCode: Int32?
         let output: String
         let recordings: RecordingArchive?
+        /// These are collected only in a run without a variant.
+        var hazards: [Finding] = []
     }
 
     let command: [String]
@@ -39,7 +42,9 @@ struct SweepRunner {
         var options = options
         options.instruments.sweep = session
         options.instruments.archive = keepsRecordings ? RecordingArchive() : nil
+        let report = try LiveReport.emptyReport()
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
+        if variant == nil { server.statistics.startReport(with: report) }
         let exitCode = Result {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
             variables["SCHEDULER0_EXEC"] = try Exec.pluginInstructions(server, flags, options.world, environment).text
@@ -51,6 +56,7 @@ struct SweepRunner {
         return Run(
             uses: session.uses, exitCode: try exitCode.get(),
             output: String(decoding: output?.suffix(1 << 20) ?? Data(), as: UTF8.self),
-            recordings: options.instruments.archive)
+            recordings: options.instruments.archive,
+            hazards: server.statistics.liveReport.report?.findings.filter { $0.kind == .hazard } ?? [])
     }
 }

@@ -124,11 +124,11 @@ struct Sweep: ParsableCommand {
         let note = "API calls without the header X-Mock-Caller: test count as the application's."
         let style = SummaryStyle(
             acceptOption: "--accept", isVerbose: try environment.isSet(verbose, "verbose"),
-            width: Terminal.current?.width, notes: [note])
+            width: Terminal.current?.width, notes: commandSweep.warnings + [note])
         let summary = SweepSummary(tests, style: style, all: all, .builtIn)
         let terminal = destinations.contains { $0.path == nil } ? Standard.error : Standard.output
         terminal.write((summary.lines + [""]).joined(separator: "\n"))
-        report.notes = [note, summary.conclusion]
+        report.notes = commandSweep.warnings + [note, summary.conclusion]
         report.sweepRows = summary.rows.map {
             SweepRow(
                 test: $0.test, variant: $0.variant, outcome: $0.outcome, text: $0.text, command: $0.command,

@@ -1,13 +1,17 @@
 """Stands between a handler and a call that the test has declared with `must_succeed`."""
 
+import asyncio
 import inspect
 import sys
 from collections.abc import Callable
 from contextlib import ExitStack
 from typing import Any
 
-from ..dependencies import Dependency
+from ..dependencies import RAISES, Dependency
 from .sources import Sources
+
+#: By a dependency's name, whether its last real call had to be awaited. A sweep begins with a plain run.
+_WAS_AWAITABLE: dict[str, bool] = {}
 
 
 class _Intercepted:
@@ -42,10 +46,10 @@ def intercept(dependency: Dependency, should_fail: Callable[[], bool], sources: 
 
     def call(original: Any, arguments: Any, named: Any) -> Any:
         if not should_fail():
-            return original(*arguments, **named)
-        if inspect.iscoroutinefunction(original) or hasattr(type(original), "assert_awaited"):
-            return fail_when_awaited()
-        return dependency.fail()
+            result = original(*arguments, **named)
+            _WAS_AWAITABLE[dependency.name] = inspect.iscoroutine(result) or asyncio.isfuture(result)
+            return result
+        return fail_when_awaited() if _fails_when_awaited(dependency, original) else dependency.fail()
 
     # An object with __slots__ has no room for a method of its own, and Python looks for __call__ only in the class.
     has_room = hasattr(owner, "__dict__") or inspect.ismemberdescriptor(inspect.getattr_static(owner, attribute, None))
@@ -63,6 +67,21 @@ def intercept(dependency: Dependency, should_fail: Callable[[], bool], sources: 
         places += [(each, name) for each in importers for name, value in vars(each).items() if value is original]
     for place, name in places:
         _replace(place, name, _Intercepted(original, call), undo)
+
+
+def _fails_when_awaited(dependency: Dependency, function: Any) -> bool:
+    if inspect.iscoroutinefunction(function) or hasattr(type(function), "assert_awaited"):
+        return True
+    if dependency.returns is RAISES or inspect.isawaitable(dependency.returns):
+        return False
+    if dependency.name in _WAS_AWAITABLE:
+        return _WAS_AWAITABLE[dependency.name]
+    # A single variant has no plain run. A decorator may pass the coroutine on, or run it if no loop is running.
+    try:
+        asyncio.get_running_loop()
+    except RuntimeError:
+        return False
+    return inspect.iscoroutinefunction(inspect.unwrap(function))
 
 
 def _replace(owner: Any, name: str, replacement: _Intercepted, undo: ExitStack) -> None:

@@ -190,7 +190,7 @@ class _Sweep:
             if not each["isAccepted"]
         ]
         if len(cases) > len({each["cause"] for each in summary["findings"] if not each["isAccepted"]}):
-            self._lines.append(f"pytest counts {len(cases)} failed cases: one for each test that a finding lists.")
+            self._lines.append(f"pytest counts {len(cases)} failed cases: one for each test and line of a finding.")
         if "problem" in summary:
             cases.append((_CASE, summary["problem"], "\n".join(self._lines)))
         for nodeid, title, details in cases:
