@@ -1,6 +1,6 @@
 import CivilTime
 
-/// Tells a calendar bug from a test that holds only on its own dates, by runs on neutral dates.
+/// Reruns a test on neutral dates, to tell a calendar bug from a test that passes only on its own fixed dates.
 extension Trial {
     func dateControl(_ failed: TestRun, _ event: CalendarEvent, _ start: Instant) throws(MissingRun) -> Facts.Control {
         let dates = neutralDates(of: event, around: start)
@@ -28,7 +28,7 @@ extension Trial {
         return false
     }
 
-    /// If this trial has shown that the test has fixed dates, returns a start date from which on it will fail.
+    /// If this trial has shown that the test has fixed dates, returns a date such that any later start will fail too.
     func firstFailingDate(of variant: Variant, _ verdict: Verdict, among runs: [TestRun]) -> Int64? {
         guard case .start(_, let start) = variant, verdict.outcome == .tiedToDates else { return nil }
         if runs.contains(where: { $0.trace.rejectedClockMoves > passing.rejectedClockMoves }) {
@@ -57,7 +57,8 @@ extension Trial {
         }
     }
 
-    /// A test that passes again on a later date has no fixed dates. It may only need a working day.
+    /// Whether earlier variants have shown that the test's fixed dates make it fail from this start. A failure does not
+    /// count if the test passed on a later date, since the test may only need to start on a working day.
     private func isKnownToFail(on start: Instant) -> Bool {
         let passes = earlier.filter { $0.outcome == .passed }.compactMap { result -> Int64? in
             guard case .start(_, let date)? = try? Variant(id: result.variant, catalogue) else { return nil }

@@ -1,6 +1,6 @@
 /// Finds the quirks of the real server under which a test fails.
 extension Trial {
-    /// Naming a quirk costs a bisection, so a test names only this many.
+    /// The maximum number of quirks that are reported for one test. Finding each takes a bisection of several reruns.
     private static let mostQuirksPerTest = 3
 
     func quirkResults() throws(MissingRun) -> [VariantResult] {
@@ -21,7 +21,7 @@ extension Trial {
         return found
     }
 
-    /// Whether the test fails, or its handler loses a run.
+    /// Whether these quirks make the test fail, or make its handler fail every attempt of a run.
     private func isAffected(by quirks: Variant) throws(MissingRun) -> Bool {
         let rerun = try run(quirks)
         return rerun.hasFailed || passing.failedWebhooks == 0 && !rerun.trace.lostRuns.isEmpty
@@ -36,7 +36,9 @@ extension Trial {
             .map(\.name)
     }
 
-    /// Finds the shortest failing prefix, keeps its last quirk, and repeats that until the kept ones fail alone.
+    /// Returns a minimal set of quirks under which the test fails, or nil if none is found. It bisects for the shortest
+    /// failing prefix of the list, keeps that prefix's last quirk, and repeats until the kept quirks alone fail the
+    /// test.
     private func smallestFailingSet(among quirks: [String]) throws(MissingRun) -> [String]? {
         var needed: [String] = [], rest = quirks
         func fails(_ count: Int) throws(MissingRun) -> Bool {

@@ -4,7 +4,7 @@ import CivilTime
 ///
 /// A front end, which is the pytest plugin or the `sweep` command, makes those runs.
 package struct Trial {
-    /// Either `next` or `result` is set.
+    /// Tells the front end either which run to make (`next`) or how the trial has ended (`result`).
     package struct Step: Codable, Sendable {
         /// The ID of the variant to run next; empty for a plain run.
         package var next: String?
@@ -85,7 +85,7 @@ package struct Trial {
         }
     }
 
-    /// The result for the test, and one for its handler if that lost a run.
+    /// Returns the result for the test, and a second result if its handler failed every attempt of a run.
     func results(of variant: Variant) throws(MissingRun) -> [VariantResult] {
         // The pytest plugin makes threads take turns, so a race needs fewer tries there.
         let tries = variant != .test(.webhookOverlap) ? 1 : passingRun.steps == nil ? Self.raceTries : 2
@@ -100,7 +100,8 @@ package struct Trial {
         return [result, crash]
     }
 
-    /// A failure has to repeat, and a finding needs a plain run that passes.
+    /// Returns the verdict and the run that shows it. To rule out a flaky test, most failures have to occur a second
+    /// time, and a finding also needs a passing run without any variant.
     private func confirmedVerdict(of variant: Variant, at index: Int) throws(MissingRun) -> (Verdict, TestRun) {
         let first = try run(variant, index), verdict = try self.verdict(of: variant, first)
         let lacksSteps = verdict.outcome == .reported && passingRun.steps != nil && first.steps == nil

@@ -1,4 +1,4 @@
-/// What became of one variant of one test.
+/// The result of running one test under one variant.
 package struct VariantResult: Codable, Sendable {
     package enum Outcome: String, Codable, Sendable {
         case passed, finding, risk, flaky, tiedToDates, countsRequests, notReached
@@ -23,7 +23,7 @@ package struct VariantResult: Codable, Sendable {
     var remedy: String?
     /// The lines of the application that made the API call or the declared call.
     var caller: String?
-    /// The lines of the webhook handler, or else its method and path.
+    /// The lines of the webhook handler, or its method and path if the lines are unknown.
     var handler: String?
     /// The ID of the variant under which the test fails. It is nil unless this is a finding or a risk that has one.
     package internal(set) var reproduction: String?
@@ -31,9 +31,9 @@ package struct VariantResult: Codable, Sendable {
     var differences: [String]?
     /// The index, among the trial's runs, of the one that shows this result.
     package var run: Int?
-    /// For later trials: whether the application sent the failed request again.
+    /// Whether the application retried the failed request. If it did not, `outage` and `retry-after` are not tried.
     var wasRetried: Bool?
-    /// For later trials: the start from which the test fails because it has fixed dates.
+    /// The start date from which the test fails because it has fixed dates. Later trials use it to skip reruns.
     var failsFrom: Int64?
     /// The front end sets the command, the marker and the paths of the recordings.
     package var command: String?

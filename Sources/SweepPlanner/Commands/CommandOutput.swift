@@ -1,6 +1,6 @@
 extension TestFailure {
-    /// Finds the first failure in the output of any test runner: lines that the passing run did not print.
-    /// Those lines are only shown. The rules use `reported`, which is the failure as the test's package saw it.
+    /// Finds the first failure in any test runner's output, among the lines that the passing run did not print. The
+    /// excerpt is only for display. The rules use `reported`, which is the failure as the test's package saw it.
     package init(exitCode: Int32, output: String, passingOutput: String, reported: TestFailure?) {
         let usual = Set(Self.lines(passingOutput).map(Self.withoutNumbers))
         let new = Self.lines(output).filter { line in
@@ -20,7 +20,7 @@ extension TestFailure {
         diagnosis = reported?.diagnosis
     }
 
-    /// 128 plus SIGILL, SIGTRAP, SIGABRT or SIGSEGV.
+    /// A process that is killed by SIGILL, SIGTRAP, SIGABRT or SIGSEGV exits with 128 plus the signal's number.
     private static let exitCodesOfCrashes: [Int32] = [132, 133, 134, 139]
 
     /// How TAP, Node, Go, Jest, pytest, Mocha and Swift Testing begin to report a failure.
@@ -30,7 +30,7 @@ extension TestFailure {
 
     private static func lines(_ output: String) -> [String] {
         output.split(whereSeparator: \.isNewline).map { line in
-            // Colour codes end with an m.
+            // This removes ANSI colour codes, which run from an escape character to the next `m`.
             let parts = line.split(separator: "\u{1B}", omittingEmptySubsequences: false)
             let plain = parts[0] + parts.dropFirst().flatMap { $0.drop { $0 != "m" }.dropFirst() }
             return String(plain.drop(while: \.isWhitespace))
@@ -39,7 +39,7 @@ extension TestFailure {
 
     private static func withoutNumbers(_ line: String) -> String { line.filter { !$0.isNumber } }
 
-    /// `--- FAIL: TestReminder (0.02s)` differs from run to run.
+    /// Removes the duration from a line such as `--- FAIL: TestReminder (0.02s)`, because it differs from run to run.
     private static func withoutDuration(_ line: String) -> Substring {
         guard line.hasSuffix("s)"), let open = line.lastIndex(of: "("),
             line[open...].dropFirst().first?.isNumber == true

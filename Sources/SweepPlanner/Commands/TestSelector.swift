@@ -1,6 +1,6 @@
 /// One use of a world by a command, from its first call to its reset or end.
 package struct WorldUse: Sendable {
-    /// What a test has said of itself in `PUT /__admin/test`.
+    /// The description of a test that its package has sent to `PUT /__admin/test`.
     package struct Test: Sendable {
         package let name: String
         /// A command that runs only this test. It is empty if the test's package knows none.
@@ -17,7 +17,7 @@ package struct WorldUse: Sendable {
             self.accept = accept
         }
 
-        /// What to run in place of the swept command to run this test alone.
+        /// Returns the commands that may run only this test, in the order in which to try them.
         package func alone(insteadOf swept: [String]) -> [[String]] {
             let extended = arguments.isEmpty || !swept.starts(with: command.prefix(2)) ? [] : swept + arguments
             return [extended, command].filter { !$0.isEmpty }
@@ -27,7 +27,7 @@ package struct WorldUse: Sendable {
     package let world: String
     package let test: Test?
     package var trace = Trace()
-    /// This is nil unless the test has said how it ended.
+    /// Whether the test failed, or nil if its package has not reported the result.
     package var hasFailed: Bool?
 
     package init(world: String, test: Test?) {
@@ -41,7 +41,8 @@ package enum TestSelector: Hashable, Sendable, CustomStringConvertible {
     case named(String)
     case world(WorldSelector)
 
-    /// A selector for each test of a run. Names of worlds that differ in another run are random.
+    /// Returns a selector for each test of a run. A test without a name is selected by its world, and `otherRun` shows
+    /// which parts of the worlds' names are random.
     package static func all(_ uses: [WorldUse], otherRun: [WorldUse]) -> [TestSelector] {
         let worlds = WorldSelector.all(uses.map(\.world), otherRun: otherRun.map(\.world))
         var seen: Set<TestSelector> = []

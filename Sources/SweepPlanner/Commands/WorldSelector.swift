@@ -17,7 +17,8 @@ package struct WorldSelector: Hashable, Sendable, CustomStringConvertible {
         self.number = number
     }
 
-    /// A selector for each of `names`. What differs in the names of another run is random, and is left out.
+    /// Returns a selector for each of `names`. A name that does not occur in `otherRun` is assumed to have a random
+    /// ending, which is replaced by `*`.
     package static func all(_ names: [String], otherRun: [String]) -> [WorldSelector] {
         names.enumerated().map { index, name in
             var pattern = name
@@ -31,7 +32,7 @@ package struct WorldSelector: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// Its place among the names of the worlds that a run used, in the order of their first use.
+    /// Returns the index of the selected world in `names`, which lists a run's worlds in the order of their first use.
     package func index(in names: [String]) -> Int? {
         names.indices.filter { Self.matches(names[$0], pattern) }.dropFirst(number - 1).first
     }

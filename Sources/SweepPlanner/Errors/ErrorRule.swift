@@ -1,4 +1,4 @@
-/// Decides whether an error is a programming error. The first case that applies is the answer, in every language.
+/// Decides whether an error is a programming error. In every language, the first case that applies decides.
 enum ErrorRule: String, CaseIterable, Codable, Sendable {
     case fromFake = "from-fake"
     case otherType = "other-type"
@@ -37,9 +37,11 @@ enum ErrorRule: String, CaseIterable, Codable, Sendable {
         }
     }
 
-    /// A handler may rely on a library's validation error to refuse a webhook, so that one does not count.
+    /// Whether the error counts as a crash in a webhook handler. A library's validation error does not, because a
+    /// handler may rely on it to reject a webhook.
     var isCrashOfHandler: Bool { self == .programmingError || self == .missingRecord }
 
-    /// A function may pass a missing record on to its caller, so that one does not count.
+    /// Whether the error counts as a crash in a function that the test called. A missing record does not, because a
+    /// function may deliberately leave that error to its caller.
     var isCrashOfCall: Bool { self == .programmingError || self == .librarySubclass }
 }

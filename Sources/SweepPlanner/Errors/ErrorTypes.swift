@@ -10,10 +10,10 @@ struct ErrorTypes {
     static let misuse = ErrorTypes(["AttributeError", "NameError", "UnboundLocalError", "TypeError", "ReferenceError"])
     /// What Django, peewee and SQLAlchemy raise for a record that the code took for granted.
     static let missingRecord = ErrorTypes(["DoesNotExist", "NoResultFound"])
-    /// What follows from a lookup that found nothing, including the use of its empty result.
+    /// These errors come from a lookup that found nothing, or from using its empty result.
     static let failedLookup = ErrorTypes(
         missingRecord.names + ["LookupError", "StopIteration", "AttributeError", "TypeError", "runtime.Error"])
-    /// What a database says about the data, and not about the threads that use it.
+    /// These database errors are caused by the data, so they are no sign of a conflict between threads.
     static let data = ErrorTypes(missingRecord.names + ["IntegrityError", "MultipleResultsFound"])
     static let assertion = ErrorTypes(["AssertionError"])
 
@@ -34,7 +34,7 @@ extension RaisedError {
         types.first.map { $0.hasPrefix("builtins.") || $0.hasPrefix("runtime.") || !$0.contains(".") } == true
     }
 
-    /// Whether it may come from a database connection or session that two threads share.
+    /// Whether the error may come from a database connection or session that two threads share.
     package var mayBeThreadConflict: Bool {
         types.contains { Self.databaseModules.contains(where: $0.hasPrefix) } && !isAmong(.data)
     }

@@ -5,11 +5,12 @@ extension TestFailure {
         self.init(kind: kind, message: error.message, location: error.frames.last?.location)
         self.diagnosis = diagnosis
         isCrash = kind != .test && diagnosis.rule.isCrashOfCall
-        // A ValueError from `(job,) = jobs` or from `raise` is a way to assert.
+        // Only a library's ValueError counts. Tests use `(job,) = jobs` and `raise ValueError` as assertions.
         isInvalidValue = error.types.first == "builtins.ValueError" && error.origin == .call
     }
 
-    /// Classifies a handler's error. One that the application has mapped to a status of its choice is no crash.
+    /// Classifies a handler's error. It can count as a crash only with the status 500, because any other status shows
+    /// that the application has handled the error.
     package init(ofHandler error: RaisedError, hasStatus500: Bool) {
         self.init(kind: .application, message: error.message, location: error.frames.last?.location)
         diagnosis = Diagnosis(error)
@@ -32,7 +33,8 @@ extension TestFailure.Kind {
         if rule.isCrashOfCall {
             self = error.isWhileHandling == true && error.isAmong(.misuse) ? .errorHandler : .application
         } else {
-            // Where only the file's name is known, a function that throws on purpose may be a helper that asserts.
+            // A frame without a role was classified by its file name alone, so it may be a test helper that throws to
+            // fail an assertion. The failure then counts as the test's.
             self = last.role == nil ? .test : .application
         }
     }

@@ -2,7 +2,8 @@
 extension RaisedError.Frame {
     private static let testFolders: Set<Substring> = ["test", "tests", "__tests__", "__mocks__"]
 
-    /// A name counts only where no application would use it. `cron-spec.js` is a test only if it was collected.
+    /// Whether the frame is in a test file. Without a role, the path decides, using only patterns that no application
+    /// would use. For example, `cron-spec.js` counts as a test only if the runner collected it.
     var isInTestFile: Bool {
         if let role { return role != .application }
         let path = file.split(separator: "/")
@@ -23,7 +24,8 @@ extension RaisedError {
             || frames.last?.isInTestFile == true && frames.contains { !$0.isInTestFile }
     }
 
-    /// The last lines of the application, outermost first. If it is written among the tests, all frames count.
+    /// The application's six innermost lines, listed from the outside in. If every frame is in a test file, the
+    /// application is assumed to be defined there, and all frames count.
     var applicationLines: String? {
         let own = frames.filter { !$0.isInTestFile }
         let lines = (own.isEmpty ? frames : own).suffix(6).map(\.location)

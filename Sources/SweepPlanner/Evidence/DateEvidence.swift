@@ -2,11 +2,11 @@ import CivilTime
 
 /// Compares the schedules and run times of runs that started on different dates.
 extension Trace {
-    /// An advance to a fixed date is rejected once that date lies in the past.
+    /// The number of advances that the server rejected, as it does when a test's fixed date lies in the past.
     var rejectedClockMoves: Int { calls.count { $0.effect == .runsJobs && $0.status == 400 } }
 
-    /// Whether the application made the same schedules, which are valid on every day, and the test's period merely
-    /// contains another number of their runs.
+    /// Whether the calendar alone explains the failure. That is so if the application created the same valid schedules
+    /// as on the neutral date, and a different number of their runs falls into the time that the test covers.
     func differsOnlyInPeriod(from neutral: Trace, at event: CalendarEvent) -> Bool {
         guard !jobs.isEmpty, patterns == neutral.patterns, jobs.allSatisfy({ isValidEveryDay($0, at: event) }) else {
             return false
@@ -19,7 +19,7 @@ extension Trace {
         return times(in: .utc) != neutral.times(in: .utc) && times(in: zone) == neutral.times(in: zone)
     }
 
-    /// The schedules without their day and month, which may follow from the date.
+    /// The schedules without their day and month, which the application may have computed from the current date.
     private var patterns: [String] {
         jobs.map { job in
             let fields = job.spec.split(separator: " ")
@@ -35,7 +35,7 @@ extension Trace {
         return event.zone == nil || job.timezone == "UTC" || ![1, 2].contains(Int(fields[fields.count - 4]))
     }
 
-    /// Whether jobs ran at the same distance from the start, as far as the failing run `after` got.
+    /// Whether jobs ran at the same times after the start in both traces, up to the point at which `after` failed.
     func hasSameTimes(as after: Trace) -> Bool {
         let laterStops = after.offsets(after.stops), laterRuns = after.offsets(after.runs)
         let planned = after.offsets(after.jobs.compactMap(\.next)), known = offsets(runs + jobs.compactMap(\.next))

@@ -104,7 +104,7 @@ extension Facts.QuirkReach {
         } else if !areWarnedOf || calls.contains(where: { $0.meets(quirks) }) {
             self = .application
         } else if passing.testCalls.contains(where: { $0.meets(quirks) }) || !calls.contains(where: \.isWrite) {
-            // The quirk acts when jobs run, and those are the test's own.
+            // Either the test's own calls trigger the quirk, or it affects jobs that the application did not create.
             self = .onlyTest
         } else {
             let sinkHasRetries = passing.sinkWebhooks > passing.runs.count

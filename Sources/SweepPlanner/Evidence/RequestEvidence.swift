@@ -1,7 +1,7 @@
 /// Reads from two traces what the application did after a fault at one request.
 struct RequestEvidence {
     private let isTaskFailure: Bool
-    /// Whether the run is a command's. Its tests' own API calls cannot be told from the application's.
+    /// Whether the run comes from `sweep -- CMD`, where a test's own API calls may look like the application's.
     private let isCommand: Bool
     private let isCrash: Bool
     private let trace: Trace
@@ -47,20 +47,23 @@ struct RequestEvidence {
 
     // MARK: The calls around the fault
 
-    /// The application's earlier calls, from the start of the step or else from the test's last call.
+    /// The application's calls before the fault, from the start of the same `TestStep`. If steps were not recorded,
+    /// they start after the test's last own call.
     private var preceding: [Trace.Request] {
         if let steps { return Array(trace.applicationCalls.prefix(rank).dropFirst(steps.calls.lowerBound)) }
         return trace.calls.prefix { !$0.isFaulted }.reversed().prefix(while: \.isFromApplication).reversed()
     }
 
-    /// The application's later calls, up to the end of the step or else to the test's next look at the world.
+    /// The application's calls after the fault, up to the end of the same `TestStep`. If steps were not recorded, they
+    /// end where the test next reads the world or runs jobs.
     private var following: [Trace.Request] {
         guard let steps else { return later.prefix { !$0.isCheck }.filter(\.isFromApplication) }
         return Array(later.filter(\.isFromApplication).prefix(max(0, steps.calls.upperBound - rank - 1)))
     }
 
-    /// The application's repetition of the faulted request. In a command the test itself may send it twice, so
-    /// there it counts only if the passing run sent fewer.
+    /// The application's retry of the faulted request. Under `sweep -- CMD`, the test itself may cause the same request
+    /// twice. There, a repetition counts only if the route got more calls than in the passing run, or if it is a write
+    /// that the passing run made at most once.
     private var retry: Trace.Request? {
         let sent = trace.calls.count { $0.route == faulted.route }
         let usual = passing.calls.count { $0.route == faulted.route }
@@ -68,7 +71,7 @@ struct RequestEvidence {
         return following.first { $0.digest == faulted.digest }
     }
 
-    /// The indices, among the application's calls, of the reads of the faulted call's task.
+    /// The positions in `trace.applicationCalls` of the requests that read the task of the faulted call.
     private var taskReads: [Int] {
         let calls = Array(later.filter(\.isFromApplication).enumerated())
         let first = calls.first { $0.element.operation == OperationID.readTask }
@@ -142,7 +145,8 @@ struct RequestEvidence {
         }
     }
 
-    /// A runner need not report when a test fails, so only the very next call counts, and only if the world differs.
+    /// Whether a command's test continued after the fault. A runner may not report when a test fails, so only the very
+    /// next call counts as evidence, and only if a write is missing or the world differs from the passing run's.
     private var commandWentOn: Bool {
         let rest = later.drop { $0.digest == faulted.digest || $0.operation == OperationID.readTask }
         let lacksWrite = faulted.isWrite && !faulted.succeeded && retry?.succeeded != true

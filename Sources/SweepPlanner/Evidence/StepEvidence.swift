@@ -17,7 +17,7 @@ struct StepEvidence {
         self.index = index
     }
 
-    /// The application's calls during that step.
+    /// The indices of the API calls that the application made during the step with the fault.
     var calls: Range<Int> { min(index > 0 ? steps[index - 1].calls : 0, steps[index].calls)..<steps[index].calls }
 
     /// - Parameter others: Later calls that show the fault too, such as the reads of a failed task.
@@ -25,7 +25,8 @@ struct StepEvidence {
         let indices = [index] + others.compactMap { call in steps.firstIndex { $0.calls > call } }
         let strongest = indices.map { signal(of: steps[$0]) }.max() ?? .asUsual
         guard strongest == .asUsual else { return strongest }
-        // Work in the background reports a failure in the application's own records.
+        // Background work cannot return an error, but may store one. So the next steps count too, as long as they make
+        // no API call and thus only read the application's own records.
         let reads = steps[index...].prefix { $0.isControl != true && $0.calls == steps[index].calls }
         return reads.dropFirst().contains { hasOtherFlags($0, countingNull: false) } ? .changed : .asUsual
     }
@@ -41,8 +42,9 @@ struct StepEvidence {
         return hasOtherFlags(step, countingNull: true) ? .changed : .asUsual
     }
 
-    /// The flag with the empty name says whether the whole result is null. That is a sign of failure only in the
-    /// call that met the fault, since a later read may return null because the work was lost.
+    /// Whether one of the step's flags differs from the passing run. The flag with the empty name says whether the
+    /// whole result is null. That reports a failure only in the call that encountered the fault, since a later read may
+    /// return null because the work was lost.
     private func hasOtherFlags(_ step: TestStep, countingNull: Bool) -> Bool {
         guard let before = usual[step.key], before.raised != true, let flags = before.flags else { return false }
         return (step.flags ?? [:]).contains { name, value in

@@ -8,7 +8,7 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
     case europeAutumn = "dst-europe-autumn"
     case usSpring = "dst-us-spring"
     case usAutumn = "dst-us-autumn"
-    /// An ordinary date, to find out whether a test is tied to its own dates.
+    /// An ordinary date. A test that also fails on it depends on fixed dates of its own.
     case neutral = "neutral-date"
 
     private static let day = Span.days(1).milliseconds
@@ -43,8 +43,8 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
         }
     }
 
-    /// When to start a test so that it meets the next such event. Tests often depend on the time of day and the
-    /// weekday at which they start, so both are kept where possible.
+    /// Returns the start times from which a test encounters the next such event. Tests often depend on the time of day
+    /// and the weekday at which they start, so both are kept where possible.
     func starts(for trace: Trace) -> [Instant] {
         let began = Instant(milliseconds: trace.start)
         guard began >= .epoch, began.isWritable else { return [] }
@@ -54,7 +54,8 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
         else { return [] }
         let timeOfDay = Span(milliseconds: trace.startsFrozen ? trace.start % Self.day : 0)
         guard zone != nil else {
-            // Early in the UTC day it is still the day before in America.
+            // Early in the UTC day it is still the day before in America. If a job's time zone is on another date, the
+            // test is also started at noon UTC.
             let zones = trace.jobs.compactMap { Zone(identifier: $0.timezone) }
             let isAnotherDay = zones.contains { $0.civil(at: event + timeOfDay).date != Zone.utc.civil(at: event).date }
             return [event + timeOfDay] + (isAnotherDay && timeOfDay != .hours(12) ? [event + Span.hours(12)] : [])
@@ -87,7 +88,7 @@ package enum CalendarEvent: String, CaseIterable, Sendable {
             return isNearMonthEnd ? date + Span.days(7 * count.signum()) : date
         }
         switch self {
-        // A year that begins before 29 February is not neutral: it has 366 days.
+        // Only later dates are tried, because the year that follows an earlier one includes 29 February.
         case .leapDay, .neutral:
             let counts: [Int64] = [length < .days(4) ? 3 : 2] + Array(1...50)
             let dates = counts.map(weeks)

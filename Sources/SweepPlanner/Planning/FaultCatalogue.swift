@@ -16,7 +16,7 @@ package struct FaultCatalogue: Sendable {
         /// What the documentation says, and what the real server does instead.
         let summary: String
         let remedy: String
-        /// Whether the mock warns when it would have changed an outcome.
+        /// Whether the mock warns when this quirk is off and would have changed an outcome.
         let isReported: Bool
 
         package init(name: String, summary: String, remedy: String, isReported: Bool) {

@@ -3,7 +3,8 @@ import CivilTime
 /// The variants to try for one test: a pure function of what its passing run did.
 package struct Plan: Codable, Sendable {
     package static let defaultBudget = 200
-    /// This limits the calls without a stack, where a loop cannot be told from different lines.
+    /// The maximum number of calls without a stack that get faults, for each operation and `Point.kind`. Without a
+    /// stack, calls from one loop look like calls from different lines, and each would get its own variants.
     private static let mostRequestsPerOperation = 5
     private static let duplicates: [Variant.TestEvent] = [.webhookTwice, .webhookOverlap]
 
@@ -22,7 +23,7 @@ package struct Plan: Codable, Sendable {
 
     /// - Parameters:
     ///   - all: Also plan every fault of the catalogue at every call and run.
-    ///   - budget: The most variants to plan.
+    ///   - budget: The maximum number of variants to plan.
     package init(_ passing: TestRun, all: Bool, budget: Int, skipping: Causes = Causes(), _ catalogue: FaultCatalogue) {
         let trace = passing.trace
         coverage = HandlerCoverage(trace)
@@ -93,10 +94,10 @@ package struct Plan: Codable, Sendable {
     private struct Point {
         let call: Trace.Request
         let number: Int
-        /// Whether it creates jobs, and the application's last write deleted one.
+        /// Whether the call creates jobs, and the application's previous write deleted one.
         let replacesJob: Bool
 
-        /// Calls of one line that differ in this can fail in different ways.
+        /// The properties that change how a call can fail. Calls from one line get separate faults if these differ.
         var kind: String { "\(call.hasRows == true) \(call.createsDueJob == true) \(replacesJob)" }
 
         /// The lines of the application that made the call, or nil if its stack is unknown.
@@ -143,7 +144,8 @@ package struct Plan: Codable, Sendable {
             if point.call.createsDueJob == true { events.append(Variant.webhookEarly) }
             return events.map(point.variant)
         }
-        // These can only be risks, so once is enough. Reads are the calls most likely to be retried.
+        // `task-repeated` and `retry-after` can only give risks, so each is planned for a single call. `retry-after`
+        // goes to a read if there is one, because applications are most likely to retry reads.
         let retried = sites.first { !$0.call.isWrite } ?? sites.first
         let creation = sites.first { $0.call.operation == OperationID.createJobs }
         let rare = [creation?.variant(Variant.taskRepeated), retried?.variant(Variant.retryAfter)].compactMap(\.self)
@@ -172,7 +174,8 @@ package struct Plan: Codable, Sendable {
         return events
     }
 
-    /// First calls and runs come first, so that a budget cuts repetitions and not whole operations.
+    /// Returns the variants that `--all` adds. Those for the first run and for each operation's first call come first,
+    /// so that a small budget drops repetitions and not whole operations.
     private static func everyFault(at points: [Point], _ trace: Trace, _ catalogue: FaultCatalogue) -> [Variant] {
         let runs = min(Trace.limit, max(trace.fired, trace.runs.count))
         let byNumber = Dictionary(grouping: points, by: \.number)

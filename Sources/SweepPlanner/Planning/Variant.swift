@@ -1,6 +1,6 @@
 package import CivilTime
 
-/// One event under which a passing test is run again: usually a fault of the catalogue, and a place.
+/// One event under which a passing test is run again. Most variants inject a fault at one call or one run.
 package enum Variant: Hashable, Sendable {
     /// An event at the application's `number`-th call of an operation.
     case request(event: String, operation: String, number: Int)
@@ -12,7 +12,7 @@ package enum Variant: Hashable, Sendable {
     case start(CalendarEvent, Instant)
     /// A declared call fails once, at the `line`-th line from which a handler makes it.
     case dependency(name: String, line: Int)
-    /// The same as the other variant, but a run that the handler loses fails the test.
+    /// The same as the wrapped variant, but the test also fails if the handler fails every attempt of a run.
     indirect case checkingHandler(Variant)
     /// The same as `webhook-twice`, but an error response to the second copy fails the test.
     case checkingRepeat
@@ -28,12 +28,13 @@ package enum Variant: Hashable, Sendable {
         case deliveryFails = "delivery-fails"
         /// The application's lists begin with more than a page of other people's jobs, or their executions.
         case otherJobs = "other-jobs"
-        /// The same with one job, to find out whether it is the number that matters.
+        /// The control run for `otherJobs`. It adds only one job, to show whether paging caused the failure.
         case oneOtherJob = "one-other-job"
         case newField = "webhook-new-field"
-        /// The runs of the half hour before midnight arrive just after it.
+        /// Webhooks that are due in the half hour before midnight arrive just after midnight.
         case afterMidnight = "webhook-late"
-        /// The same runs arrive just before midnight, to find out whether it is the date that matters.
+        /// The control run for `afterMidnight`. The same webhooks arrive just before midnight, to show whether the
+        /// change of date caused the failure.
         case beforeMidnight = "webhook-before-midnight"
     }
 
@@ -103,7 +104,7 @@ package enum Variant: Hashable, Sendable {
         }
     }
 
-    /// The variant whose event takes place.
+    /// This variant without the extra check that `checkingHandler` or `checkingRepeat` adds.
     package var base: Variant {
         switch self {
         case .checkingHandler(let variant): variant.base
@@ -115,7 +116,8 @@ package enum Variant: Hashable, Sendable {
     /// The date on which the test starts, if it is not the usual one.
     package var startDate: Instant? { if case .start(_, let start) = base { start } else { nil } }
 
-    /// A harmless version of the event. A test that fails under that too has another reason.
+    /// A milder version of the event, for a control run. Comparing the two runs shows which part of the event makes the
+    /// test fail.
     var control: Variant? {
         switch self {
         case .test(.otherJobs): .test(.oneOtherJob)
@@ -126,14 +128,15 @@ package enum Variant: Hashable, Sendable {
         }
     }
 
-    /// The variant in which the retries of this 503 fail too. A read of a task has none, as polling would outlast it.
+    /// The variant in which the retries after this 503 fail too. It is nil for a read of a task, because an application
+    /// that polls the task would keep going until the outage ends.
     var outage: Variant? {
         guard case .request(Self.transient503, let operation, let number) = self, operation != OperationID.readTask
         else { return nil }
         return .request(event: Self.outage, operation: operation, number: number)
     }
 
-    /// The event of a variant at one call.
+    /// The event's name if this variant affects a single API call, and otherwise nil.
     package var requestEvent: String? { if case .request(let event, _, _) = self { event } else { nil } }
 
     /// Whether a rule for this event reads what the application returns to the test. Watching that slows a rerun.

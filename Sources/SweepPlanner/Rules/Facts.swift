@@ -9,21 +9,21 @@ struct Facts {
         case rareRequestFault, rareRunFault
     }
 
-    /// What the call that the test made into the application gave back, from the weakest sign of a failure to the
+    /// How the test's call into the application ended. The cases are ordered from the weakest sign of a failure to the
     /// strongest.
     enum Signal: Comparable {
         case asUsual
-        /// Another result, which may or may not mean failure: null, false, another word.
+        /// The call returned a different result, such as null or false, which may or may not mean failure.
         case changed
-        /// 404, where the passing run found something.
+        /// The call returned 404, which it did not in the passing run.
         case notFound
-        /// An exception, an error status or an exit code.
+        /// The call ended with an exception, an error status or a non-zero exit code.
         case error
-        /// A programming error, such as a missing key.
+        /// The call ended with a programming error, such as a missing key.
         case crash
     }
 
-    /// The request that met the fault, and what the application did next.
+    /// The request into which the fault was injected, and what the application did next.
     struct Request {
         var method = "POST"
         var signal = Signal.asUsual
@@ -31,9 +31,9 @@ struct Facts {
         var isSignalInferred = false
         /// The status of the same request when it was sent again.
         var retryStatus: Int?
-        /// Whether it was sent again, and every one of those failed.
+        /// Whether the application retried the request, and every retry failed.
         var gaveUp = false
-        /// Whether more POST requests were carried out than usual, and the world shows it.
+        /// Whether more POST requests were carried out than in the passing run, and the number of jobs or runs differs.
         var leftDuplicate = false
         /// Whether what a repeated POST created is still there.
         var keptBothResults = false
@@ -49,36 +49,38 @@ struct Facts {
         var failedItsWebhook = false
         /// Whether that webhook was retried, and the handler left the request out then.
         var wasLeftOutOfRetry = false
-        /// Whether it was a worker's report, and later reports had all of its rows again and no additional ones.
+        /// Whether the request was a worker's report of executions, and later reports repeated all of its rows without
+        /// adding more rows than the passing run had.
         var resentSameRows = false
     }
 
-    /// The webhook that met the event.
+    /// The webhook that the event affected.
     struct Webhook {
         var wasAccepted = false
         var mayBeRetried = false
-        /// Whether its retry came before the test could look.
+        /// Whether the retry came during the same advance of the clock, and so before the test could check the result.
         var wasRetriedAtOnce = false
-        /// Whether the test failed at a point where it usually has no webhook yet.
+        /// Whether the test failed before it advanced the clock, where the passing run had not yet had the webhook.
         var cameBeforeTestWaited = false
         /// Whether the handler made the declared call more often than usual.
         var repeatedDependency = false
-        /// Whether the handler accepted it, and responded to its repetition with an error.
+        /// Whether the handler accepted the webhook, and then responded to a second copy with an error.
         var wasRepeatRefused = false
     }
 
     /// Whom a quirk affects: the application, only the test's own calls, or only failures that the test provokes.
     enum QuirkReach { case application, onlyTest, stagedFailures }
 
-    /// How a run ended that used up its attempts without an injected failure.
+    /// How the handler failed in a lost run, which is a run that failed every attempt without an injected failure.
     enum LostRun: Equatable {
         case programmingError
-        /// The rule is nil for an error that a package of 0.2.0 has judged.
+        /// At least one attempt raised an error, but not all ended with a programming error. The rule is nil if a
+        /// package of 0.2.0 classified the error itself.
         case otherError(ErrorRule?)
         case errorStatus
     }
 
-    /// The run that a rule compares with: the same test under a harmless version of the event.
+    /// The result of the control run, which runs the same test under a milder version of the event.
     enum Control {
         case passes, fails
         /// It passes, and differs only in how many runs of the same schedules fall into the test's period.
@@ -87,7 +89,7 @@ struct Facts {
 
     var event: Event
     var eventOccurred = true
-    /// This is nil if the test passed.
+    /// How the test failed, or nil if it passed.
     var failure: TestFailure.Kind?
     /// What the application did wrong, whether or not the test noticed.
     var violation: String?
@@ -100,7 +102,7 @@ struct Facts {
     var webhook = Webhook()
     var quirkReach = QuirkReach.application
     var lostRun: LostRun?
-    /// Whether the test provokes such failures itself, as its passing run shows.
+    /// Whether the handler also fails in the passing run, which means that the test provokes the failure itself.
     var handlerFailsAnyway = false
 
     /// Whether the application sent one request again and again until the end.
@@ -119,6 +121,6 @@ struct Facts {
     var lacksWebhook = false
     /// Whether the test computed a date that does not exist, or moved the clock to one in the past.
     var testUsedInvalidDate = false
-    /// A UTC spec that differs by one hour between the seasons.
+    /// The UTC specs of this run and of the passing run, if they differ only by one hour.
     var seasonalSpec: (own: String, other: String)?
 }

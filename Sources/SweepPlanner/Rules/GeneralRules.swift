@@ -36,7 +36,8 @@ extension Rule {
         return .finding("the application kept repeating one request, although the response was final")
     }
 
-    /// A date is judged by neutral dates instead, since a test can wait for a date that it has named.
+    /// This rule leaves out date variants, because a test may time out while it waits for a fixed date of its own. A
+    /// run on a neutral date judges those.
     static let timeLimit = Rule(
         "time-limit", .risk, for: Facts.Event.allCases.filter { $0 != .date },
         when: "The rerun reached its time limit twice."

@@ -1,4 +1,4 @@
-/// Rules for a scheduled run that used up its attempts, although none of them met an injected failure.
+/// Rules for a scheduled run that failed every attempt, although no failure was injected into any of them.
 extension Rule {
     static let handlerFailsAnyway = Rule(
         "handler-fails-anyway", .passed,

@@ -17,19 +17,19 @@ extension Rule {
         onlyTestMeetsQuirk, passesWhenTestIsSpared, failsWithOneOtherJob, threadConflict, endlessLoop, timeLimit,
         assertsOnRequestLog, testUsedInvalidDate, seasonalSpecInDatedTest, failsOnNeutralDate, periodHasOtherRuns,
 
-        // An event at one request.
+        // These rules judge a fault at one request.
         duplicateCreated, taskReadAgain, taskStatePassedOn, taskReadOnce, errorHandlingFailed, retryRejected,
         webhookRetryIgnored, reportedToScheduler, failedTaskCrashes, errorBecameCrash, processCrashed,
         errorBecameNotFound, deletedBeforeCreating, errorReported, taskNeverRead, resultChanged, reportRepeated,
         blindRetry, worldMayBeShared, failureTimeUnknown, outageSurvived, deleteAbandoned, outageHidden, retryNoticed,
         errorHidden, goneJobNotHandled,
 
-        // An event of a webhook.
+        // These rules judge an event that affects a webhook.
         notIdempotent, retryNotAwaited, arrivedBeforeTestWaited, earlyWebhookMishandled, retryIsLate,
         failsWhenMerelyLate, retryMishandled, wrongAfterMidnight, dependencyFailureReported, dependencyCallRepeated,
         failureAcknowledged,
 
-        // An event of the whole test.
+        // These rules judge an event that lasts for the whole test, or a rare fault of a run.
         firstPageOnly, quirkMeetsStagedFailure, reliesOnDocumentation, calendarBug, rareFault,
     ]
 

@@ -41,7 +41,8 @@ extension Rule {
         return .finding("the retry got \(status), because the first request had been carried out")
     }
 
-    /// A test that stops early can end with the usual number of jobs, so `duplicate-created` does not see them all.
+    /// This rule finds duplicates that `duplicate-created` misses. A test that fails before it has created all of its
+    /// jobs can end with the usual number, although one of them is a duplicate.
     static let blindRetry = Rule(
         "blind-retry", .finding, for: [.responseLost],
         when: "The application repeated a POST after a lost response, and kept both results."
@@ -54,7 +55,8 @@ extension Rule {
         when: "A worker sent the rows of an unconfirmed report again, with the same `uniqueId`."
     ) { facts in
         guard facts.request.resentSameRows else { return nil }
-        // `retry-noticed` takes a retry within the same call, unless `blind-retry` would come first.
+        // A successful retry within the same call is left to `retry-noticed`. If both results were kept, this rule
+        // applies after all, because `blind-retry` would otherwise make it a finding.
         guard facts.request.retryStatus == nil || facts.request.keptBothResults || facts.request.gaveUp else {
             return nil
         }
@@ -155,7 +157,7 @@ extension Rule {
         facts.request.failedItsWebhook ? Verdict(.reported) : nil
     }
 
-    // MARK: What the caller was told
+    // MARK: What the application reported to its caller
 
     static let errorHandlingFailed = Rule(
         "error-handling-failed", .finding, for: requestErrors, reads: [.errorOrigin],

@@ -5,7 +5,7 @@ struct Verdict {
     let reason: String?
     /// Whether the test has to fail a second time before this is listed.
     var needsRepeat: Bool
-    /// The name of the rule.
+    /// The name of the rule that gave this verdict.
     var rule = ""
 
     init(_ outcome: VariantResult.Outcome, _ reason: String? = nil) {
@@ -18,7 +18,7 @@ struct Verdict {
 
     static func risk(_ reason: String? = nil) -> Verdict { Verdict(.risk, reason) }
 
-    /// A risk that the world itself shows, so that a second run would add nothing.
+    /// Returns a risk that needs no second run to confirm it, because the trace itself shows the problem.
     static func evidentRisk(_ reason: String? = nil) -> Verdict {
         var verdict = risk(reason)
         verdict.needsRepeat = false
@@ -35,11 +35,11 @@ struct Verdict {
 /// One reason for a verdict. The JSON report shows its name.
 struct Rule: Sendable {
     let name: String
-    /// Its usual outcome, and a sentence that says when it applies. The manual's page of rules is made from these.
+    /// The rule's usual outcome. `RulesPage` prints it beside `summary`, which says when the rule applies.
     let outcome: VariantResult.Outcome
     let summary: String
     let events: [Facts.Event]
-    /// Whether it reads `Facts.control`, which costs a rerun.
+    /// Whether the rule reads `Facts.control`, which costs a rerun.
     let needsControl: Bool
     /// What the test package must have observed. Without that, neither this rule nor a later one can be trusted.
     let reads: Set<FailedSelfCheck.Observation>

@@ -31,7 +31,7 @@ extension Rule {
         .finding("the handler did not ignore the second copy")
     }
 
-    /// A test may stage failures itself, so the repetition has to add one.
+    /// A test may make webhooks fail on purpose, so this rule applies only if more of them failed than usual.
     static let repeatRefused = Rule(
         "repeat-refused", .risk, for: [.repeatedWebhook],
         when: "The test passed, but the handler responded with an error to a webhook that it had accepted before."
@@ -102,7 +102,8 @@ extension Rule {
         facts.webhook.mayBeRetried ? nil : .evidentRisk("the job's retryMax is 0, so the run is lost")
     }
 
-    /// A retry is late, and shows in the logs. A test may insist on neither without the application being wrong.
+    /// A retry arrives later than the first attempt, and shows in the logs. Either can fail a strict test although the
+    /// application is correct.
     static let retryIsLate = Rule(
         "retry-is-late", .tiedToTiming, for: [.deliveryFails],
         when: "A delivery failed, and the test looked before its retry or read the logs that show it."

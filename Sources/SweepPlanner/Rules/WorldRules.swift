@@ -85,7 +85,7 @@ extension Rule {
         facts.control == .fails ? Verdict(.tiedToDates) : nil
     }
 
-    /// The 31 days from 31 January contain two firsts of a month.
+    /// For example, a correct job for the first of each month runs twice in the 31 days from 31 January.
     static let periodHasOtherRuns = Rule(
         "period-has-other-runs", .tiedToDates, for: [.date], needsControl: true,
         when: "The schedules are the same, and the test's period only contains another number of runs."

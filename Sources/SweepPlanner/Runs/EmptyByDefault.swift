@@ -1,4 +1,4 @@
-/// A list that JSON may leave out, as the JSON of an earlier release does.
+/// Decodes a missing list as an empty one, so that JSON from a release without that field can still be read.
 @propertyWrapper
 package struct EmptyByDefault<Element: Decodable & Sendable>: Decodable, Sendable {
     package var wrappedValue: [Element]

@@ -10,12 +10,12 @@ package struct FailedSelfCheck: Codable, Hashable, Sendable {
         case errorOrigin
         /// When the test first fails.
         case firstFailure
-        /// That two copies of a webhook do not disturb each other through what only the test shares.
+        /// Whether two copies of a webhook collide on something that only tests share, such as a database connection.
         case threads
     }
 
-    /// It says what was switched off, and why.
+    /// A sentence for the summary that says what was switched off, and why.
     let message: String
-    /// This is nil if no verdict depends on the check.
+    /// The kind of fact that the package can no longer observe, or nil if no verdict depends on the check.
     var lost: Observation?
 }

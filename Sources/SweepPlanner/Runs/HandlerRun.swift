@@ -14,7 +14,7 @@ package struct HandlerRun: Codable, Sendable {
         }
     }
 
-    /// Whether it was due in the half hour before midnight in its job's time zone.
+    /// Whether the run was due in the half hour before midnight in its job's time zone.
     let isBeforeMidnight: Bool
     package var attempts = 0
     package var wasAccepted = false
@@ -47,7 +47,8 @@ package struct HandlerRun: Codable, Sendable {
 }
 
 extension Trace {
-    /// The runs that used up their attempts without meeting an injected failure. Programming errors come first.
+    /// The runs that failed every attempt, although no failure was injected into any of them. Runs that ended with
+    /// programming errors come first.
     package var lostRuns: [HandlerRun] {
         let lost = handlerRuns.filter { $0.isExhausted && !$0.metInjectedFailure }
         return lost.filter { $0.ending == .programmingError } + lost.filter { $0.ending != .programmingError }

@@ -10,7 +10,8 @@ package struct Hosts: Codable, Sendable {
         self.known = known
     }
 
-    /// Whether a rerun may call this address. A new port is allowed, since a test's server has one in each run.
+    /// Whether a rerun may send a webhook to this address. A new port on a host that the passing run called is allowed,
+    /// because a server that the test starts may get a different port in each run.
     package func allows(_ address: String) -> Bool {
         if called.contains(address) { return true }
         return !known.contains(address) && called.map(Self.withoutPort).contains(Self.withoutPort(address))

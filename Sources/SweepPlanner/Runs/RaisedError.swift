@@ -22,7 +22,8 @@ package struct RaisedError: Decodable, Sendable {
         let line: Int
         /// Whether the runner has loaded this file as one of its tests.
         var isCollected: Bool?
-        /// A package that labels API calls by their stack sends the role that it used, so that both verdicts agree.
+        /// The package's own decision on whose code this is. A package that labels API calls by their stack sends it,
+        /// so that a function cannot count as test code for a call and as the application for an error.
         var role: Role?
 
         var location: String { "\(file):\(line)" }
@@ -33,7 +34,7 @@ package struct RaisedError: Decodable, Sendable {
     let types: [String]
     /// The frames of the user's code, outermost first. Those of libraries are left out.
     @EmptyByDefault var frames: [Frame] = []
-    /// This is nil if the package could not tell.
+    /// How the error arose, or nil if the package could not tell.
     var origin: Origin?
     /// The module of the innermost frame, which may be a library's.
     var module: String?

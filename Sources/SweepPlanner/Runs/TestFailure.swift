@@ -10,13 +10,13 @@ package struct TestFailure: Codable, Sendable {
         /// A programming error while the application handled another exception.
         case errorHandler
         case timeout
-        /// A command failed, and its test has not said how.
+        /// The swept command failed, and no test package reported the failure.
         case command
         /// A signal ended the command before its test had failed, as after a trap in Swift.
         case signal
     }
 
-    /// What the error rules made of an exception.
+    /// The result of classifying an exception with `ErrorRule`.
     struct Diagnosis: Codable, Sendable {
         let rule: ErrorRule
         /// The lines of the application that led to the error.
@@ -27,13 +27,14 @@ package struct TestFailure: Codable, Sendable {
 
     let kind: Kind
     package private(set) var message: String
-    /// The file and line.
+    /// The file and line at which the failure occurred.
     package let location: String?
     /// Whether it is a programming error in the application, such as a missing key.
     var isCrash: Bool?
-    /// Whether a library refused a value, as a calendar does for 30 February.
+    /// Whether a library rejected a value, as a date library does for 30 February.
     var isInvalidValue: Bool?
-    /// Whether it may have happened at any time since the test's last call, as a soft assertion in Go may.
+    /// Whether the package noticed the failure only afterwards, as with a soft assertion in Go. The test may then have
+    /// failed at any time since its last control call.
     var isNoticedLate: Bool?
     var diagnosis: Diagnosis?
 
@@ -66,6 +67,5 @@ package struct TestFailure: Codable, Sendable {
         return failure
     }
 
-    /// The place and the message.
     package var text: String { [location, message].compactMap(\.self).joined(separator: ": ") }
 }

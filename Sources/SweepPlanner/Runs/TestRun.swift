@@ -3,15 +3,15 @@ package struct TestRun: Codable, Sendable {
     /// The ID of the variant; empty for a plain run.
     package let variant: String
     package let worlds: [Trace]
-    /// This is nil if the test passed.
+    /// The test's first failure, or nil if it passed.
     package let failure: TestFailure?
     /// The test's calls into the application. Only the pytest plugin watches them, and only if it is asked to.
     var steps: [TestStep]?
-    /// The pytest plugin of 0.2.0 decided this itself. See `Trace.hasThreadConflict`.
+    /// Only the pytest plugin of 0.2.0 sends this field. For later ones, the server sets `Trace.hasThreadConflict`.
     var hasThreadConflict: Bool?
     /// Whether a profile file has already given the world the quirks of the user's own server.
     package var hasProfileFile: Bool?
-    /// Whether nothing shows where this test ends and the command's next one begins.
+    /// Whether the trace may include calls of the command's next test, because nothing marks the end of this one.
     package var mayShareWorld: Bool?
 
     package init(variant: String, worlds: [Trace], failure: TestFailure?) {
@@ -39,12 +39,12 @@ struct TestStep: Codable, Sendable {
     var raised: Bool?
     /// The type of the exception that ended a subprocess, as Python printed it.
     var uncaught: String?
-    /// Whether that was a programming error. The pytest plugin of 0.2.0 sends this instead.
+    /// Whether a programming error ended the subprocess. The pytest plugin of 0.2.0 sends this instead of `uncaught`.
     var crashed: Bool?
     /// The status, if the call returned an HTTP response.
     var status: Int?
     var exitCode: Int?
-    /// The result, or its fields, as far as they can tell success from failure: booleans, null, single words.
+    /// The result and each of its fields, reduced to a word that may tell success from failure, such as `False`.
     var flags: [String: String]?
     /// Checksums of the words in a returned message or page, and of where a response redirects to.
     var words: Set<Int>?

@@ -18,11 +18,11 @@ package struct Trace: Codable, Sendable {
         package var status = 0
         package var isFaulted = false
         package var effect: Effect?
-        /// Whether it returned a list that was not empty.
+        /// Whether the response contained a list with at least one row.
         package var hasRows: Bool?
-        /// Whether it created a job that is due within seconds.
+        /// Whether the request created a job that is due within seconds.
         package var createsDueJob: Bool?
-        /// Whether it came while a webhook was being handled.
+        /// Whether the request arrived while a webhook was being handled.
         package var isInWebhook: Bool?
         /// The quirks that would have changed its outcome.
         package var quirks: [String]?
@@ -36,7 +36,8 @@ package struct Trace: Codable, Sendable {
         }
 
         var isControl: Bool { route == nil }
-        /// Whether the test looks at the result of what the application did.
+        /// Whether this is a control call with which a test checks the application, by running jobs or reading the
+        /// world.
         var isCheck: Bool { effect == .runsJobs || effect == .readsWorld }
         var succeeded: Bool { (200..<400).contains(status) }
         var isWrite: Bool { route?.hasPrefix("GET ") == false }
@@ -68,13 +69,13 @@ package struct Trace: Codable, Sendable {
     package struct ChosenDelivery: Codable, Sendable {
         package let retryMax: Int64
         package var wasAccepted = false
-        /// Whether its retry came before the test could look.
+        /// Whether the retry came during the same advance of the clock, and so before the test could check the result.
         package var wasRetriedAtOnce = false
 
         package init(retryMax: Int64) { self.retryMax = retryMax }
     }
 
-    /// The most calls, jobs and run times that a trace keeps.
+    /// The maximum number of calls, of jobs and of run times that a trace keeps.
     package static let limit = 2_000
 
     package var start: Int64 = 0
@@ -104,11 +105,13 @@ package struct Trace: Codable, Sendable {
     package var chosenDelivery: ChosenDelivery?
     /// What the application did wrong under the variant, whether or not the test noticed.
     package var violation: String?
-    /// How the handler responded to the repetition of a webhook that it had accepted, if that was with an error.
+    /// The handler's failure, if it accepted a webhook and then responded to a second copy with an error.
     package var refusedRepeat: TestFailure?
-    /// Whether a handler met a database error or a blocked event loop, which a second thread can cause in a test.
+    /// Whether a handler encountered a database error or a blocked event loop. In a test, merely running the handler on
+    /// a second thread can cause either.
     package var hasThreadConflict: Bool?
-    /// The handlers that got the variant's webhooks: each one's line, or else its method and path.
+    /// The handlers that failed, or got a webhook that the variant had changed. Each is named by its file and line, or
+    /// by its method and path if the line is unknown.
     @EmptyByDefault package var handlers: [String] = []
     /// Whether a webhook went to a URL, where no test package sees its handler.
     package var hasURLTarget: Bool?
@@ -160,23 +163,24 @@ package struct Trace: Codable, Sendable {
 
     var fired: Int { firedByStop.reduce(0, &+) }
 
-    /// Whether it shows something that gives a result even if the test has passed.
+    /// Whether the trace shows a problem that the rules have to judge even if the test has passed.
     package var showsProblem: Bool { violation != nil || refusedRepeat != nil || !lostRuns.isEmpty }
 
     var applicationCalls: [Request] { calls.filter(\.isFromApplication) }
     var testCalls: [Request] { calls.filter(\.isFromTest) }
 
-    /// Whether the application retried a request: its next one is the same, or it made more of that operation.
+    /// Whether the application retried the faulted request. It did if the next request is identical, or if it called
+    /// that operation more often than in the passing run.
     func repeats(_ faulted: Request, unlike passing: Trace) -> Bool {
         let sent = applicationCalls.count { $0.operation == faulted.operation }
         if sent > passing.applicationCalls.count(where: { $0.operation == faulted.operation }) { return true }
         return calls.drop { !$0.isFaulted }.dropFirst().first?.digest == faulted.digest
     }
 
-    /// Whether it ended with the same jobs and runs.
+    /// Whether both traces end with the same number of jobs and the same number of fired runs.
     func hasSameWorld(as other: Trace) -> Bool { jobCount == other.jobCount && fired == other.fired }
 
-    /// Whether it ends with the application sending one request again and again.
+    /// Whether the trace ends with the application sending one request again and again.
     func endsInLoop(unlike passing: Trace) -> Bool {
         let last = applicationCalls.suffix(5)
         return Set(last.map(\.digest)).count == 1 && calls.suffix(5).allSatisfy { !$0.isCheck }

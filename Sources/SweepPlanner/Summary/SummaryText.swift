@@ -22,7 +22,7 @@ struct SummaryText {
     typealias Entry = SweepSummary.Entry
     private typealias Field = (name: String, text: String?)
 
-    /// The most tests that are named for one reason. The reports name all.
+    /// The maximum number of tests that the summary names for one reason. The reports name all of them.
     private static let mostNamedTests = 10
     /// These fields are never wrapped, because users paste them.
     private static let pastedFields = ["Reproduce", "Marker", "Recording", "Accept"]
@@ -135,7 +135,7 @@ struct SummaryText {
         for item in items { add(item, after: "  ") }
     }
 
-    /// Everything about one result, for its failed case in a JUnit file.
+    /// Returns all fields of one result, as the text of its failed case in a JUnit file.
     func details(_ entry: Entry) -> String { table(fields(of: entry), indent: "").joined(separator: "\n") }
 
     private func fields(of entry: Entry) -> [Field] {

@@ -101,7 +101,7 @@ package struct SweepSummary: Encodable, Sendable {
             rule: result.rule)
     }
 
-    /// The first finding or risk of each cause and line, without those that only repeat another finding.
+    /// Returns the first finding or risk of each cause and line, without those that only repeat another finding.
     private static func listed(of test: SweptTest, _ catalogue: FaultCatalogue) -> [VariantResult] {
         let found = test.results.filter { $0.outcome == .finding }
         var seen: Set<[String?]> = []
@@ -116,7 +116,7 @@ package struct SweepSummary: Encodable, Sendable {
     {
         switch try? Variant(id: result.variant, catalogue) {
         case .start(let event, let start)?:
-            // Other dates that lie late in a month repeat a month-end bug.
+            // Another date variant that starts near the end of a month can trigger the same bug as `month-end`.
             return event != .monthEnd && finding.cause == CalendarEvent.monthEnd.cause
                 && !(2...28).contains(Zone.utc.civil(at: start).date.day)
                 && result.failure?.location == finding.failure?.location
@@ -128,7 +128,7 @@ package struct SweepSummary: Encodable, Sendable {
     }
 }
 
-/// The shared reports show a finding in two lines.
+/// The shared reports show a finding in two lines: `sentence` says what happened, and `advice` what to do.
 extension VariantResult {
     fileprivate var sentence: String {
         let message = failure?.message.split(separator: "\n").joined(separator: " ")

@@ -5,12 +5,12 @@ package struct SweptTest: Codable, Sendable {
     let accept: [String]
     let skipped: [String: Int]
     package var results: [VariantResult] = []
-    /// Whether it failed on a plain rerun, before any variant.
+    /// Whether the test failed on a plain rerun, before any variant.
     var isFlaky: Bool?
     /// Why no variant could reach the application.
     var notSwept: String?
     var usesMock: Bool?
-    /// How often it was run again.
+    /// How many times the sweep reran the test.
     package var reruns: Int?
     var coverage: HandlerCoverage?
     @EmptyByDefault var cutKinds: [String] = []

@@ -54,7 +54,8 @@ extension Variant {
         }
     }
 
-    /// The real server's statuses are those of its quirks; see docs/differences.md.
+    /// Describes the status of a DELETE for something that is already deleted. docs/differences.md lists the quirks
+    /// that make the real server's status differ from the documented one.
     private static func statusOfSecondDelete(_ operation: String) -> String {
         switch operation {
         case OperationID.deleteJob: "404 as documented; the real server returns 204"

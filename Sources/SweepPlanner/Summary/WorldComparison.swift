@@ -18,7 +18,7 @@ struct WorldComparison {
         for route in Set(trace.calls.filter(\.isFromApplication).compactMap(\.route)).sorted() {
             let calls = trace.calls.filter { $0.route == route }
             let (found, usual) = (trace.carriedOut(route), passing.carriedOut(route))
-            // A test that has stopped never reached its later calls.
+            // A test that failed early never reached its later calls, so those must not count as dropped.
             let wasDropped = found < usual && gotAsFar && calls.contains { $0.isFaulted && !$0.succeeded }
             if calls[0].isWrite, found > usual || wasDropped && calls.count >= usual {
                 differences.append("\(route) carried out \(counted(found, "time")) instead of \(usual)")

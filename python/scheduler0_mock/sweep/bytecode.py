@@ -1,4 +1,4 @@
-"""Every reading of bytecode, which differs between versions of Python, and a probe for each."""
+"""Holds the code that reads bytecode. Bytecode differs between versions of Python, so each reader has a probe."""
 
 import dis
 import sys
@@ -15,7 +15,7 @@ def has_returned(frame: FrameType) -> bool:
 
 
 def origin(entry: TracebackType) -> str:
-    """Whether this entry of a traceback was at a `raise`, a `call` or another `operation`."""
+    """Returns what this entry of a traceback was executing: a `raise`, a `call` or another `operation`."""
     instruction = dis.opname[entry.tb_frame.f_code.co_code[entry.tb_lasti]]
     if entry.tb_next is None and instruction == "RAISE_VARARGS":
         return "raise"

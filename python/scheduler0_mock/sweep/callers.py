@@ -1,4 +1,4 @@
-"""Tells who makes an API call, so that a sweep spares the calls of the test itself."""
+"""Works out who makes each API call, so that the sweep injects no faults into the test's own calls."""
 
 import dis
 import inspect
@@ -87,7 +87,8 @@ class Callers:
             return self.is_test_code(frame.f_back)
         if "self" in frame.f_locals and type(frame.f_locals["self"]) is getattr(self._item, "cls", None):
             return True
-        # A function among the tests is a helper, unless it handles errors or the application is written there.
+        # Any other function in a test file counts as a helper, unless it handles errors or the application itself seems
+        # to be defined in the test files.
         if _handles_errors(code):
             return False
         if self._application_is_elsewhere or _HELPER_FILE.fullmatch(Path(code.co_filename).stem):
@@ -123,12 +124,15 @@ class Callers:
 
 
 def handler_frames(frame: FrameType) -> Iterator[FrameType]:
-    """Yields a handler's frames, innermost first. It may run on the test's thread, above the test's own frames."""
+    """Yields a handler's frames, innermost first.
+
+    It stops at the webhook receiver, because the frames beyond that may be those of the test.
+    """
     return takewhile(lambda each: each.f_globals.get("__package__") != receivers.__name__, _outwards(frame))
 
 
 def _outwards(frame: Optional[FrameType]) -> Iterator[FrameType]:
-    """Stops at pytest's own runner, because the script that has launched pytest is not the application."""
+    """Yields a frame and its callers up to pytest's runner. A script that launched pytest is not the application."""
     while frame and frame.f_globals.get("__name__") != pytest.CallInfo.__module__:
         yield frame
         frame = frame.f_back

@@ -23,7 +23,10 @@ def pytest_scheduler0_mock_world_ready(item: pytest.Item, world: World) -> None:
 
 
 def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> None:
-    """Reports the exception before the failure report reads the world, which would pass for the test going on."""
+    """Reports the test's exception to the server before the failure report reads the world.
+
+    Otherwise those reads would look as if the test had continued after the fault.
+    """
     reporter, error = item.stash.get(_REPORTER, None), call.excinfo
     if reporter and error and not isinstance(error.value, pytest.skip.Exception):
         reporter.failed(describe_error(error.value, reporter.callers))

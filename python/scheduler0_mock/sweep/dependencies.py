@@ -1,4 +1,4 @@
-"""Stands between a handler and a call that the test has declared with `must_succeed`."""
+"""Intercepts the calls that a test has declared with `must_succeed`, so that the sweep can make them fail."""
 
 import asyncio
 import inspect
@@ -10,12 +10,13 @@ from typing import Any
 from ..dependencies import RAISES, Dependency
 from .sources import Sources
 
-#: By a dependency's name, whether its last real call had to be awaited. A sweep begins with a plain run.
+#: Maps each dependency's name to whether its last real call had to be awaited. The plain run at the start of a sweep
+#: fills this in before any call has to fail.
 _WAS_AWAITABLE: dict[str, bool] = {}
 
 
 class _Intercepted:
-    """Acts as the original in every other way, so that a test can still configure a mock and assert on it."""
+    """Wraps a declared function. It forwards attributes, so that a test can still configure a mock and assert on it."""
 
     def __init__(self, original: Any, call: Callable[..., Any]) -> None:
         vars(self).update(__wrapped__=original, _intercepted_call=call)
@@ -51,7 +52,8 @@ def intercept(dependency: Dependency, should_fail: Callable[[], bool], sources: 
             return result
         return fail_when_awaited() if _fails_when_awaited(dependency, original) else dependency.fail()
 
-    # An object with __slots__ has no room for a method of its own, and Python looks for __call__ only in the class.
+    # The class is patched instead of the object in two cases: an object with __slots__ cannot take a new attribute, and
+    # Python looks for __call__ only in the class.
     has_room = hasattr(owner, "__dict__") or inspect.ismemberdescriptor(inspect.getattr_static(owner, attribute, None))
     if not has_room or (attribute == "__call__" and not inspect.isclass(owner)):
         owner = type(owner)
@@ -76,7 +78,8 @@ def _fails_when_awaited(dependency: Dependency, function: Any) -> bool:
         return False
     if dependency.name in _WAS_AWAITABLE:
         return _WAS_AWAITABLE[dependency.name]
-    # A single variant has no plain run. A decorator may pass the coroutine on, or run it if no loop is running.
+    # No real call has been seen, as when a single variant runs without a sweep. A decorator around a coroutine function
+    # is then assumed to return the coroutine if a loop is running, and otherwise to run it itself.
     try:
         asyncio.get_running_loop()
     except RuntimeError:
@@ -90,7 +93,7 @@ def _replace(owner: Any, name: str, replacement: _Intercepted, undo: ExitStack) 
     was_inherited = name not in getattr(owner, "__dict__", [name])
 
     def restore() -> None:
-        # A patch of the test's own may have ended meanwhile.
+        # If the test has undone a patch of its own, the wrapper is already gone and nothing must be restored.
         if getattr(owner, "__dict__", {name: replacement}).get(name) is not replacement:
             return
         if was_inherited:

@@ -23,7 +23,7 @@ from .self_check import can_read_soft_failures, failed_checks, soft_failures
 from .targets import location_of, only_collects, redirect_of
 from .turns import Turns
 
-#: The errors of one webhook have to fit in a header.
+#: Only this many errors are reported for one webhook, because they have to fit in a header.
 _MOST_ERRORS = 3
 
 
@@ -109,5 +109,5 @@ class FactReporter:
 
 
 def send(world: World, method: str, path: str, body: Any = None) -> Any:
-    """Calls the control API. Unlike `World.call`, it does not lend the thread to webhook handlers meanwhile."""
+    """Calls the control API. Unlike `World.call`, it runs no webhook handlers on this thread while it waits."""
     return control.call(f"{world.url}/__admin/{path}", method, body, world._token)

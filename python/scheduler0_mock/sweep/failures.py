@@ -10,7 +10,7 @@ from . import bytecode
 from .callers import Callers
 from .sources import Role
 
-#: Addresses of objects and of worlds differ from run to run, and colours from terminal to terminal.
+#: Colour codes, object addresses, ports and world names are removed from messages, because they differ between runs.
 VOLATILE = re.compile(r"\x1b\[[\d;]*m| at 0x[0-9a-f]+|(?<=127\.0\.0\.1):\d+|/worlds/[^/\s'\"]+")
 MOST_EXPLANATION_LINES = 4
 #: The description has to fit in a header, so a deep stack keeps only this many frames at each end.

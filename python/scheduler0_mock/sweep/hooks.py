@@ -40,7 +40,7 @@ def pytest_runtest_teardown(item: pytest.Item) -> Iterator[None]:
 
 @pytest.hookimpl(hookwrapper=True, tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") -> Iterator[None]:
-    """A run has failed if its report says so, after other plugins have had their say."""
+    """Records a failure from the test's final report, because other plugins may change the outcome."""
     run = item.stash.get(RUN, None)
     # A subtest is reported while its test is still running.
     if run and (call.excinfo or call.when != "setup") and not run.is_in_phase:
@@ -59,5 +59,5 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         del item.stash[RUN]
         if run.traces and not run.failure and not any(trace["isApplied"] for trace in run.traces):
             with warnings.catch_warnings():
-                warnings.simplefilter("always")  # As an error it would end the session.
+                warnings.simplefilter("always")  # This keeps `-W error` from ending the session.
                 item.warn(pytest.PytestWarning(f"the variant {run.variant} never occurred in this test"))

@@ -17,7 +17,7 @@ REPORTING = {
     "pytest_exception_interact",
     "pytest_warning_recorded",
 }
-#: Plugins that retry, time or report a test from other hooks than those.
+#: These plugins retry, time or report a test from hooks that are not in `REPORTING`.
 PLUGINS = {"allure_pytest", "ddtrace", "flaky", "pytest_reportportal", "pytest_rerunfailures", "pytest_retry",
            "pytest_timeout", "qase"}  # fmt: skip
 
@@ -27,7 +27,7 @@ def _takes_part(hook: str, implementation: Any) -> bool:
         return hook not in REPORTING
     package = str(implementation.function.__module__).partition(".")[0]
     is_wrapper = implementation.hookwrapper or getattr(implementation, "wrapper", False)
-    # Whoever replaces pytest's protocol does so to repeat a test, or to run it elsewhere.
+    # A plugin that replaces pytest's protocol does so to repeat a test, or to run it elsewhere.
     replaces_protocol = hook == "pytest_runtest_protocol" and package != "_pytest" and not is_wrapper
     return not (hook in REPORTING or package in PLUGINS or replaces_protocol)
 
@@ -36,10 +36,10 @@ def _takes_part(hook: str, implementation: Any) -> bool:
 def isolated(config: pytest.Config) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         filter_hooks(config.pluginmanager, _takes_part, patch)
-        # Tests call Allure themselves, for steps and attachments.
+        # Tests call Allure directly for steps and attachments, so Allure's own hooks are switched off too.
         if allure := sys.modules.get("allure_commons"):
             filter_hooks(allure.plugin_manager.get_plugin_manager(), lambda *_: False, patch)
-        # Nobody reads these tracebacks, and the other styles parse every source file in them.
+        # A rerun's traceback is never shown. The native style is fastest, because the others parse each source file.
         patch.setattr(config.option, "tbstyle", "native", raising=False)
         yield
 
@@ -54,7 +54,7 @@ def steady_hypothesis(item: pytest.Item) -> None:
     function = getattr(function, "__func__", function)
     if function and (settings := hypothesis_settings(item)):
         hypothesis = sys.modules["hypothesis"]
-        # Each rerun has a new instance of the test's class.
+        # Each rerun has a new instance of the test's class and may be slow, which would fail these health checks.
         executors = [each for each in hypothesis.HealthCheck if each.name in ("differing_executors", "too_slow")]
         function._hypothesis_internal_use_settings = hypothesis.settings(
             settings,

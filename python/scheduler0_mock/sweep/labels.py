@@ -12,7 +12,10 @@ HEADER = "X-Mock-Caller"
 
 
 class Labels:
-    """`caller` describes the current stack. `before_call` runs before each API call."""
+    """Patches HTTP clients so that each API call says who made it.
+
+    `caller` returns the header's value for the current stack. `before_call` runs before each API call.
+    """
 
     def __init__(self, caller: Callable[[], str], before_call: Callable[[], None], patch: pytest.MonkeyPatch) -> None:
         self._describe_caller = caller

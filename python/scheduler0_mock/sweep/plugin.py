@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 #: Whether `scheduler0-mock sweep` runs this process.
 _IS_UNDER_COMMAND = "SCHEDULER0_SWEEP" in os.environ
-#: The failed case of a sweep that could not do its work.
+#: The node ID of the failed test case that is added when the sweep cannot do its work.
 _CASE = "scheduler0-mock::sweep"
 _FOREIGN = "other xdist workers may share its world; use the fixture scheduler0_mock, or leave out -n"
 _OUTPUT = "scheduler0_mock_sweep"
@@ -42,7 +42,7 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
 def pytest_configure(config: pytest.Config) -> None:
     options = SweepOptions(config)
     config.pluginmanager.register(collected)
-    # A sweep in `addopts` gives way to a variant, so that a finding's command can be pasted.
+    # A variant overrides a sweep option in `addopts`, so that a finding's command works when it is pasted.
     is_typed = {"--scheduler0-mock-sweep", "--scheduler0-mock-sweep-all"}.intersection(config.invocation_params.args)
     if (is_typed and options.variant) or (options.is_on and _IS_UNDER_COMMAND):
         raise pytest.UsageError(
@@ -60,7 +60,7 @@ def pytest_collection_finish(session: pytest.Session) -> None:
     if session.items and SweepOptions(session.config).is_on:
         from .sources import sources_of
 
-        sources_of(session.config)  # A misspelt source should not wait for the tests to end.
+        sources_of(session.config)  # This reports a misspelt source before the tests run.
     items = (item for item in session.items if "scheduler0_mock" in item.keywords)
     if any("variant" in marker.kwargs for item in items for marker in item.iter_markers("scheduler0_mock")):
         _register_variant_hooks(session.config)
@@ -127,7 +127,7 @@ class _Sweep:
 
     @pytest.hookimpl(hookwrapper=True, tryfirst=True)
     def pytest_runtestloop(self, session: pytest.Session) -> Iterator[None]:
-        # Session fixtures stay for the sweep: some cannot be set up twice.
+        # Session fixtures stay set up until the sweep ends, because some cannot be set up twice.
         with keeping_session_fixtures(session):
             outcome: Any = yield
         if outcome.excinfo:
@@ -137,7 +137,7 @@ class _Sweep:
             self._sweep(session)
         except KeyboardInterrupt as interrupt:
             raise_from_wrapper(outcome, interrupt)
-        except (Exception, pytest.fail.Exception) as error:  # Also from the teardown of a fixture.
+        except (Exception, pytest.fail.Exception) as error:  # A fixture's teardown can also raise these.
             self._output["problems"].append(error.error if isinstance(error, Refused) else repr(error))
         getattr(self._config, "workeroutput", {})[_OUTPUT] = self._output
 

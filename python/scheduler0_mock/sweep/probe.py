@@ -1,4 +1,4 @@
-"""A probe tries a private interface on a case whose answer is known."""
+"""A probe checks that a private interface still works, by trying it on a case with a known result."""
 
 from collections.abc import Callable
 from functools import lru_cache

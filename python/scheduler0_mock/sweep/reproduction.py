@@ -72,7 +72,10 @@ def _is_repeated(option: list[str]) -> bool:
 
 
 def _is_path(arguments: Sequence[str], index: int, parser: pytest.Parser) -> bool:
-    """Only the parser can tell a test's path from an option's value. The word is marked, as it may occur twice."""
+    """Asks pytest's parser whether the argument at `index` is a test's path and not an option's value.
+
+    The argument gets a suffix that identifies it in the result, because the same word may occur twice.
+    """
     if arguments[index].startswith("@"):  # pytest reads more arguments from this file.
         return True
     marked = arguments[index] + "/./"

@@ -78,7 +78,7 @@ class _TestSweep:
             return {**result, "isFlaky": True, "usesMock": True, "failedSelfChecks": failed_checks(item)}
         traces = passing["worlds"]
         self._hosts = {kind: [host for each in traces for host in each["hosts"][kind]] for kind in ("called", "known")}
-        # The marker takes effect before the server begins to watch.
+        # A marker sets the clock before the server starts the trace, so the trace does not show that by itself.
         seed_has_clock = "seed" in marker and self._seed_has_clock()
         for trace in traces:
             trace["setsClock"] |= "now" in marker or marker.get("clock") == "real" or seed_has_clock
@@ -117,7 +117,9 @@ class _TestSweep:
         if scopes <= {"function", "session"} and SHARED not in item.stash:
             run = self._run("", watches_steps=True)
             return None if run.failure else run.as_json()
-        # Only a second run shows whether those fixtures keep state. If they do, it may not fit a restored world.
+        # Only a second run shows whether shared fixtures keep state, so the test has to pass twice. If it does not,
+        # they are set up anew for each run. The last resort keeps them and does not restore the shared worlds, because
+        # a fixture's state may not match a restored world.
         ways = [(item.parent, True), (item.session, True), *([(item.parent, False)] if SHARED in item.stash else [])]
         for self._kept, self._restores_worlds in ways:
             tear_down_until(item.session, self._kept)

@@ -15,7 +15,7 @@ from .time_limit import time_limit
 
 
 class VariantRun:
-    """`variant` is an ID that the server has planned, or empty for a plain run."""
+    """Collects the traces and the failure of one run. `variant` is a variant's ID, or empty for a plain run."""
 
     def __init__(self, item: pytest.Item, variant: str, seconds: float, is_rerun: bool) -> None:
         self.variant = variant
@@ -48,7 +48,7 @@ class VariantRun:
         return {"variant": self.variant, **({"hosts": self.hosts} if self.hosts else {})}
 
     def notes(self) -> Iterator[str]:
-        """Yields what has disturbed this run, for the summary."""
+        """Yields a note for the summary about each profiler or plugin that has interfered with this run."""
         if self._facts.turns and self._facts.turns.met_profiler:
             yield "Threads could not take turns under a profiler, so webhook-overlap may have missed a race."
         if self._steps and self._steps.met_profiler:
@@ -57,7 +57,7 @@ class VariantRun:
             yield "Another plugin repeated the sweep's reruns, which can hide a failure. Switch it off with -p no:NAME."
 
     def watch_steps(self, in_setup: bool) -> None:
-        """Records what the application returns to the test. That slows it down, above all in fixtures."""
+        """Records what the application returns to the test. Recording slows the run down, especially in fixtures."""
         self._steps = Steps(self._facts.callers, self._count_calls if self.variant else None)
         self._watches_setup = in_setup
 
@@ -84,7 +84,7 @@ class VariantRun:
                 if self.recordings is not None:
                     self.recordings[name] = world.call("GET", "recording")
             except MockError as error:
-                # A test may well stop a server of its own.
+                # An error from a shared world is ignored, because the test may have stopped a server of its own.
                 self.server_error = self.server_error if is_shared else error
 
     @property

@@ -23,12 +23,12 @@ def failed_checks(item: pytest.Item) -> list[dict[str, str]]:
     return [{"message": message, **({"lost": lost} if lost else {})} for lost, message in failed]
 
 
-#: Each failure is the kind of fact that the rules have lost, if any, and a sentence for the summary.
+#: Each failure is a pair: the kind of fact that can no longer be observed, if any, and a sentence for the summary.
 _Failures = Iterator[tuple[Optional[str], str]]
 
 
 def _of_python() -> _Failures:
-    if not bytecode.can_read_origins():  # The server sees this loss in each error that lacks its origin.
+    if not bytecode.can_read_origins():  # No lost fact is named, since the server sees that errors lack an origin.
         yield None, "Telling a crash from a deliberate raise: this Python's bytecode is unknown."
     if sys.getprofile() is None and not bytecode.can_read_returns():
         yield "returns", "Watching what the application returns: this Python's bytecode is unknown."
@@ -54,7 +54,7 @@ def _of_libraries(item: pytest.Item) -> _Failures:
 
 
 def soft_failures() -> list[str]:
-    """pytest-check has no hook, and tells pytest of its failures only after the test."""
+    """Reads pytest-check's failures from its log, because it has no hook and reports them only after the test."""
     return list(sys.modules["pytest_check.check_log"].get_failures())
 
 

@@ -23,7 +23,7 @@ class SharedWorlds:
 
     def __init__(self, config: pytest.Config) -> None:
         self._config = config
-        #: The worlds that each fixture has opened. The key None has those that were opened during an import.
+        #: The worlds that each fixture has opened. Worlds that were opened during an import are under the key None.
         self._opened: dict[Any, list[World]] = {None: []}
         self._is_importing = True
         self._fixtures: list[Any] = []
@@ -45,7 +45,7 @@ class SharedWorlds:
             start(server)
             if server._is_ours:
                 self._own_servers.add(server.url)
-            # The plugin restarts its own server for a test with a world.
+            # A server that starts during a test with its own world is the plugin's restarted one, and is not shared.
             if self._begun is None or not self._has_own_world():
                 self._note(server._world(None))
             return server
@@ -117,7 +117,7 @@ class SharedWorlds:
             return
         self._begun.add(world.url)
         run = item.stash.get(RUN, None)
-        # Another worker may still be running tests in it.
+        # Under xdist, a world on a server that this worker did not start is left alone, as others may be using it.
         if hasattr(self._config, "workerinput") and world.url.partition("/worlds/")[0] not in self._own_servers:
             item.stash[HAS_FOREIGN_WORLD] = True
             return
@@ -127,7 +127,8 @@ class SharedWorlds:
                 world.call("PUT", "sweep", {})
                 return
             if run.restores_worlds and (state := item.stash.get(SHARED, {}).get(world.url)):
-                # Only a reset empties the logs, but it would also end the forwarding of webhooks.
+                # Only a reset empties all logs, but it also ends the forwarding of webhooks. So a world that forwards
+                # them has only its request log cleared.
                 world.call(*(("DELETE", "requests") if world.url in RECEIVERS else ("POST", "reset")))
                 world.call("PUT", "state", state)
             run.watch(f"shared-{len(self._begun)}", world, is_shared=True)

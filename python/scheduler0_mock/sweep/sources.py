@@ -37,12 +37,12 @@ class Role(Enum):
 
 
 class Sources(dict[str, Role]):
-    """The role of each file. As a dictionary it is fast enough to be asked at every call."""
+    """Maps each file to its role. It is a dictionary because profile functions look a file up at every call."""
 
     def __init__(self, config: pytest.Config) -> None:
         self._root = config.rootpath
         self._current_folder = config.invocation_params.dir
-        # An ini file among the tests makes that folder pytest's root.
+        # An ini file in `tests` makes that folder pytest's root, but the project's root is the folder above it.
         for folder in (config.rootpath, config.rootpath.parent):
             if folder.name == "tests":
                 self._root = folder.parent
@@ -52,7 +52,7 @@ class Sources(dict[str, Role]):
         self._test_files = config.stash.get(TEST_FILES, set()).difference(self.stated)
         # The SDK is the application if it is named itself. A folder that merely contains a copy of it does not count.
         self._transports = _TRANSPORTS - {_SDK} if any(map(_is_sdk, self.stated)) else _TRANSPORTS
-        #: Whether each installed package that was met belongs to the project.
+        #: For each installed package seen so far, whether it belongs to the project.
         self._packages: dict[str, bool] = {}
 
     def __missing__(self, file: str) -> Role:
@@ -75,7 +75,7 @@ class Sources(dict[str, Role]):
         return self[frame.f_code.co_filename] is not Role.LIBRARY and not self.is_transport_frame(frame)
 
     def role_of_module(self, module: object) -> Role:
-        # Any attribute of a lazy module may import it.
+        # Only plain modules are inspected, because reading any attribute of a lazy module may import it.
         names = vars(module) if type(module) is ModuleType else {}
         file = names.get("__file__")
         return self[file] if file and not self.is_transport(names.get("__name__")) else Role.LIBRARY
@@ -115,7 +115,7 @@ class Sources(dict[str, Role]):
     def _is_installed_copy(self, folder: Path, package: str) -> bool:
         if _has_package(self._root, package) or _has_package(self._root / "src", package):
             return True
-        # Installers record what they install, so whatever is in a folder without records was copied there.
+        # Installers leave `*-info` folders. If there is none, the package was copied here and counts as the project's.
         return package in self._distributed_packages or next(folder.glob("*-info"), None) is None
 
     @cached_property

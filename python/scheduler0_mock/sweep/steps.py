@@ -37,7 +37,8 @@ class Steps:
         self._callers = callers
         self._count_calls = count_calls
         self._seen: Counter[str] = Counter()
-        #: A coroutine that has either raised or only suspended itself; it is the latter if it shows up again.
+        #: The frame of the last step, if it ended without returning. A profile function cannot tell an exception from a
+        #: suspended coroutine, so the step is recorded as raised, and is removed if the same frame appears again.
         self._undecided: Optional[FrameType] = None
 
     @contextmanager
@@ -104,7 +105,11 @@ class Steps:
         return {name: flag for name, flag in flags.items() if flag}
 
     def _flag(self, value: Any) -> Optional[str]:
-        """Reduces a value to a word. Only a change from empty to filled counts, as with a list of errors."""
+        """Reduces a value to a word that can be compared between runs, or to None if it should not be compared.
+
+        Only a variant's run returns `filled`. So a change from empty to filled counts, as when a list of errors gains
+        an entry, and the opposite change does not.
+        """
         kind = type(value)
         if kind is bool or issubclass(kind, Enum) or (kind is str and WORDS.fullmatch(value)):
             return str(value)
@@ -115,7 +120,7 @@ class Steps:
 
 def _number(value: Any, *names: str) -> Optional[int]:
     for name in names:
-        # A mock or a lazy proxy makes up any attribute.
+        # The static lookup comes first, because a mock or a lazy proxy pretends to have every attribute.
         if inspect.getattr_static(value, name, None) is not None and isinstance(number := getattr(value, name), int):
             return int(number)
     return None
@@ -148,14 +153,14 @@ def _texts(value: Any) -> list[str]:
 
 
 def _texts_of_response(response: Any) -> list[str]:
-    """A web form shows an error on its page, redirects to another, or leaves a message in a cookie."""
+    """Returns the parts of a response that may show an error: its body, its redirect and its cookie's length."""
     texts = _texts(_json(response))
     with suppress(Exception):
         headers = response.headers
         cookie = headers.get("Set-Cookie") or str(getattr(response, "cookies", {}).get("messages", ""))
         # A cookie's value differs in each run, but its length does not.
         texts += [headers.get("Location", ""), "x" * len(cookie)]
-        # Reading a stream would take it from the test.
+        # A streamed body is not read, because the test could then no longer read it.
         if headers["Content-Type"].startswith(("text/html", "text/plain")):
             body = response.data if "Content-Length" in headers and hasattr(response, "get_data") else response.content
             texts.append(body.decode(errors="replace"))

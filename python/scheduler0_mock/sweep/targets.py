@@ -47,7 +47,7 @@ def redirect_of(result: Any) -> Optional[int]:
 
 
 def location_of(target: Target, handling: Handling, sources: Sources) -> Optional[str]:
-    """Returns the line at which the webhook's handler is defined. Without it, the summary names the route."""
+    """Returns the file and line of the webhook's handler. If this is None, the summary names the route instead."""
     for layer in target.layers or [target.application]:
         with suppress(Exception):  # This layer is middleware, or has no such route.
             handler = layer if target.is_function else _view_of(layer, handling)

@@ -18,7 +18,10 @@ ACCEPT = "_accept_connection"
 
 
 def before_new_work(action: Callable[[str], None], patch: pytest.MonkeyPatch) -> None:
-    """Reaches threads that are older than the run, because only a thread itself can set its profile function."""
+    """Makes each thread call `action` when it takes work from a queue, a thread pool or an event loop.
+
+    This reaches threads that started before the run, which have to set their profile function themselves.
+    """
 
     def wrap(function: Any, name: str) -> Any:
         def act_and_call(*arguments: Any) -> Any:
@@ -41,7 +44,7 @@ def can_reach_older_threads() -> bool:
         pool.submit(work.get).result()
         with closing(BackgroundLoop()) as background:
             asyncio.run_coroutine_threadsafe(asyncio.sleep(0), background.loop).result(30)
-    # uvloop has no Python code in which to hand work over.
+    # uvloop does not run its callbacks through `asyncio.Handle`, so only two of the three patches are reached.
     expected = 3 if isinstance(background.loop, asyncio.BaseEventLoop) else 2
     return len(reached) >= expected and hasattr(asyncio.SelectorEventLoop, ACCEPT)
 

@@ -21,7 +21,7 @@ REPEAT_SECONDS = 1
 
 
 def _may_leak_lock(frame: FrameType) -> bool:
-    # A profile function also runs just before a lock's `__exit__`.
+    # An exception in a profile function is unsafe too, because that function runs just before a lock's `__exit__`.
     profiler = getattr(sys.getprofile(), "__code__", None)
     is_in_profiler = any(each.f_code is profiler for each, _ in traceback.walk_stack(frame))
     return is_in_profiler or frame.f_globals.get("__name__") in LOCKING_MODULES
@@ -29,7 +29,10 @@ def _may_leak_lock(frame: FrameType) -> bool:
 
 @contextmanager
 def time_limit(seconds: float, applies: Callable[[], bool]) -> Iterator[None]:
-    """Only the main thread can be interrupted. The timer of pytest-timeout is paused meanwhile."""
+    """Raises `VariantTimeout` in the enclosed code after `seconds`, and pauses pytest-timeout's timer meanwhile.
+
+    It does nothing outside the main thread, because Python runs signal handlers only there.
+    """
     if threading.current_thread() is not threading.main_thread():
         yield
         return

@@ -26,17 +26,18 @@ from .callers import handler_frames
 from .sources import Role, Sources
 
 PAUSE_SECONDS = 0.002
-#: How long a thread waits for the other to take its turn, and how often in a run it does so in vain.
+#: A thread waits this long for the other to take its turn. After `MOST_MISSED_TURNS` timeouts in a run, it waits only
+#: for `PAUSE_SECONDS`.
 TURN_SECONDS = 0.25
 MOST_MISSED_TURNS = 6
-#: The server sends up to ten pairs.
+#: The server sends up to ten pairs of overlapping webhooks, so only this many copies wait for each other.
 MOST_COPIES = 20
 ACCEPT_SECONDS = 0.1
 #: Workers count as finished when none has paused for this long.
 QUIET_SECONDS = 0.05
-#: The most pauses during one call of the control API, and in the whole run.
+#: The maximum number of pauses during one call of the control API, and in the whole run.
 MOST_PAUSES = (200, 600)
-#: How long a thread waits for another's transaction, and a test for workers.
+#: How long a thread waits for another thread's transaction, and how long a test waits for worker threads.
 WAIT_SECONDS = 1
 
 
@@ -57,11 +58,11 @@ class Turns:
         self._never = threading.Event()
         self._lock = threading.Lock()
         self._is_closed = False
-        #: The calls of the control API that are under way; webhooks come during those.
+        #: The number of control API calls in progress. Threads take turns only then, as that is when webhooks arrive.
         self._calls = 0
         self._pauses = [0, 0]
         self._turn = threading.Condition()
-        #: The thread that paused last, and whether it has already waited in vain.
+        #: The thread that paused last, and whether it has given up waiting for the other.
         self._last = (0, False)
         self._missed_turns = 0
         self._paused_threads = 0
@@ -72,7 +73,7 @@ class Turns:
         self._atomic_codes = internals.atomic_codes() if internals.follows_django_on_sqlite() else (None, None)
         #: Whether a thread has entered the user's code through a file of the application, and not of the tests.
         self._handler_is_in_application = False
-        #: For each webhook that a target of `deliver_to` is handling, whether it has no twin to wait for.
+        #: For each webhook that a target of `deliver_to` is handling, whether it has no second copy to wait for.
         self._is_alone: dict[Optional[Handling], bool] = {}
         original, call_handler, handle = World.call, Target.call, Receiver.handle
 
@@ -112,7 +113,7 @@ class Turns:
         self._join()
 
     def close(self) -> None:
-        """Each thread removes its profile function at its next event."""
+        """Stops the taking of turns. Each thread removes its own profile function at its next event."""
         self._is_closed = True
         threading.setprofile(None)
 
@@ -138,20 +139,21 @@ class Turns:
                 connection = getattr(owner, "connection", owner)
                 try:
                     self._use(connection, is_beginning=event == "c_call")
-                except sqlite3.Error:  # It is closed, and a new connection may get its ID.
+                except sqlite3.Error:  # The connection is closed, and a new one may get its ID.
                     self._uses.pop(id(connection), None)
         elif event == "call" and frame.f_code.co_name == internals.ACCEPT and self._accepts < MOST_COPIES:
-            # An asyncio server of the test's own handles the copies in step only if it accepts them together.
+            # The test's own asyncio server overlaps the copies only if it accepts both connections together. This pause
+            # gives the second one time to arrive.
             self._accepts += 1
             self._never.wait(ACCEPT_SECONDS)
         elif event == "call" and frame.f_code is self._atomic_codes[0]:
             self._atomic.acquire(timeout=WAIT_SECONDS)
         elif event == "return" and frame.f_code is self._atomic_codes[1]:
-            with suppress(RuntimeError):  # The wait had timed out.
+            with suppress(RuntimeError):  # The lock is not held if `acquire` timed out.
                 self._atomic.release()
 
     def _is_in_fake(self, frame: FrameType) -> bool:
-        """Whether the application has called into a test file. Such a fake stands for something atomic."""
+        """Whether the application has called a fake in a test file. Fakes count as atomic, so they get no pauses."""
         if not self._handler_is_in_application:
             roles = {self._sources[each.f_code.co_filename] for each in handler_frames(frame)}
             if Role.APPLICATION not in roles:
@@ -160,7 +162,7 @@ class Turns:
         return self._sources[frame.f_code.co_filename] is Role.TEST
 
     async def _in_step(self, handler: Awaitable[None]) -> None:
-        """Coroutines take turns wherever they wait, so the two copies only have to begin together."""
+        """Delays an async handler until the other copy starts. After that, coroutines take turns wherever they wait."""
         self._started_coroutines += 1
         for _ in range(int(TURN_SECONDS / PAUSE_SECONDS)):
             if self._started_coroutines % 2 == 0 or self._started_coroutines > MOST_COPIES:
