@@ -77,7 +77,10 @@ def test_only_a_real_restore_keeps_the_clock_and_the_sinks(tmp_path, in_file, pr
         name = finish(world, "backup")
         world.advance(days=2)
         received = sink.received()
+        world.fault("no-leader")
+        world.end_faults()
         finish(world, "restore", filePath=name)
+        assert call(world, "GET", "healthcheck")["raftStats"]["term"] == ("3" if profile == "server" else "2")
         assert (world.now.day, sink.received()) == (1 + days, received[:days])
         assert call(world, "GET", "executions/totals", account=123)["success"] == 1
         assert (world.advance(days=1).succeeded, len(sink.received())) == (1, days + 1)

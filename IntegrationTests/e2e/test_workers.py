@@ -117,6 +117,18 @@ def test_an_asyncio_task(scheduler0_mock):
     asyncio.run(main())
 
 
+@jobs_of(457, webhook_timeout=20)
+def test_a_cancelled_task_ends_its_advance(scheduler0_mock):
+    async def main():
+        advance = asyncio.create_task(scheduler0_mock.advance_async(hours=3, wait_for_workers=True))
+        while scheduler0_mock.now.hour == 0:
+            await asyncio.sleep(0.01)
+        advance.cancel()
+
+    asyncio.run(main())
+    assert scheduler0_mock.now.hour == 1
+
+
 def work_in_a_process(url, stop):
     Worker(url).run(stop)
 

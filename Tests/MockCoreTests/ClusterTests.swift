@@ -51,6 +51,12 @@ import WireJSON
         #expect(health == "Leader|1|127.0.0.1:7070|\(fault.term)")
     }
 
+    @Test(arguments: [["pastElections": -1], ["pastElections": "1"], ["term": 3]] as [JSON])
+    func aSeedWithAnInvalidRaftStateIsRefused(raft: JSON) {
+        let response = test.control("PUT", "state", ["extends": "quickstart", "raft": raft])
+        #expect(response.status >= 400 && response.text.contains("/raft"), "\(response.text)")
+    }
+
     @Test func eachElectionThatBeganRaisesTheTermUntilAReset() {
         for after: JSON in [0, 0, 5] { become("no-leader", ["after": after]) }
         _ = test.control("DELETE", "faults/no-leader")

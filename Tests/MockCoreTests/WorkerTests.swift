@@ -149,6 +149,36 @@ import WireJSON
         #expect(test.world.workerNotices.count == notices)
     }
 
+    @Test func aPlainAdvanceGetsAdviceWithoutLeasesToo() throws {
+        hourly()
+        _ = test.control("PUT", "settings", ["profile": "server"])
+        try test.advance(by: "1h")
+        pull()
+        #expect(test.world.workerNotices.count == 1)
+    }
+
+    @Test func aTimeoutNamesTheFaultThatWaitsForTheClock() throws {
+        hourly()
+        try test.advance(by: "59m50s")
+        _ = test.control("PUT", "faults/leader-change", [:])
+        #expect(try begin("1m") == "01:00")
+        #expect(test.call("POST", "/local-executors/457/executions", []).status == 500)
+        #expect(test.world.workerNotices == ["the advance is waiting for a report of local executor 457"])
+        test.world.timeOutWorkers()
+        #expect(test.world.workerNotices.first?.contains("the fault leader-change") == true)
+    }
+
+    @Test func aRepeatedRowWithoutATimeIsNotTheResultOfTheNextRun() throws {
+        hourly()
+        #expect(try begin("2h") == "01:00")
+        for _ in 1...2 {
+            report("")
+            #expect(step() == "02:00")
+        }
+        test.world.timeOutWorkers()
+        #expect(step() == "2/1/1")
+    }
+
     // MARK: Reports
 
     @Test(arguments: [

@@ -176,7 +176,13 @@ class World:
 
         advance = partial(self.advance, to, next=next, dry_run=dry_run, wait_for_workers=wait_for_workers, **by)
         receiver = RECEIVERS.get(self.url)
-        return await (receiver.wait_async(advance) if receiver else asyncio.to_thread(advance))
+        try:
+            return await (receiver.wait_async(advance) if receiver else asyncio.to_thread(advance))
+        except asyncio.CancelledError:
+            # The worker's task may have been cancelled too, and the advance would wait for it.
+            if wait_for_workers:
+                control.call(f"{self.url}/__admin/clock/advance", "DELETE", None, self._token, (409, 410))
+            raise
 
     # Jobs
 

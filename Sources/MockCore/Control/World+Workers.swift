@@ -6,14 +6,19 @@ extension World {
     package var awaitedRunCount: Int { engine.awaitedRuns.count }
 
     /// What may explain a failed test of a worker.
-    package var workerNotices: [String] { (try? engine.store.access(scheduler0.workerNotices.sentences)) ?? [] }
+    package var workerNotices: [String] {
+        let awaited = Set(engine.awaitedRuns.map(\.executor)).sorted()
+        return ((try? engine.store.access(scheduler0.workerNotices.sentences)) ?? [])
+            + awaited.map { "the advance is waiting for a report of local executor \($0)" }
+    }
 
     /// Call this when no report has come within the webhook timeout.
     package func timeOutWorkers() {
         do { try engine.releaseAwaitedRuns(checkingAll: true) } catch { engine.failures.append("\(error)") }
         for run in engine.awaitedRuns {
-            guard let notice = scheduler0.workerNotices.noteTimeout(of: run, at: engine.clock.latest) else { continue }
-            shared.hints.append(notice)
+            let notice = scheduler0.workerNotices.noteTimeout(
+                of: run, at: engine.clock.latest, under: engine.faults.active)
+            if let notice { shared.hints.append(notice) }
         }
         stopWaitingForWorkers()
     }

@@ -15,11 +15,14 @@ extension World {
             try Sinks.copy(from: db, to: merged)
         }
         let kept = (engine.clock, engine.advance, sinkUsage)
+        let raft = Raft(engine: engine, db: db), term = try raft.term()
         try merged.copy(to: db)
         try reload(db)
         (engine.clock, engine.advance, sinkUsage) = kept
-        // As after a restart, recurring jobs skip the runs that they have missed.
         try engine.transaction(db) {
+            // The term is not in the real database either.
+            if try term > raft.term() { try raft.setPastElections(raft.pastElections() + term - raft.term()) }
+            // As after a restart, recurring jobs skip the runs that they have missed.
             try Housekeeping.clockWasSet(api: scheduler0, db: db)
             try Planner(api: scheduler0, db: db).skipMissedTicks()
         }

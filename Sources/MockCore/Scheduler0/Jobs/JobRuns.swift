@@ -159,9 +159,9 @@ final class JobRuns: JobSource {
         if api.engine.waits(for: executor) { return .handedOver }
         // Only an executor that holds a lease is assumed to be alive and to run the job.
         let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
+        if !isHeld { api.workerNotices.noteMissedRun(of: executor, during: api.engine.advance) }
         let words = "the real server logs no failure for a run that no local executor pulled"
         if isHeld || api.follows(.noLeases, words) { return .handedOver }
-        api.workerNotices.noteLeaseFailure(of: executor, during: api.engine.advance)
         return fail(run, because: "local executor \(executor) has no lease, or its lease expired")
     }
 

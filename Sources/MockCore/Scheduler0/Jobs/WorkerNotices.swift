@@ -2,27 +2,33 @@ import CivilTime
 
 /// Remembers where the clock and a worker have missed each other, for the report of a failed test.
 struct WorkerNotices {
-    /// For each executor, the interval of the plain advances that failed its runs.
-    private var leaseFailures: [Int64: (from: Instant, to: Instant)] = [:]
+    /// For each executor, the interval of the plain advances in which its runs fell due without a lease.
+    private var missedRuns: [Int64: (from: Instant, to: Instant)] = [:]
     /// For each executor, the sentence about its first timeout.
     private var timeouts: [Int64: String] = [:]
 
-    mutating func noteLeaseFailure(of executor: Int64, during advance: Advance?) {
+    mutating func noteMissedRun(of executor: Int64, during advance: Advance?) {
         guard let advance, !advance.waitsForWorkers else { return }
-        leaseFailures[executor] = (leaseFailures[executor]?.from ?? advance.from, advance.target)
+        missedRuns[executor] = (missedRuns[executor]?.from ?? advance.from, advance.target)
     }
 
     /// Returns the notice, unless the executor has one already.
-    mutating func noteTimeout(of run: AwaitedRun, at now: Instant) -> String? {
+    mutating func noteTimeout(of run: AwaitedRun, at now: Instant, under faults: [ActiveFault]) -> String? {
         guard timeouts[run.executor] == nil else { return nil }
+        var advice =
+            "its worker must keep running, read the world's clock, and send that executor a row with the jobId, "
+            + "a new uniqueId and the state 1 or 2"
+        if let fault = faults.first(where: { $0.rule.lasts != nil && $0.applied > 0 && $0.isInEffect(at: now) }) {
+            advice += "; the fault \(fault.name) cannot end while the clock waits, so limit it with `times`"
+        }
         timeouts[run.executor] =
             "local executor \(run.executor) did not report the run of job \(run.job) at \(now) within the webhook "
-            + "timeout; its worker must keep running during the advance, and read the world's clock"
+            + "timeout; \(advice)"
         return timeouts[run.executor]
     }
 
     func sentences(_ db: Database) throws -> [String] {
-        let outrun = try leaseFailures.filter { executor, advance in
+        let outrun = try missedRuns.filter { executor, advance in
             // An advance is often shorter than the pause between two pulls. So a pull at its last instant also shows
             // a running worker, and so do repeated pulls at its first.
             try db.count(
@@ -32,7 +38,7 @@ struct WorkerNotices {
                 """, [advance.from, executor, advance.from, advance.to]) == 1
         }
         let advice = outrun.keys.sorted().map {
-            "local executor \($0) was pulling, but the advance outran its lease and failed its runs; advance with "
+            "local executor \($0) was pulling, but the advance passed its runs between two pulls; advance with "
                 + "waitForWorkers (wait_for_workers=True in Python, AdvanceWithWorkers in Go)"
         }
         return advice + timeouts.sorted { $0.key < $1.key }.map(\.value)
