@@ -51,7 +51,15 @@ class Model(pydantic.BaseModel, extra="allow"):
     data: pydantic.SecretStr
 
 
+def with_aliases(row, alias):
+    names = {f"my_{name}": pydantic.Field(validation_alias=alias(name)) for name in row}
+    plain = type("Job", (), {"__annotations__": dict.fromkeys(names, object), **names})
+    return pydantic.dataclasses.dataclass(plain)(**row)
+
+
 STYLES = {
+    "pydantic-dataclass": lambda row: with_aliases(row, str),
+    "alias-path": lambda row: with_aliases(row, pydantic.AliasPath),
     "getattr": lambda row: type("Job", (), {"__getattr__": lambda _, name: typed(row)[name]})(),
     "generated": lambda row: SimpleNamespace(additional_properties=row),
     "msgspec": lambda row: msgspec.convert(

@@ -133,3 +133,19 @@ def test_a_slash_in_a_worlds_name_is_explained(scheduler0_mock, path):
 @pytest.mark.parametrize(("given", "actor"), [({}, "scheduler0-mock"), ({"SCHEDULER0_ACTOR": "ci"}, "ci")])
 def test_exec_names_an_actor_for_the_official_command_line_client(cli, given, actor):
     assert cli("exec", "--", "printenv", "SCHEDULER0_ACTOR", env={**os.environ, **given}).stdout == f"{actor}\n"
+
+
+def test_it_says_why_a_handler_was_not_called(scheduler0_mock):
+    def behind_login(environ, start_response):
+        start_response("200 OK" if environ["PATH_INFO"] == "/login" else "302 Found", [("Location", "/login")])
+        return []
+
+    scheduler0_mock.deliver_to(behind_login, "/due")
+    scheduler0_mock.call("POST", "jobs", {"startDate": "2026-01-01T09:00:00Z"})
+    with pytest.raises(TypeError, match="days=7"):
+        scheduler0_mock.advance(7)
+    scheduler0_mock.advance(days=7)
+    scheduler0_mock.settings(deliveries="simulated")
+    text = scheduler0_mock.call("GET", "test/summary")["text"]
+    for words in ["job 1, one-time: completed", "/due (redirected, as GET)", "deliveries is simulated"]:
+        assert words in text

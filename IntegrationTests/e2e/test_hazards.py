@@ -137,3 +137,12 @@ def test_a_route_exists_if_it_accepts_another_job(world, unknown_job):
     for hour in (9, 10):
         RawWorld(world.url).job(f"0 0 {hour} * * *")
     assert (world.advance(days=2).failed, hazards(world)) == (2, {})
+
+
+def test_a_query_does_not_make_another_route(world):
+    world.deliver_to(lambda webhook: 200 if webhook["job"]["id"] == 1 else 404, "/due")
+    raw, hook = RawWorld(world.url), {"webhookUrl": "http://127.0.0.1:1/due?user=2", "webhookMethod": "POST"}
+    other = raw.api("POST", "executors", {"name": "two", "type": "webhook_url", "createdBy": "me", **hook})
+    for executor in (456, other["id"]):
+        raw.job("0 0 9 * * *", executorId=executor)
+    assert (world.advance(days=1).failed, hazards(world)) == (1, {})

@@ -126,7 +126,22 @@ def test_a_cancelled_task_ends_its_advance(scheduler0_mock):
         advance.cancel()
 
     asyncio.run(main())
-    assert scheduler0_mock.now.hour == 1
+    assert scheduler0_mock.advance(minutes=1).to.hour == 1
+
+
+@jobs_of(457)
+def test_a_cancelled_task_leaves_another_advance_alone(scheduler0_mock):
+    async def main():
+        first = asyncio.create_task(scheduler0_mock.advance_async(hours=2, wait_for_workers=True))
+        while scheduler0_mock.now.hour == 0:
+            await asyncio.sleep(0.01)
+        with pytest.raises(TimeoutError):
+            await asyncio.wait_for(scheduler0_mock.advance_async(hours=1, wait_for_workers=True), 0.1)
+        with running(Worker(scheduler0_mock.url)):
+            assert counts(await first) == (2, 2, 0)
+
+    asyncio.run(main())
+    assert scheduler0_mock.now.hour == 2
 
 
 def work_in_a_process(url, stop):

@@ -31,7 +31,7 @@ KEPT = """
 LEFT_OUT = f"""
     . -xvv -k test_it --tb short --junitxml out.xml --scheduler0-mock-token hush --mail-password=hush {SWEEP}-budget 1
     --scheduler0-mock-min-coverage 0 --scheduler0-mock-save saved --scheduler0-mock-strict --deselect other
-    --db postgres://me:hush@localhost
+    --db postgres://me:hush@localhost -o scheduler0_mock_token=hush --override-ini=API_KEY=hush
 """.split()
 
 

@@ -108,6 +108,7 @@ import WireJSON
         #expect(test.world.workerNotices.map { $0.prefix(33) } == ["local executor 457 did not report"])
         #expect(try begin("1h") == "03:00")
         #expect(test.world.endAdvance().json["failed"] == 2)
+        #expect(test.world.workerNotices.first?.hasSuffix("waited for a report of local executor 458") == true)
     }
 
     @Test(arguments: [

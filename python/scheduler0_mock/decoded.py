@@ -89,16 +89,17 @@ def _stored_names(value: Any) -> set[str]:
 
 
 def _aliases(value: Any) -> dict[str, list[str]]:
-    """The JSON names of the fields of a msgspec struct, or of a pydantic model in version 1 or 2."""
+    """The JSON names of the fields of a msgspec struct, or of a model or dataclass of pydantic."""
     kind = type(value)
     if hasattr(kind, "__struct_encode_fields__"):
         return {name: [alias] for name, alias in zip(kind.__struct_fields__, kind.__struct_encode_fields__)}
     aliases = {}
-    for name, field in (
-        kind.model_fields if hasattr(kind, "model_fields") else getattr(kind, "__fields__", {})
-    ).items():
+    names = ("__pydantic_fields__", "model_fields", "__fields__")
+    fields: Mapping[str, Any] = next((getattr(kind, each) for each in names if hasattr(kind, each)), {})
+    for name, field in fields.items():
         if alias := getattr(field, "validation_alias", None) or getattr(field, "alias", None):
-            aliases[name] = [each for each in getattr(alias, "choices", [alias]) if isinstance(each, str)]
+            paths = [getattr(each, "path", [each]) for each in getattr(alias, "choices", [alias])]
+            aliases[name] = [path[0] for path in paths if len(path) == 1 and isinstance(path[0], str)]
     return aliases
 
 

@@ -15,6 +15,8 @@ from http.client import HTTPResponse
 from typing import Any, Callable, List, Mapping, Set, Tuple
 from urllib.parse import SplitResult, quote
 
+from .cancellation import CANCELLATION
+
 #: The pool of idle connections, each with its process ID and address. A caller removes the connection that it uses, so
 #: none is shared.
 _idle: List[Tuple[Tuple[int, str, str], Any]] = []
@@ -51,6 +53,8 @@ def send(
     message = "\r\n".join([*lines, "", ""]).encode() + body
     key = (os.getpid(), address.scheme, address.netloc)
     connection = _take_idle(key) or _connect(address)
+    if cancellation := CANCELLATION.get():
+        cancellation.watch(connection)
     try:
         connection.sendall(message)
     except BaseException:
@@ -64,7 +68,7 @@ def send(
             return status, names, content
         finally:
             is_plain = type(connection) is _socket.socket and connection.gettimeout() is None
-            if is_reusable and is_plain and len(_idle) < _MOST_IDLE:
+            if is_reusable and is_plain and not cancellation and len(_idle) < _MOST_IDLE:
                 _idle.append((key, connection))
             else:
                 connection.close()

@@ -8,6 +8,7 @@ from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Union
 from urllib.parse import quote
 
 from . import control, missing_path
+from .cancellation import Cancellation
 from .control import Duration, Instant, iso8601, members, query, rfc3339
 from .dependencies import RAISES, declare
 from .errors import MockError, ServerError
@@ -158,7 +159,7 @@ class World:
         """
         if isinstance(to, str) and not re.match(r"\s*\d{4}-", rfc3339(to)) and not by:
             to, by = None, {"by": to}
-        if (to is not None) + (next is not None) + bool(by) != 1:
+        if (to is not None) + (next is not None) + bool(by) != 1 or isinstance(to, (int, float)):
             raise TypeError("advance() takes one of: a duration such as days=7, to=, next=")
         duration = to if isinstance(to, timedelta) else by["by"] if list(by) == ["by"] else timedelta(**by) if by else None
         instant = None if to is None or isinstance(to, timedelta) else rfc3339(to)
@@ -175,13 +176,14 @@ class World:
         import asyncio
 
         advance = partial(self.advance, to, next=next, dry_run=dry_run, wait_for_workers=wait_for_workers, **by)
+        cancellation = Cancellation()
+        if wait_for_workers:  # If this task is cancelled, the worker's may be too, and would never report.
+            advance = partial(cancellation.run, advance)
         receiver = RECEIVERS.get(self.url)
         try:
             return await (receiver.wait_async(advance) if receiver else asyncio.to_thread(advance))
         except asyncio.CancelledError:
-            # The worker's task may have been cancelled too, and the advance would wait for it.
-            if wait_for_workers:
-                control.call(f"{self.url}/__admin/clock/advance", "DELETE", None, self._token, (409, 410))
+            cancellation.cancel()
             raise
 
     # Jobs

@@ -9,6 +9,7 @@ extension World {
         let muted = shared.muted.haveRun.sorted().map { job in
             "job \(job) was copied into this world and fell due during the test's set-up"
         }
-        return scripted + muted
+        let simulated = scheduler0.options.deliveries == .simulated ? ["the setting deliveries is simulated"] : []
+        return simulated + scripted + muted
     }
 }

@@ -26,6 +26,7 @@ extension World {
     /// Lets the leases decide the awaited runs, and the later runs of their executors in this advance.
     func stopWaitingForWorkers() {
         let executors = engine.awaitedRuns.map(\.executor)
+        scheduler0.workerNotices.abandoned.formUnion(executors)
         engine.advance?.timedOutExecutors.formUnion(executors)
         engine.catchUp()
     }

@@ -10,7 +10,7 @@ import WireJSON
 /// the same route accepts another job's webhook.
 final class MissingHandlers: Sendable {
     private struct State {
-        /// The reported jobs, by the method and URL of their webhooks.
+        /// The reported jobs, by the method and URL of their webhooks, without the query.
         var missing: [String: [JSON: ReportedFinding]] = [:]
         var clearedJobs: Set<JSON> = []
         var workingRoutes: Set<String> = []
@@ -21,7 +21,7 @@ final class MissingHandlers: Sendable {
     func note(_ completed: CompletedDelivery, report: (Finding) -> ReportedFinding) {
         let delivery = completed.delivery, outcome = completed.delivered.outcome
         guard !delivery.isForSink, delivery.fault?.end == nil else { return }
-        let route = "\(delivery.method) \(delivery.url)"
+        let route = "\(delivery.method) \(delivery.url.prefix { $0 != "?" })"
         state.withLock { state in
             if case .answered(let status) = outcome, status == 404 || status == 405 {
                 // A correct handler may respond 404 to a webhook that a fault has forged or sent too early.

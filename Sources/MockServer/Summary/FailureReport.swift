@@ -39,7 +39,10 @@ struct FailureReport {
         guard next.isEmpty else { return ["\(state); next run \(next)"] }
         let idle = facts.jobs.filter { !$0.shown("reason").isEmpty }
         return ["\(state); no upcoming run"]
-            + idle.map { "  job \($0.shown("id")), `\($0.shown("spec"))`: \($0.shown("reason"))" }
+            + idle.map { job in
+                let spec = job.shown("spec").isEmpty ? "one-time" : "`\(job.shown("spec"))`"
+                return "  job \(job.shown("id")), \(spec): \(job.shown("reason"))"
+            }
     }
 
     private var otherClock: [String] {
@@ -124,7 +127,8 @@ struct FailureReport {
         var arrived = Groups(), failed = Groups()
         for delivery in deliveries {
             let row = JSON.object(delivery.summary)
-            let place = row.shown("url").replacing("\(facts.url)/__sink/", with: "the sink ")
+            var place = row.shown("url").replacing("\(facts.url)/__sink/", with: "the sink ")
+            if let redirect = delivery.delivered.redirects.last { place += " (redirected, as \(redirect.method))" }
             if delivery.delivered.outcome.succeeded {
                 arrived.add(delivery, to: place)
             } else {

@@ -25,12 +25,12 @@ _LEFT_OUT = re.compile(
     # They would overwrite this run's files, or publish a result.
     |cov(-.*)?|junit.*|.*allure.*|log-file.*|debug|basetemp|cache-clear|store-durations|ddtrace|reportportal
     |json-report.*|(.*-)?(report|results?|output|html|xml|csv|ctrf)(-(file|dir|path|log))?
-    # The command is printed, and these may hold a secret.
-    |.*(token|secret|password|passwd|auth|key|credentials?)
     """,
     re.VERBOSE,
 )
-_URL_WITH_PASSWORD = re.compile(r"://[^/]*:[^/]*@")
+#: The command is printed, so it leaves out an option or a `name=value` with such a name, and a URL with a password.
+_SECRET_NAME = "(token|secret|password|passwd|auth|key|credentials?)"
+_SECRET = re.compile(rf"^--[^=]*{_SECRET_NAME}$|{_SECRET_NAME}=|://[^/]*:[^/]*@", re.IGNORECASE)
 _REPEATED_SHORT = ("-c", "-o", "-p", "-W")
 
 
@@ -66,7 +66,7 @@ def _options(arguments: Sequence[str], parser: pytest.Parser) -> list[list[str]]
 
 def _is_repeated(option: list[str]) -> bool:
     name = option[0].partition("=")[0]
-    if any(map(_URL_WITH_PASSWORD.search, option)):
+    if any(map(_SECRET.search, option)):
         return False
     return not _LEFT_OUT.fullmatch(name[2:]) if name.startswith("--") else name.startswith(_REPEATED_SHORT)
 

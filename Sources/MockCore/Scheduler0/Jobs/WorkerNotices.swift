@@ -6,6 +6,8 @@ struct WorkerNotices {
     private var missedRuns: [Int64: (from: Instant, to: Instant)] = [:]
     /// For each executor, the sentence about its first timeout.
     private var timeouts: [Int64: String] = [:]
+    /// The executors that an advance stopped waiting for, because they timed out or it was cut short.
+    var abandoned: Set<Int64> = []
 
     mutating func noteMissedRun(of executor: Int64, during advance: Advance?) {
         guard let advance, !advance.waitsForWorkers else { return }
@@ -41,6 +43,9 @@ struct WorkerNotices {
             "local executor \($0) was pulling, but the advance passed its runs between two pulls; advance with "
                 + "waitForWorkers (wait_for_workers=True in Python, AdvanceWithWorkers in Go)"
         }
-        return advice + timeouts.sorted { $0.key < $1.key }.map(\.value)
+        let cutShort = abandoned.subtracting(timeouts.keys).sorted().map {
+            "an advance was cut short while it waited for a report of local executor \($0)"
+        }
+        return advice + cutShort + timeouts.sorted { $0.key < $1.key }.map(\.value)
     }
 }
