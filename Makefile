@@ -100,9 +100,10 @@ wheel:
 debug: packages
 	swift build $(SWIFT_FLAGS) --build-tests
 
-# The wheel, and the heavy Swift tests linked with the same objects as its program.
+# The wheel, and what is linked with the same objects as its program: the heavy Swift tests and the benchmarks' server.
 release: wheel
 	$(BUILD_RELEASE) --product $(PRODUCT)PackageTests
+	$(BUILD_RELEASE) --product bare-server
 
 swift: packages
 	swift $(ARGS) $(SWIFT_FLAGS)

@@ -1,10 +1,16 @@
-import Foundation
 import Logging
 import MockCore
 import MockServer
 import NIOCore
 import NIOHTTP1
 import NIOPosix
+
+#if canImport(FoundationEssentials)
+    import FoundationEssentials
+    import Glibc
+#else
+    import Foundation
+#endif
 
 /// The least a server on SwiftNIO can do: the same bytes for every request. What the benchmark measures scheduler0-mock
 /// against.
@@ -42,7 +48,8 @@ enum BareServer {
     }
 
     private static func tell(_ url: String) {
-        FileHandle.standardOutput.write(Data("bare-server listening on \(url)\n".utf8))
+        print("bare-server listening on \(url)")
+        fflush(nil)
     }
 
     private struct WrongArguments: Error {}
