@@ -52,7 +52,7 @@ actor WorldActor {
 
     /// Handles a request to a mocked API.
     func handle(_ request: HTTPRequest) async -> HTTPResponse {
-        await moves.gate.pass()
+        if !moves.gate.isOpen { await moves.gate.pass() }
         let input = begin(.api(request))
         let response = await resolve(writes: request.method != "GET") {
             $0.world.handle(request, wall: $0.wall)

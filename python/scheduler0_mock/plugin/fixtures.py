@@ -56,7 +56,7 @@ def pytest_configure(config: pytest.Config) -> None:
 def _register_runtest_hooks(config: pytest.Config) -> None:
     from . import runtest_hooks
 
-    if not config.pluginmanager.is_registered(runtest_hooks):
+    if not config.pluginmanager.has_plugin(runtest_hooks.__name__):
         config.pluginmanager.register(runtest_hooks)
 
 
