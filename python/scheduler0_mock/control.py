@@ -86,7 +86,7 @@ def as_json(value: Any) -> Any:
         return rfc3339(value)
     if isinstance(value, timedelta):
         return iso8601(value)
-    if isinstance(value, (dict, Mapping)):  # The check for `dict` is much faster.
+    if isinstance(value, Mapping):
         return {str(name): as_json(member) for name, member in value.items()}
     if isinstance(value, (list, tuple)):
         return [as_json(member) for member in value]
