@@ -68,6 +68,31 @@ def test_every_test_gets_the_world_it_asks_for(pytester, options):
     pytester.runpytest_subprocess("-Werror", *options).assert_outcomes(passed=10, skipped=1)
 
 
+SLOW_DELETIONS = """
+import time
+from concurrent.futures import ThreadPoolExecutor
+from scheduler0_mock import transport
+
+def send(address, method, *rest, send=transport.send, pool=ThreadPoolExecutor()):
+    def late():
+        time.sleep(0.1)
+        return send(address, method, *rest)()
+    return pool.submit(late).result if method == "DELETE" else send(address, method, *rest)
+
+transport.send = send
+"""
+WITHOUT_A_WORLD = """
+def test_without_a_world(scheduler0_mock_server):
+    assert [each["name"] for each in scheduler0_mock_server.world().call("GET", "worlds")["worlds"]] == ["default"]
+"""
+
+
+def test_a_world_is_gone_before_the_next_test_although_its_deletion_is_slow(pytester):
+    pytester.makeconftest(CONFTEST + SLOW_DELETIONS)
+    pytester.makepyfile(TESTS + WITHOUT_A_WORLD)
+    pytester.runpytest_subprocess().assert_outcomes(passed=11, skipped=1)
+
+
 def test_findings_name_the_test_that_used_the_world(pytester):
     pytester.makepyfile(test_app="""
         import requests

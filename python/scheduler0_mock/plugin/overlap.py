@@ -1,7 +1,7 @@
 """Lets the run's own server work while pytest reports one test and starts the next.
 
-A finished test's world is deleted without waiting. The next test's world is set up like the last one, and is used only
-if that test then asks for exactly this set-up.
+The next test's world is set up like the last one, and is used only if that test then asks for exactly this set-up.
+The finished test's world is deleted meanwhile, and is gone before the next test gets its own.
 """
 
 import os
@@ -32,6 +32,7 @@ class Overlap:
 
     def take(self, world: World, set_up: dict[str, Any]) -> Any:
         """Returns the server's response if exactly this set-up was prepared, and otherwise None."""
+        self._await_deletions()
         if self._prepared and (self._prepared[0].url, self._prepared[1]) == (world.url, set_up):
             response, self._prepared = self._prepared[2], None
             with suppress(MockError):
@@ -44,6 +45,8 @@ class Overlap:
         self._await_deletions()
         with suppress(MockError):
             self._deletions.append(start())
+        if not self._prepared:  # The next test may never call `take`.
+            self._await_deletions()
 
     def finish(self) -> None:
         self._discard()
