@@ -3,6 +3,7 @@ import ContractReport
 import Logging
 import MockCore
 import MockServer
+import UserInput
 import WireJSON
 
 /// `save`: writes the recording of a world of a running server.
@@ -32,6 +33,11 @@ struct SaveCommand: ParsableCommand {
                 "save: \(file) was not replaced: the new recording is incomplete, because \(reason). "
                     + Self.remedy + otherName)
         }
+        if replacesFile, steps == 0, recording["start"]?["omittedSteps"] == .none, fileHasSteps {
+            throw CommandFailure.cannotStart(
+                "save: \(file) was not replaced: this world has recorded no step. "
+                    + "Check --url and --world, or choose another name.")
+        }
         try write(recording.prettyPrinted() + "\n")
         if file != "-" {
             client.print(
@@ -42,6 +48,10 @@ struct SaveCommand: ParsableCommand {
             client.note("The recording has the latest steps. It begins with the state after the first \(omitted).")
         }
         if let problem = Self.problem(of: recording) { client.note("\(problem). \(Self.remedy)") }
+    }
+
+    private var fileHasSteps: Bool {
+        (try? InputFile(path: file, kind: .recording).json())?["steps"]?.arrayValue?.isEmpty == false
     }
 
     private func write(_ text: String) throws(CommandFailure) {
