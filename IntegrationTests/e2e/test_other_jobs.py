@@ -46,11 +46,26 @@ def test_no_part_of_a_secret_is_imitated(scheduler0_mock, cli, tmp_path, form, s
     assert leaked_pieces(invented + shared, secret) == []
 
 
-def test_a_secret_that_is_named_only_elsewhere_is_not_imitated(scheduler0_mock, cli, tmp_path):
-    scheduler0_mock.load({"extends": "quickstart", "executors": [{"id": 456, "webhookSecret": SECRET}]})
-    invented_data(scheduler0_mock, json.dumps({"check": SECRET}))
+@pytest.mark.parametrize("secret", [SECRET, "P@ssw0rdLong.Enough", "correct-horse-battery-staple-20240101"])
+@pytest.mark.parametrize("place", ["executor", "job"])
+def test_a_secret_that_is_named_only_elsewhere_is_not_imitated(scheduler0_mock, cli, tmp_path, place, secret):
+    data = [{"check": secret}, {"password": secret if place == "job" else ""}]
+    scheduler0_mock.load({
+        "extends": "quickstart",
+        "executors": [{"id": 456, "webhookSecret": secret if place == "executor" else "hush"}],
+        "jobs": [{"spec": "0 0 9 * * *", "data": json.dumps(each)} for each in data],
+    })
+    scheduler0_mock.fault("other-jobs", count=2)
+    (invented,) = RawWorld(scheduler0_mock.url).api("GET", "jobs?limit=1&orderBy=id&orderByDirection=asc")["jobs"]
     assert cli("save", "bug.json", "--url", scheduler0_mock.url).stderr == ""
-    assert leaked_pieces((tmp_path / "bug.json").read_text(), SECRET) == []
+    assert leaked_pieces(json.loads(invented["data"])["check"] + (tmp_path / "bug.json").read_text(), secret) == []
+
+
+def test_unusual_schemes_and_hosts_stay(scheduler0_mock):
+    own = ["postgresql+asyncpg://db/shop", "ada@mailhog"]
+    assert json.loads(invented_data(scheduler0_mock, json.dumps(own))) == [
+        "postgresql+asyncpg://other-9000001.invalid/", "other-9000001@mailhog",
+    ]
 
 
 def test_an_application_can_parse_ids_and_secrets(scheduler0_mock):

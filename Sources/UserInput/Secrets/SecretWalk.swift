@@ -68,14 +68,18 @@ package final class SecretWalk {
     }
 
     /// The text with other values for its secrets and their repetitions. A login keeps its user.
-    package static func replacingSecrets(in text: String, with value: @escaping (Secret) -> String?) -> String {
+    ///
+    /// - Parameter context: Other texts, whose secrets this one may repeat without their names.
+    package static func replacingSecrets(
+        in text: String, context: [String] = [], with value: @escaping (Secret) -> String?
+    ) -> String {
         let replacement: (Secret) -> String? = { $0.form == .login ? nil : value($0) }
         var known = KnownSecrets()
         let collector = SecretWalk { secret in
             if secret.isSecretAnywhere, let new = replacement(secret) { known.add(secret.value, replacement: new) }
             return nil
         }
-        _ = collector.rewrite(text)
+        for each in context + [text] { _ = collector.rewrite(each) }
         return SecretWalk(known: known, replacement: replacement).rewrite(text)
     }
 }

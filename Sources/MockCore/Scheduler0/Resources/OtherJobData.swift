@@ -14,8 +14,12 @@ struct OtherJobData {
     let id: Int64
 
     func resembling(data: String) -> String {
-        let data = SecretWalk.replacingSecrets(in: data, with: Self.placeholder)
+        let data = Self.withoutSecrets(data)
         return (try? JSON.parse(data)).map { resembling($0).text } ?? resembling(data)
+    }
+
+    static func withoutSecrets(_ data: String, context: [String] = []) -> String {
+        SecretWalk.replacingSecrets(in: data, context: context, with: placeholder)
     }
 
     /// A value of the secret's kind, because an application may parse `resetToken` or `auth.expires`.
@@ -40,9 +44,7 @@ struct OtherJobData {
     private func resembling(_ text: String) -> String {
         if Self.isTime(text) || Instant(rfc3339: "\(text.prefix(10))T00:00:00Z") != nil { return text }
         if let scheme = Self.scheme(of: text) { return "\(scheme)://other-\(id).invalid/" }
-        if let at = text.lastIndex(of: "@"), at != text.startIndex,
-            text[at...].contains("." as Character) || text[at...] == "@localhost"
-        {
+        if let at = text.lastIndex(of: "@"), at != text.startIndex, Self.isMailHost(text[at...].dropFirst()) {
             return "other-\(id)\(text[at...])"
         }
         let tokens = Self.runs(in: text[...]) { $0.isLetter || $0.isNumber || $0 == "-" }
@@ -82,8 +84,16 @@ struct OtherJobData {
     private static func scheme(of text: String) -> String? {
         let url = URLParts(text)
         guard let scheme = url.scheme, url.authority != nil else { return nil }
-        let isUsual = scheme.count < 8 || ["postgres", "postgresql", "mongodb+srv"].contains(scheme)
-        return isUsual ? scheme : "https"
+        let parts = scheme.split(separator: "+")
+        let namesDatabase = ["postgres", "postgresql", "mysql", "mongodb", "sqlite"].contains(parts.first ?? "")
+        return scheme.count < 8 || namesDatabase && parts.count <= 2 ? scheme : "https"
+    }
+
+    private static func isMailHost(_ text: Substring) -> Bool {
+        guard let dot = text.lastIndex(of: ".") else {
+            return (1..<10).contains(text.count) && text.allSatisfy(\.isLowercase)
+        }
+        return !text[dot...].contains(where: \.isNumber)
     }
 
     private static func isUUID(_ text: Substring) -> Bool {

@@ -33,6 +33,9 @@ struct OtherJobs {
     /// The key of the one state that `OldRule.accountsShareOtherJobs` has.
     fileprivate static let anyAccount: Int64 = 0
 
+    /// How many of the account's latest jobs are searched for secrets.
+    private static let jobsSearched: Int64 = 1_000
+
     let request: Request
 
     private var account: Int64 {
@@ -53,7 +56,7 @@ struct OtherJobs {
         let hasModel = total > 0 || state.models.keys.contains(list)
         let fault = meet { list == .jobs ? hasModel || !$0.needsModel : hasModel && request.call.query("jobId") == nil }
         guard let fault else { return (try ownRows(offset), total) }
-        if !state.models.keys.contains(list) { state.models[list] = try ownRows(0).first }
+        if !state.models.keys.contains(list) { state.models[list] = try ownRows(0).first.map(model) }
         let ids = ids(of: fault)
         let others = try ids.dropFirst(Int(offset)).prefix(Int(limit)).map {
             list == .jobs ? try job($0) : execution($0)
@@ -70,6 +73,21 @@ struct OtherJobs {
 
     /// Returns whether the ID was that of an invented job.
     func delete(_ id: Int64) throws -> Bool { try find(id).map { _ in state.deleted.insert(id).inserted } == true }
+
+    /// A job's data may repeat a secret that only another job or an executor shows to be one.
+    private func model(from row: JSON) throws -> JSON {
+        guard var row = row.objectValue, let data = row["data"]?.stringValue else { return row }
+        let account = try request.accountID, db = request.db
+        let jobs = try db.all(
+            "SELECT data FROM jobs WHERE account_id = ? ORDER BY id DESC LIMIT ?", [account, Self.jobsSearched]
+        ) { $0[0] as String }
+        let executors = try db.all(
+            "SELECT \(StoredExecutor.columns) FROM executors WHERE account_id = ?", [account], StoredExecutor.init)
+        let secrets = executors.flatMap { [$0.webhookSecret, $0.cloudAPIKey, $0.cloudAPISecret] }.compactMap(\.self)
+        let named = secrets.map { JSON.object(["secret": .string($0)]).text }
+        row["data"] = JSON.string(OtherJobData.withoutSecrets(data, context: jobs + named))
+        return .object(row)
+    }
 
     private func meet(where applies: (OtherJobsFault) -> Bool) -> OtherJobsFault? {
         guard request.meetsFaults else { return nil }
