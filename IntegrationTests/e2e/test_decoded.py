@@ -93,6 +93,14 @@ def test_an_undeclared_field_does_not_hide_a_wrong_alias(scheduler0_mock, api):
         scheduler0_mock.check_decoded(Wrong(**api("GET", JOB)))
 
 
+def test_a_json_string_may_be_parsed_into_a_model(scheduler0_mock):
+    scheduler0_mock.load({"extends": "quickstart", "jobs": [{"spec": "0 0 9 * * *", "data": '{"orderId": 7}'}]})
+    job = RawWorld(scheduler0_mock.url).api("GET", "jobs/1")
+    scheduler0_mock.check_decoded({**job, "data": SimpleNamespace(order_id=7)})
+    with pytest.raises(AssertionError, match="lost /data/data/orderId"):
+        scheduler0_mock.check_decoded({**job, "data": SimpleNamespace(order=7)})
+
+
 def test_the_check_never_passes_by_default(scheduler0_mock, api):
     def refusal(**options):
         with pytest.raises(Refused, match="nothing to compare") as caught:

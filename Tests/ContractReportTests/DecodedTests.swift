@@ -22,6 +22,9 @@ import WireJSON
         ("{'at':'2026-01-01T08:00:00Z'}", "{'at':'2026-01-01T08:00:00'}"),
         ("{'id':5000000001,'term':'2','cost':2}", "{'id':'5000000001','term':2,'cost':2.0}"),
         ("{'id':1,'data':'[1, 2]'}", "{'id':1,'data':[1,2]}"),
+        (#"{'id':1,'output':'[{\'jobId\':2,\'spec\':null}]'}"#, "{'id':1,'output':[{'job_id':2}]}"),
+        (page, page.replacing("'jobs'", with: "'errors':[],'sort':['id','asc'],'items'")),
+        ("{'limit':10,'jobs':[]}", "{'limit':10,'sort':['id'],'items':[]}"),
         ("{'scopes':['read','write']}", "{'scopes':['write','read']}"),
         ("{'id':1,'data':'a'}", "{'success':true,'data':{'id':1,'data':'a'}}"),
         ("{'id':1,'data':'a','status':'active'}", "{'status':200,'data':{'id':1,'data':'a','status':'active'}}"),
@@ -42,6 +45,7 @@ import WireJSON
         ("{'id':1,'end':null}", "{'id':1,'end':'1970-01-01T00:00:00Z'}", "changed /data/end"),
         ("{'at':'2026-01-01T08:00:00+01:00'}", "{'at':'2026-01-01T08:00:00'}", "changed /data/at"),
         ("{'at':'2026-01-01T08:00:00.5Z'}", "{'at':'2026-01-01T08:00:00Z'}", "changed /data/at"),
+        (#"{'id':1,'output':'[{\'jobId\':2}]'}"#, "{'id':1,'output':[{'job':2}]}", "lost /data/output/0/jobId"),
         ("{'name':'Tea'}", "{'name':'tea'}", "changed /data/name"),
         ("{'tags':['a','b']}", "{'tags':['a']}", "lost /data/tags/1"),
         ("{'tags':['a']}", "{'tags':['a','a']}", "changed /data/tags"),
@@ -79,6 +83,11 @@ import WireJSON
                 #"lost /data/jobs/0/data: the response has "a", the SDK has nothing (and in 1 more row)"#,
                 "changed /data/jobs/1/id: the response has 2, the SDK has 7",
             ])
+    }
+
+    @Test func theMessageHasNoSecretOfAParsedString() throws {
+        let lines = try lines(#"[{'data':'{\'auth\':{\'pin\':4711}}'}]"#, "[{'data':{'auth':{'pin':471}}}]")
+        #expect(lines == ["changed /data/0/data/auth/pin: the response has ***, the SDK has ***"])
     }
 
     @Test(

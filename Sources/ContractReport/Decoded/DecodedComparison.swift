@@ -45,13 +45,14 @@ package struct DecodedComparison: Sendable {
     private mutating func compare(_ sent: JSON, _ decoded: JSON?, at path: [String]) {
         if ignored.contains(where: { $0.matches(path) }) { return }
         let value = decoded ?? .null
+        if value.isContainer, let parsed = sent.parsedString { return compare(parsed, value, at: path) }
         switch (sent, value) {
         case (.object(let fields), .object(let own)):
             let byName = Dictionary(own.map { (FieldPattern.normalised($0.key), $0.value) }) { first, _ in first }
             for (name, field) in fields {
                 var found = own[name] ?? byName[FieldPattern.normalised(name)]
                 // A generic page has one name for the rows of every list, such as `items`.
-                if found == .none, name == sent.nameOfRows { found = own.first { $0.value.arrayValue != nil }?.value }
+                if found == .none, name == sent.nameOfRows { found = Self.rows(ofPage: own) }
                 // An SDK that throws on errors has no use for the envelope's flag.
                 if found == .none, path.isEmpty, name == "success" { continue }
                 compare(field, found, at: path + [name])
@@ -64,6 +65,23 @@ package struct DecodedComparison: Sendable {
         case _ where sent.isDecoded(as: value): matchCount += 1
         default: mismatches.append(Mismatch(path: path, sent: sent, decoded: decoded))
         }
+    }
+
+    /// A page may have other lists too, such as its errors or its sort order.
+    private static func rows(ofPage page: JSONObject) -> JSON? {
+        let fields = page.map(\.value)
+        return fields.first { $0[0]?.objectValue != nil } ?? fields.first { $0.arrayValue?.isEmpty == true }
+    }
+
+    /// The names of a response's fields at any depth, including those inside strings that hold JSON.
+    package static func fieldNames(in response: JSON) -> Set<String> {
+        var names: Set<String> = [], remaining = [response]
+        while let next = remaining.popLast() {
+            let value = next.parsedString ?? next
+            names.formUnion(value.objectValue?.keys ?? [])
+            remaining += value.arrayValue ?? value.objectValue?.map(\.value) ?? []
+        }
+        return names
     }
 
     /// SDKs keep scopes and tags in sets, which have no order.

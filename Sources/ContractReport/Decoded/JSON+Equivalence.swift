@@ -16,6 +16,11 @@ extension JSON {
         }
     }
 
+    var isContainer: Bool { arrayValue != nil || objectValue != nil }
+
+    /// The object or list that this string holds as JSON, as a job's data and a task's output do.
+    var parsedString: JSON? { stringValue.flatMap { try? JSON.parse($0) }.flatMap { $0.isContainer ? $0 : nil } }
+
     /// Whether `decoded` has the same meaning as this value of a response.
     func isDecoded(as decoded: JSON) -> Bool {
         switch (self, decoded) {
@@ -23,7 +28,7 @@ extension JSON {
             if sent.utf8.elementsEqual(own.utf8) { return true }
             guard let instant = Instant(text: sent, in: .utc) else { return false }
             return instant == Instant(text: own, in: .utc)
-        // An SDK may parse a string that has a number or JSON in it, and may keep a number as a string.
+        // An SDK may parse a string that has a number or a Boolean in it, and may keep a number as a string.
         case (.string(let text), _): return (try? JSON.parse(text))?.isEqual(to: decoded) ?? false
         case (_, .string(let text)): return (try? JSON.parse(text))?.isEqual(to: self) ?? false
         default: return isEqual(to: decoded)

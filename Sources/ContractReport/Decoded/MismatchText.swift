@@ -9,6 +9,8 @@ package struct MismatchText {
     private let mask: ExchangeMask
     /// A faulty SDK may cut or move a secret, and masking would no longer recognise it.
     private var secretPieces: Set<ArraySlice<UInt8>> = []
+    /// The paths, without row numbers, of the JSON strings that have a secret. No value inside them is shown.
+    private var stringsWithSecrets: Set<[String]> = []
 
     package init(_ exchange: RecordedExchange, response: JSON) {
         mask = ExchangeMask(exchange)
@@ -26,7 +28,9 @@ package struct MismatchText {
     }
 
     private func line(_ mismatch: DecodedComparison.Mismatch) -> String {
-        let isSecret = hasSecret(mismatch.sent, at: mismatch.path)
+        let names = mismatch.path.filter { Int($0) == nil }
+        let isSecret =
+            hasSecret(mismatch.sent, at: mismatch.path) || stringsWithSecrets.contains { names.starts(with: $0) }
         let decoded = mismatch.decoded.map { shown($0, isSecret: isSecret || hasSecret($0, at: mismatch.path)) }
         return "\(mismatch.isLost ? "lost" : "changed") \(mask.shown(mismatch.pointer)): "
             + "the response has \(shown(mismatch.sent, isSecret: isSecret)), the SDK has \(decoded ?? "nothing")"
@@ -41,7 +45,7 @@ package struct MismatchText {
     }
 
     private func hasSecret(_ value: JSON, at path: [String]) -> Bool {
-        guard value.arrayValue == nil, value.objectValue == nil else { return false }
+        guard !value.isContainer else { return false }
         let text = value.stringValue ?? value.text
         return mask.shown(text, ofHeader: path.last ?? "") != text
     }
@@ -50,6 +54,7 @@ package struct MismatchText {
         for (name, field) in value.objectValue ?? [:] { collectSecrets(in: field, at: path + [name]) }
         for row in value.arrayValue ?? [] { collectSecrets(in: row, at: path) }
         guard let text = value.stringValue, hasSecret(value, at: path) else { return }
+        if value.parsedString != .none { stringsWithSecrets.insert(path) }
         let harmless = Self.pieces(of: .string(mask.shown(text, ofHeader: path.last ?? "")))
         secretPieces.formUnion(Set(Self.pieces(of: value)).subtracting(harmless))
     }

@@ -31,7 +31,7 @@ enum DecodedCheck {
                 "lost": .array(mismatches.filter(\.isLost).map { .string($0.pointer) }),
                 "changed": .array(mismatches.filter { !$0.isLost }.map { .string($0.pointer) }),
                 "failure": .string(TestSummary.printable(lines)),
-                "fields": .array(fieldNames(in: response).sorted().map(JSON.string)),
+                "fields": .array(DecodedComparison.fieldNames(in: response).sorted().map(JSON.string)),
             ])
         }
     }
@@ -45,11 +45,6 @@ enum DecodedCheck {
                 hint: "give the SDK this world's URL, and make its call first; GET /__admin/requests shows the log")
         }
         return found
-    }
-
-    private static func fieldNames(in value: JSON) -> Set<String> {
-        let parts = value.arrayValue ?? value.objectValue?.map(\.value) ?? []
-        return parts.reduce(into: Set(value.objectValue?.keys ?? [])) { $0.formUnion(fieldNames(in: $1)) }
     }
 }
 
