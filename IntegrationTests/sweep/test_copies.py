@@ -54,8 +54,30 @@ def test_an_error_for_a_repetition_is_a_risk_and_excuses_no_duplicate(tmp_path, 
     assert run_pytest(*command[:-1], "webhook-twice").returncode == 0
 
 
+def test_a_307_turns_a_forgery_away_unless_the_original_follows_it_too(tmp_path):
+    application = """
+import flask
+web = flask.Flask("web")
+web.post("/open/")(lambda: "")
+
+@web.post("/guarded/")
+def guarded():
+    return "" if flask.request.headers.get("X-Webhook-Secret") == "hush" else flask.redirect("/open/", 307)
+"""
+    tests = """
+@pytest.mark.parametrize("name", ["guarded", "open"])
+def test_it(scheduler0_mock, name):
+    scheduler0_mock.deliver_to(app.web, f"/{name}", secret="hush")  # Flask redirects to the path with a slash.
+    add_job(scheduler0_mock)
+    assert scheduler0_mock.advance(days=1).succeeded == 1
+"""
+    result = sweep(tmp_path, application, tests, only("wrong-secret"))
+    assert rules(result, "wrong-secret") == {"guarded": ["test-passed"], "open": ["forgery-accepted"]}, result.output
+
+
 def test_a_function_may_turn_a_forgery_away_with_a_redirect(tmp_path):
     application = """
+import itertools, uuid
 from flask import redirect
 
 def knows(headers): return headers.get("X-Webhook-Secret") == "hush"
@@ -64,9 +86,14 @@ def either_way(webhook, headers): return redirect("/done" if knows(headers) else
 def as_tuple(webhook, headers): return "", 303, {"Location": "/done" if knows(headers) else "/login"}
 def ignores(webhook, headers): return 204
 def ignores_and_redirects(webhook, headers): return redirect("/done")
+def by_status(webhook, headers): return redirect("/page/200" if knows(headers) else "/page/403")
+def by_query(webhook, headers): return redirect(f"/done?ok={knows(headers):d}")
+def to_receipt(webhook, headers, ids=itertools.count()): return redirect(f"/{next(ids)}?receipt={uuid.uuid4()}")
 """
     tests = """
-@pytest.mark.parametrize("name", ["to_login", "either_way", "as_tuple", "ignores", "ignores_and_redirects"])
+@pytest.mark.parametrize("name", [
+    "to_login", "either_way", "as_tuple", "by_status", "by_query", "ignores", "ignores_and_redirects", "to_receipt",
+])
 def test_it(scheduler0_mock, name):
     scheduler0_mock.deliver_to(getattr(app, name), "/due", secret="hush")
     add_job(scheduler0_mock)
@@ -74,8 +101,8 @@ def test_it(scheduler0_mock, name):
 """
     result = sweep(tmp_path, application, tests, only("wrong-secret"))
     assert rules(result, "wrong-secret") == {
-        **dict.fromkeys(["to_login", "either_way", "as_tuple"], ["test-passed"]),
-        **dict.fromkeys(["ignores", "ignores_and_redirects"], ["forgery-accepted"]),
+        **dict.fromkeys(["to_login", "either_way", "as_tuple", "by_status", "by_query"], ["test-passed"]),
+        **dict.fromkeys(["ignores", "ignores_and_redirects", "to_receipt"], ["forgery-accepted"]),
     }, result.output
 
 

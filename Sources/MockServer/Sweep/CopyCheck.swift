@@ -9,11 +9,13 @@ struct CopyCheck {
         let handler: HandlerFacts
         /// Whether a redirect has turned the webhook into a GET, as one to a login page does.
         let lostMethod: Bool
+        let redirectCount: Int
 
         init(_ completed: CompletedDelivery) {
             outcome = completed.delivered.outcome
             handler = HandlerFacts.of(completed.delivered)
             lostMethod = completed.delivered.redirects.contains { $0.method != completed.delivery.method }
+            redirectCount = completed.delivered.redirects.count
         }
 
         var status: Int? { if case .answered(let status) = outcome { status } else { nil } }
@@ -41,6 +43,7 @@ struct CopyCheck {
     /// A redirect turns a forgery away, unless the original gets the same one.
     private static func accepts(forgery: Response, original: Response) -> Bool {
         guard forgery.outcome.succeeded, !forgery.lostMethod, let status = forgery.status else { return false }
+        guard forgery.redirectCount <= original.redirectCount else { return false }
         return status < 300 || status == original.status && forgery.handler.redirect == original.handler.redirect
     }
 

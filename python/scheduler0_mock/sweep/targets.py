@@ -2,6 +2,7 @@
 
 import functools
 import inspect
+import re
 import sys
 import zlib
 from contextlib import suppress
@@ -15,6 +16,9 @@ from .probe import probe
 from .sources import Role, Sources
 
 _CONTAINER_PACKAGES = {"asyncio", "collections", "concurrent", "multiprocessing", "queue"}
+
+#: A generated ID, or a number in a path that is no error status.
+_ID_IN_URL = re.compile(r"\b(?=[\w-]*\d)[\w-]{16,}|(?<=/)(?![45]\d\d\b)\d+\b")
 
 
 def only_collects(target: Any) -> bool:
@@ -38,11 +42,11 @@ def can_read_mocks() -> bool:
 
 
 def redirect_of(result: Any) -> Optional[int]:
-    """Returns a checksum of the `Location` in a function's result. The URL itself may hold a secret."""
+    """Returns a checksum of the `Location` in a function's result, without its IDs. The URL may hold a secret."""
     for part in result if type(result) is tuple else [result]:
         with suppress(AttributeError, LookupError, TypeError):
             headers: Any = getattr(part, "headers", part)
-            return zlib.crc32(ascii(headers["Location"]).encode())
+            return zlib.crc32(_ID_IN_URL.sub("", ascii(headers["Location"])).encode())
     return None
 
 
