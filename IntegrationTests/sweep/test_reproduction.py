@@ -9,9 +9,11 @@ CONFTEST = """
 def pytest_addoption(parser):
     parser.addoption("--region", choices=["eu"])
     parser.addoption("--range", nargs=2, type=int)
-    parser.addoption("--slow", action="store_true")
-    parser.addoption("--mail-password")
-    parser.addoption("--db")
+    parser.addoption("-E", "--environment")
+    for name in "slow no-auth".split():
+        parser.addoption(f"--{name}", action="store_true")
+    for name in "mail-password db db-pass api-keys secret-value header authors bypass".split():
+        parser.addoption(f"--{name}")
 """
 TESTS = """
 import datetime, os
@@ -27,12 +29,14 @@ def test_it(scheduler0_mock, pytestconfig):
 KEPT = """
     -c pytest.ini -o xfail_strict=true -pno:doctest --scheduler0-mock-profile documented --scheduler0-mock-sync-time
     --scheduler0-mock-execution-quota 2 --scheduler0-mock-webhook-timeout=1m --region eu --range -1 2 --rootdir . --slow
+    --no-auth --authors ada --bypass cache -E staging
 """.split()
 LEFT_OUT = f"""
     . -xvv -k test_it --tb short --junitxml out.xml --scheduler0-mock-token hush --mail-password=hush {SWEEP}-budget 1
     --scheduler0-mock-min-coverage 0 --scheduler0-mock-save saved --scheduler0-mock-strict --deselect other
     --db postgres://me:hush@localhost -o scheduler0_mock_token=hush --override-ini=API_KEY=hush
-""".split()
+    --db-pass hush --api-keys hush --secret-value hush --db https://hush@localhost/1 --header X-Api-Key:hush
+""".split() + ["--header", "Bearer hush", "--db", '{"accessToken": "hush"}']
 
 
 def test_it_has_the_options_that_the_test_needs_and_passes_after_the_fix(tmp_path, run_pytest):

@@ -28,10 +28,19 @@ _LEFT_OUT = re.compile(
     """,
     re.VERBOSE,
 )
-#: The command is printed, so it leaves out an option or a `name=value` with such a name, and a URL with a password.
-_SECRET_NAME = "(token|secret|password|passwd|auth|key|credentials?)"
-_SECRET = re.compile(rf"^--[^=]*{_SECRET_NAME}$|{_SECRET_NAME}=|://[^/]*:[^/]*@", re.IGNORECASE)
-_REPEATED_SHORT = ("-c", "-o", "-p", "-W")
+#: The short options of pytest and xdist that choose or distribute tests, or only change the output.
+_LEFT_OUT_SHORT = "kmxndfsvqrl"
+#: The command is printed, so it leaves out an option whose value may be a secret.
+_SECRET = re.compile(
+    r"""
+    # The name of an option, a setting, a header or a JSON field, followed by a value.
+    (token|secret|passw|passphrase|pwd|jwt|cookie|signature|credential|authorization
+        |(auth|keys?|(?<![a-z])(pass|sig|dsn))(?![a-z]))[\w"'-]*\s*[=:]
+    # A login in a URL or in a header.
+    |://[^/]*@|\b(bearer|basic)\s
+    """,
+    re.VERBOSE | re.IGNORECASE,
+)
 
 
 def name_of(item: pytest.Item) -> str:
@@ -66,9 +75,9 @@ def _options(arguments: Sequence[str], parser: pytest.Parser) -> list[list[str]]
 
 def _is_repeated(option: list[str]) -> bool:
     name = option[0].partition("=")[0]
-    if any(map(_SECRET.search, option)):
+    if _SECRET.search("=".join(option)):
         return False
-    return not _LEFT_OUT.fullmatch(name[2:]) if name.startswith("--") else name.startswith(_REPEATED_SHORT)
+    return not _LEFT_OUT.fullmatch(name[2:]) if name.startswith("--") else name[1:2] not in _LEFT_OUT_SHORT
 
 
 def _is_path(arguments: Sequence[str], index: int, parser: pytest.Parser) -> bool:
