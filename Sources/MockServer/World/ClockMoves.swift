@@ -29,14 +29,14 @@ final class ClockMoves {
         return lastTicket
     }
 
-    /// Runs `handler` when its turn has come, unless the world has been replaced since `generation`.
+    /// Runs `handler` when its turn has come, unless the world has been replaced since `generation`. The next move
+    /// waits until the caller has called `finish`.
     func run(
         _ ticket: Ticket, generation: Int, thenAwaitingDeliveries: Bool, in actor: isolated WorldActor,
         _ handler: (WorldTurn) -> HandlerResult
     ) async -> HTTPResponse {
         await begin(ticket)
         var response = stopResponse ?? ControlError.superseded.response
-        defer { finish(ticket, with: response) }
         guard stopResponse == nil, world.generation == generation else { return response }
         let result = handler(actor.turn)
         if case .advance = result {
@@ -59,7 +59,7 @@ final class ClockMoves {
         await awaitDeliveries(ticket)
     }
 
-    private func finish(_ ticket: Ticket, with response: HTTPResponse) {
+    func finish(_ ticket: Ticket, with response: HTTPResponse) {
         for ender in enders { ender.resume(returning: response) }
         enders = []
         ended.remove(ticket)

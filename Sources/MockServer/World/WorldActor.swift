@@ -52,7 +52,7 @@ actor WorldActor {
 
     /// Handles a request to a mocked API.
     func handle(_ request: HTTPRequest) async -> HTTPResponse {
-        if !moves.gate.isOpen { await moves.gate.pass() }
+        await moves.gate.pass()
         let input = begin(.api(request))
         let response = await resolve(writes: request.method != "GET") {
             $0.world.handle(request, wall: $0.wall)
@@ -136,11 +136,14 @@ actor WorldActor {
         }
         // A test's set-up has already chosen a thread that suits the size of its seed.
         let staysHere = world.awaitsSeed
-        return await withTaskCancellationHandler {
+        let response = await withTaskCancellationHandler {
             staysHere ? await move() : await Task(executorPreference: LongWork.threads) { await move() }.value
         } onCancel: {
             Task { await self.end(ticket) }
         }
+        // This is the caller's task again, so the observers get this response before the next move can begin.
+        moves.finish(ticket, with: response)
+        return response
     }
 
     private func move(
