@@ -55,6 +55,7 @@ def test_the_old_body_of_a_restore(world, fields, count):
         ("other-body", 1),
         ("get", 1),
         ("no-login", 1),
+        ("revoked leader", 0),
     ],
 )
 def test_a_redirected_write_is_lost_until_it_is_sent_again(world, scheduler0_mock_worlds, headers, steps, lost):
@@ -71,6 +72,7 @@ def test_a_redirected_write_is_lost_until_it_is_sent_again(world, scheduler0_moc
         "bystander": lambda: send(scheduler0_mock_worlds("bystander")),
         "other-body": lambda: send(leader, "Coffee"),
         "no-login": lambda: send(leader, headers={}),
+        "revoked": lambda: leader.fault("key-revoked"),
         "get": lambda: send(leader, method="GET"),
     }
     for step in ["follower", *steps.split()]:

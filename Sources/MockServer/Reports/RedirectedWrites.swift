@@ -24,7 +24,7 @@ final class RedirectedWrites: Sendable {
 
     func note(_ row: RequestRow, _ operation: Operation?, in world: WorldName, report: (Finding) -> ReportedFinding) {
         // Many clients drop their credentials at a redirect, and such a request does not count as the write.
-        guard let operation, operation.method != "GET", row.status != 401 else { return }
+        guard let operation, operation.method != "GET", row.status != 401 || row.notes.fault != nil else { return }
         let leader = row.visibleLeader
         guard leader != nil || missing.withLock({ !$0.isEmpty }) else { return }
         let path = URLParts(requestTarget: row.call.target).path
