@@ -15,6 +15,8 @@ from scheduler0_mock.receivers.interfaces import parameters_of
     (lambda self, event, context: None, "function"),
     (lambda self, event, context, send: None, "function"),
     (lambda self, event, scope: None, "function"),
+    (lambda self, event, env: None, "function"),
+    (lambda self, event, context, scope: None, "function"),
     (lambda self, event, context, log, database: None, "function"),
     (lambda self, event, headers: None, "function"),
     (flask.Flask.__call__, "wsgi"),

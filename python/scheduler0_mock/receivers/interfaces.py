@@ -6,7 +6,8 @@ from contextlib import suppress
 from typing import Any, NamedTuple
 
 INTERFACES = {"function": "a function", "wsgi": "a WSGI application", "asgi": "an ASGI application"}
-_USUAL_NAMES = {"wsgi": ("environ", "env", "start_response"), "asgi": ("scope", "receive")}
+#: The usual names of the first and the second parameter.
+_USUAL_NAMES = {"wsgi": [{"environ", "env"}, {"start_response"}], "asgi": [{"scope"}, {"receive"}]}
 
 
 class Parameters(NamedTuple):
@@ -40,7 +41,8 @@ def _can_stand_for(inherited: inspect.Signature, own: inspect.Signature) -> bool
     """A subclass may supply arguments itself, so the number of inherited parameters alone makes no application."""
     parameters = _read(inherited)
     if parameters.required > 1:
-        return any(name.strip("_") in _USUAL_NAMES.get(parameters.interface, ()) for name in inherited.parameters)
+        places = zip(inherited.parameters, _USUAL_NAMES.get(parameters.interface, []))
+        return any(name.strip("_") in usual for name, usual in places)
     return not parameters.has_headers or any(each.kind is each.VAR_KEYWORD for each in own.parameters.values())
 
 
