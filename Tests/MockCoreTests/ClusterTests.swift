@@ -67,6 +67,13 @@ import WireJSON
         #expect(health.hasSuffix("|2"))
     }
 
+    @Test(arguments: ["write-failure", "leader-not-ready"])
+    func aFaultOfTheLeaderDoesNotHideAnElection(fault: String) {
+        become(fault, ["where": ["method": "DELETE"]])
+        become("no-leader")
+        #expect(health == "Candidate|||3")
+    }
+
     @Test func aFollowerNamesTheListedNodeThatItRedirectsTo() {
         test.call("POST", "/cluster/add-node?nodeId=7&nodeAddress=seven:7071&clientAddress=http://seven:7070")
         become("key-revoked")

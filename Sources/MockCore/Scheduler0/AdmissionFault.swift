@@ -23,11 +23,10 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
 
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
-    /// The node's role under this fault, or nil if the fault does not concern the cluster.
+    /// The node's role under this fault, or nil if it stays the leader.
     var role: Raft.Role? {
         switch self {
-        case .keyRevoked: nil
-        case .leaderNotReady, .writeFailure, .leaderChange: .leader
+        case .keyRevoked, .leaderNotReady, .writeFailure, .leaderChange: nil
         case .follower(let leader): .follower(leader: leader)
         case .noLeader: .candidate
         case .starting: .shutdown

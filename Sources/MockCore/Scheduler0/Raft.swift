@@ -19,7 +19,7 @@ struct Raft {
     let engine: Engine
     let db: Database
 
-    /// The role under the first cluster fault that a write would encounter.
+    /// The role under the first fault that takes the leadership from this node.
     var role: Role {
         for fault in engine.faults.active where fault.isInEffect(at: engine.clock.now) {
             guard let role = (fault.effect as? AdmissionFault)?.role else { continue }
