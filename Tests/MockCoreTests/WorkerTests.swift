@@ -195,6 +195,14 @@ import WireJSON
         #expect(test.log(1).filter { $0.hasPrefix("failed") }.map { String($0.suffix(8).prefix(5)) } == failures)
     }
 
+    @Test func aResultWithoutATimeIsTheJobsLastRun() throws {
+        hourly()
+        try test.advance(by: "2h")
+        report("")
+        let last = try #require(test.control("GET", "jobs").json["jobs"]?[0]?["last"])
+        #expect(last["at"] == "2026-01-01T02:00:00Z")
+    }
+
     @Test func aReportedFailureIsNeverReplaced() throws {
         hourly()
         try test.advance(by: "1h")
@@ -228,7 +236,8 @@ import WireJSON
         [
             ("", false), ("soon", false), ("2026-01-01T00:00:00.123456789Z", false),
             ("2026-01-01T02:00:00+02:00", false),
-            ("2026-01-01T00:00:00", true), ("2026-01-01 00:00:00", true),
+            ("2026-01-01T00:00:00", true), ("2026-01-01 00:00:00", true), ("2026-01-01 00:00:00+0000", true),
+            ("2026-01-01 00:00:00 +0100 +01", true), ("0001-01-01 00:00:00 +0000", false),
         ])
     func onlyATimeThatTheRealServerLosesIsADifference(field: String, time: (text: String, differs: Bool)) {
         let row: JSON = ["jobId": 1, "uniqueId": "a", "state": 1, field: .string(time.text)]

@@ -12,7 +12,7 @@ extension Scheduler0 {
     }
 
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary]) {
-        try pastRuns.readNews(db)
+        try pastRuns.readNews(db, options)
         let jobs = try db.all(
             "SELECT \(StoredJob.columns) FROM \(StoredJob.tables) WHERE date_deleted IS NULL ORDER BY jobs.id LIMIT ?",
             [limit], StoredJob.init)
@@ -85,7 +85,7 @@ extension Scheduler0 {
                 account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
                 db: db, api: self, meetsFaults: options.follows(.controlMeetsJobFaults)))
         try countWrite(db)
-        try pastRuns.readNews(db)
+        try pastRuns.readNews(db, options)
         return try StoredJob.find(id, in: db).map { try summary($0, db) }
     }
 
@@ -109,7 +109,7 @@ extension Scheduler0 {
     }
 
     func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory] {
-        try pastRuns.readNews(db)
+        try pastRuns.readNews(db, options)
         return try db.all("SELECT id FROM jobs WHERE date_deleted IS NULL OR ? ORDER BY id", [evenDeleted]) {
             (job: .int($0[0]), runs: pastRuns.runs(of: $0[0], from: from, to: to))
         }

@@ -6,7 +6,7 @@ import CivilTime
 /// milliseconds, and a world that never shows them has no cost.
 struct PastRuns {
     private enum Column: Int, SelectedColumn {
-        case id, jobID, state, lastExecution
+        case id, jobID, state, lastExecution, dateCreated
     }
 
     /// The runs by job ID, each list in order of time.
@@ -16,14 +16,17 @@ struct PastRuns {
     /// The limit on runs in memory, which take 16 bytes each.
     private static let most = 2_000_000
 
-    mutating func readNews(_ db: Database) throws {
+    mutating func readNews(_ db: Database, _ options: WorldOptions) throws {
         if try db.count("SELECT MAX(id) FROM executions") < lastID { self = PastRuns() }
         _ = try db.all(
             "SELECT \(Column.list) FROM executions WHERE id > ? AND state > 0 ORDER BY id", [lastID]
         ) { row in
             let row = row.named(Column.self)
             lastID = row[.id]
-            guard let at = row[.lastExecution] as Instant? else { return }
+            // A result without a time counts for the moment of its report.
+            let time: Instant? = row[.lastExecution]
+            if time == nil, options.follows(.reportsAreOnlyAdded) { return }
+            let at = time ?? row[.dateCreated] as Instant
             add(row[.jobID], at, succeeded: row[.state] as Int64 == Outcome.success.rawValue)
         }
         if count > Self.most { forgetOldest() }

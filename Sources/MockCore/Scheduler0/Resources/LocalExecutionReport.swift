@@ -34,9 +34,10 @@ struct LocalExecutionReport {
     /// An invalid time is treated as unset, as on the real server, for which only RFC 3339 is valid.
     private static func time(_ text: String?, at pointer: String, _ api: Scheduler0) -> Instant? {
         func read(_ text: String) -> Instant? { try? Fields.date(text, field: "time", in: .utc) }
-        // A time with a space, as from Python's `str`, is lost here too. It still deserves the warning.
-        guard let text, read(text.replacing(" ", with: "T")) ?? read(text) != nil else { return nil }
+        guard let text else { return nil }
         let instant = read(text)
+        // A time as Python's `str` or Go's `String` writes it is lost here too. It still deserves the warning.
+        guard instant ?? read(String(text.prefix(10))) != nil, !text.hasPrefix("0001") else { return instant }
         if (try? GoTime.validate(text)) != nil { return instant }
         let words = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
         return api.follows(.reportTimesNeedOffset, at: pointer, words) ? nil : instant
