@@ -39,6 +39,14 @@ struct GuestTests {
         #expect(!reasons.contains("none") && !reasons.contains("no request of this suite provokes it"), "\(reasons)")
     }
 
+    @Test func aCheckThatNeedsASecondAccountIsSkipped() async throws {
+        var options = SuiteOptions()
+        options.only = ["batches"]
+        let checks = try await report([.read, .write, .execute], options).checks.filter { $0.scenario == "batches" }
+        let skipped = checks.filter { if case .skipped = $0.outcome { true } else { false } }
+        #expect(skipped.map(\.name) == ["another account's task is not to be seen"])
+    }
+
     @Test func theLogOfAnAccountInUseIsNotCleanedUp() async throws {
         var options = SuiteOptions()
         options.only = ["executions"]

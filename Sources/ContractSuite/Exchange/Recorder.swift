@@ -110,6 +110,9 @@ final class Recorder: Transport {
         }
     }
 
+    /// Reports the current check as skipped, for one that returns before its assertions.
+    func skipCheck(because reason: String) { state.withLock { $0.seen.skipReason = reason } }
+
     /// For a check of the default page, which must not pass because the suite filled in the defaults.
     func skipIfPagingWasAdded() {
         state.withLock { if $0.seen.addedPaging { $0.seen.skipReason = "the server requires limit and offset" } }

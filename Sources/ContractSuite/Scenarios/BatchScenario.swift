@@ -47,7 +47,9 @@ enum BatchScenario {
         try await test.check("another account's task is not to be seen", "getAsyncTask") {
             let requestID = try await client.createJobs([fixture.job()])
             _ = try await client.waitForTask(requestID, atMost: test.options.taskTimeout)
-            guard let other = test.callers.other else { return }
+            guard let other = test.callers.other else {
+                return test.recorder.skipCheck(because: SkipReason.noOwnAccount)
+            }
             try await test.refused(404, "task") { () throws(Scheduler0Error) in
                 try await other.client.getAsyncTask(requestID)
             }

@@ -33,7 +33,9 @@ enum ClusterStateScenario {
     ]
 
     private static func go(through state: State, _ admin: Scheduler0, _ test: TestContext) async throws(Stop) {
-        guard await become(state.state, test) else { return }
+        guard await become(state.state, test) else {
+            return test.skip("\(state.status) when \(state.state)", because: "the cluster's state cannot be set here")
+        }
         let peer = state.isPeer ? [HeaderField("X-Peer", "peer")] : []
         let caller = RawCaller.headers(RawCaller.client(admin).headers + peer)
         for operation in test.document.operations where operation.isGiven(state.status) {

@@ -81,7 +81,7 @@ enum FeatureScenario {
         }
         try await test.check("feature 2 allows data of 1 MB", "createJobs") {
             let home = test.home.account
-            guard test.callers.ownsHome else { return }
+            guard test.callers.ownsHome else { return test.recorder.skipCheck(because: SkipReason.noOwnAccount) }
             let fixture = try await JobFixture(test)
             let large = fixture.job(data: String(repeating: "x", count: 100_000))
             _ = try await admin.addFeatureToAccount(home, featureID: 2)

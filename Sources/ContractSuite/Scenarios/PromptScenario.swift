@@ -49,7 +49,7 @@ enum PromptScenario {
             try test.expectEqual(made.first?.spec, job.cronExpression, "spec")
         }
         try await test.check("an answer costs one token, a refusal none", "getAccountTokens") {
-            guard let admin = test.callers.admin else { return }
+            guard let admin = test.callers.admin else { return test.recorder.skipCheck(because: SkipReason.noAdmin) }
             let before = try await admin.getAccountTokens(test.home.account).tokens
             _ = try await client.createJobsFromPrompt(request)
             try test.expectEqual(try await admin.getAccountTokens(test.home.account).tokens, before - 1, "tokens")
