@@ -1,6 +1,7 @@
 import ContractReport
 import OpenAPIContract
 import Testing
+import WireJSON
 
 /// One cause is one finding, whatever it spoils.
 struct CauseTests {
@@ -117,6 +118,15 @@ struct CauseTests {
         third.noteWhatIsGone()
         #expect(third.notes.count == 1 && third.notes[0].hasPrefix("no longer occurs; remove it from the baseline: "))
         #expect(TerminalReport(third).text.hasSuffix("GREEN: nothing new; 1 accepted\n"))
+    }
+
+    @Test func aSecondEntryDoesNotNarrowOneThatAcceptsItsCauseEverywhere() throws {
+        func baseline(_ entries: JSON...) throws -> Baseline {
+            try Baseline(parsing: JSON.object(["accepted": .array(entries)]).serialized())
+        }
+        let everywhere: JSON = ["cause": "x"], onePlace: JSON = ["cause": "x", "where": ["getJob"]]
+        #expect(try baseline(everywhere, onePlace) == baseline(everywhere))
+        #expect(try baseline(onePlace, everywhere) == baseline(everywhere))
     }
 
     @Test(arguments: [

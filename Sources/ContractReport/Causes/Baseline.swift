@@ -55,7 +55,8 @@ public struct Baseline: Sendable, Hashable {
             guard let names = list.arrayValue?.map(\.stringValue), !names.contains(nil) else {
                 throw fault("/accepted/\(index)/where", "expected a list of strings")
             }
-            places[cause, default: []].formUnion(names.compactMap(\.self))
+            let isEverywhere = names.isEmpty || places[cause]?.isEmpty == true
+            places[cause] = isEverywhere ? [] : places[cause, default: []].union(names.compactMap(\.self))
             words[cause] = entry["what"]?.stringValue ?? cause
         }
     }
