@@ -13,8 +13,9 @@ struct BackupNames {
     /// A name such as `db-20260212-114810.db`, from the time in UTC. A second one in that second ends in `-2.db`.
     func take(at now: Instant) throws -> String {
         let digits = now.rfc3339().prefix(19).filter(\.isNumber)
-        let stem = "db-\(digits.prefix(8))-\(digits.dropFirst(8))", used = try used()
-        var number = try 1 + filesOfTasks().count { $0.contains(stem) }
+        let stem = "db-\(digits.prefix(8))-\(digits.dropFirst(8))"
+        let files = try filesOfTasks(), used = try used(with: files)
+        var number = 1 + files.count { $0.contains(stem) }
         var name: String { number == 1 ? "\(stem).db" : "\(stem)-\(number).db" }
         while used.contains(name) { number += 1 }
         try remember([name])
@@ -22,10 +23,12 @@ struct BackupNames {
     }
 
     /// Code that restores the database must pass these to `remember` afterwards.
-    func used() throws -> Set<String> {
+    func used() throws -> Set<String> { try used(with: filesOfTasks()) }
+
+    private func used(with filesOfTasks: [String]) throws -> Set<String> {
         if api.options.follows(.restoresForgetBackups) { return [] }
         let remembered = try api.engine.counters(db).map(\.name).filter { $0.hasPrefix(Self.prefix) }
-        let names = try remembered.map { String($0.dropFirst(Self.prefix.count)) } + filesOfTasks()
+        let names = remembered.map { String($0.dropFirst(Self.prefix.count)) } + filesOfTasks
         return Set(names.filter { $0.hasPrefix("db-") })
     }
 
