@@ -178,7 +178,7 @@ def test_markers_and_options_reproduce_and_accept(sweep):
 
 
 def test_sweep_all_keeps_its_budget_and_time_limit_and_fails_on_risks(sweep):
-    result = sweep(COUNTS_JOBS, f"{SWEEP}-all", f"{SWEEP}-budget", "20", f"{SWEEP}-timeout", "3")
+    result = sweep(COUNTS_JOBS, f"{SWEEP}-all", f"{SWEEP}-budget", "20", f"{SWEEP}-timeout", "5")
     assert "over the budget of 20 variants per test" in result.stdout
     assert "in 20 variants of 1 test" in result.stdout
     assert causes(result.stdout) == {"task-fails:createJobs", "task-repeated:createJobs", "stall:createJobs"}

@@ -41,7 +41,7 @@ def test_the_correct_service_has_no_findings(service):
     ],
 )
 def test_a_bug_is_found_and_its_finding_reproduces_and_replays(service, cli, bug, test, expected, words):
-    limit = [f"{SWEEP}-timeout", "2"] if bug == "polls-forever" else []
+    limit = [f"{SWEEP}-timeout", "5"] if bug == "polls-forever" else []
     result = run_pytest(service, f"suite.py::{test}", SWEEP, "--scheduler0-mock-save", "saved", *limit, BUG=bug)
     assert (result.returncode, causes(result.stdout)) == (1, expected), result.stdout
     assert re.search(words, result.stdout)

@@ -137,6 +137,7 @@ def test_a_cancelled_task_leaves_another_advance_alone(scheduler0_mock):
             await asyncio.sleep(0.01)
         with pytest.raises(TimeoutError):
             await asyncio.wait_for(scheduler0_mock.advance_async(hours=1, wait_for_workers=True), 0.1)
+        await asyncio.sleep(1)  # Nothing shows when the server has noticed the closed connection.
         with running(Worker(scheduler0_mock.url)):
             assert counts(await first) == (2, 2, 0)
 

@@ -116,7 +116,8 @@ class PageTests(InBrowser):
         page.click("[data-move=P1D]")
         expect(page.locator("#say")).to_contain_text("Ran 1 run")
         expect(page.locator("#mode")).to_have_value("frozen")
-        page.select_option("#mode", "real")
+        with page.expect_response(lambda each: each.request.method == "PUT" and each.url.endswith("/clock")):
+            page.select_option("#mode", "real")
         expect(page.locator("#mode")).to_have_value("real")
         self.assertEqual(self.world.call("GET", "clock")["mode"], "real")
 

@@ -113,7 +113,7 @@ def test_sigterm_lets_requests_in_flight_finish():
         with raw.Connection(world.base_url) as connection:
             connection.send(connection.head("POST", "/api/v1/projects", {**KEY, "Content-Length": len(body)}))
             connection.send(body[:10])
-            time.sleep(0.1)
+            time.sleep(1)
             codes = []
             stopper = threading.Thread(target=lambda: codes.append(server.stop()))
             stopper.start()

@@ -54,7 +54,8 @@ def test_a_prompt_becomes_a_job_configuration(world):
     run = datetime.datetime.fromisoformat(config["nextRunAt"])
     assert (run.weekday(), run.hour, run.minute) == (0, 9, 0)
     assert run.utcoffset() in (datetime.timedelta(hours=-5), datetime.timedelta(hours=-4))
-    assert datetime.timedelta() <= run - datetime.datetime.now(datetime.timezone.utc) <= datetime.timedelta(days=7)
+    longest_week = datetime.timedelta(days=7, hours=1)
+    assert datetime.timedelta() <= run - datetime.datetime.now(datetime.timezone.utc) <= longest_week
 
 
 def test_without_a_timezone_it_is_utc(world):

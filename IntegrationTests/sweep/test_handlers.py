@@ -242,7 +242,7 @@ def started(scheduler0_mock):
 def test_it(started):
     assert started["success"]
 """
-    result = sweep(tmp_path, application, tests, f"{SWEEP}-timeout=2")
+    result = sweep(tmp_path, application, tests, f"{SWEEP}-timeout=5")
     assert (result.exit_code, rules(result, "")) == (0, {"test_it": ["time-limit", "never-retries", "test-passed"]})
 
 

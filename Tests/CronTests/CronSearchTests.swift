@@ -11,13 +11,15 @@ struct CronSearchTests {
         let spec = try CronSpec(parsing: text)
         let zone = try #require(Zone(identifier: "Europe/Paris"))
         #expect(spec.isImpossible)
+        var found: Instant?
         let took = ContinuousClock().measure {
-            for _ in 0..<1000 {
-                #expect(spec.next(after: .epoch, in: zone) == nil)
-                #expect(spec.next(atOrAfter: .epoch, in: zone) == nil)
-                #expect(spec.previous(before: .epoch, in: zone) == nil)
+            for _ in 0..<1000 where found == nil {
+                found =
+                    spec.next(after: .epoch, in: zone) ?? spec.next(atOrAfter: .epoch, in: zone)
+                    ?? spec.previous(before: .epoch, in: zone)
             }
         }
+        #expect(found == nil)
         #expect(took < .seconds(1))
     }
 

@@ -62,18 +62,17 @@ struct LongStateTests {
 
     @Test func otherWorldsAreServedWhileAStateLoads() async throws {
         try await withServer { server in
-            async let put = server.send("PUT", "/worlds/a/__admin/state", body: Self.state, within: Self.long)
-            var count = 0
-            let clock = ContinuousClock()
-            let end = clock.now + .milliseconds(300)
-            while clock.now < end {
-                let other = try await server.send("GET", "/api/v1/projects")
-                #expect(other.status == 200)
-                count += 1
+            async let put = (
+                server.send("PUT", "/worlds/a/__admin/state", body: Self.state, within: Self.long), ContinuousClock.now
+            )
+            for _ in 1...3 {
+                try await Task.sleep(for: .milliseconds(50))
+                #expect(try await server.send("GET", "/api/v1/projects").status == 200)
             }
-            #expect(count > 2)
-            let loaded = try await put
+            let served = ContinuousClock.now
+            let (loaded, end) = try await put
             #expect(loaded.status == 204)
+            #expect(served < end)
         }
     }
 }

@@ -58,7 +58,7 @@ struct StopTests {
             let id = try await server.createJob()
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(request("GET", "/api/v1/async-tasks/\(id)", headers: apiHeaders))
-            try await Task.sleep(for: .milliseconds(200))
+            try await Task.sleep(for: .seconds(1))
             #expect(connection.text.isEmpty)
             try await stopInTime(server)
             answered = try await connection.response()

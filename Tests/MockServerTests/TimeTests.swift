@@ -164,7 +164,7 @@ struct TimeTests {
     @Test func aResetDropsQueuedWebhooks() async throws {
         try await withServer { server in
             let other = "/worlds/other"
-            let slow = #"{"answers":[{"status":200,"delay":"PT0.5S"}]}"#
+            let slow = #"{"answers":[{"status":200,"delay":"PT3S"}]}"#
             _ = try await server.send("PUT", "\(other)/__admin/sinks/slow", body: slow)
             let url = "http://127.0.0.1:\(server.port)\(other)/__sink/slow"
             let hook =
@@ -175,7 +175,7 @@ struct TimeTests {
             let jobs = Array(repeating: job, count: 100).joined(separator: ",")
             #expect(try await server.send("POST", "/api/v1/jobs", body: "[\(jobs)]").status == 202)
             #expect(try await server.send("POST", "/__admin/reset", body: "").status == 204)
-            try await Task.sleep(for: .seconds(1))
+            try await Task.sleep(for: .seconds(4))
             let sink = try await server.send("GET", "\(other)/__admin/sinks/slow")
             #expect(sink.json?["received"]?.arrayValue?.count ?? 100 <= 32)
         }

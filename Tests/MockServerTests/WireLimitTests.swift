@@ -227,6 +227,7 @@ struct WireLimitTests {
     @Test func whileAllAreBusyTheNextConnectionWaits() async throws {
         try await withServer({ $0.limits.connections = 2 }) { server in
             try await server.slowDown(sink: "slow", by: "PT1S")
+            let start = ContinuousClock.now
             var busy: [RawConnection] = []
             // The listener accepts one or two connections beyond the limit before it notices that all are busy.
             for _ in 1...5 {
@@ -236,10 +237,9 @@ struct WireLimitTests {
             try await Task.sleep(for: .milliseconds(200))
             let next = try await RawConnection.open(port: server.port)
             try await next.send(request("GET", "/api/v1/healthcheck"))
-            try await Task.sleep(for: .milliseconds(200))
-            #expect(next.text.isEmpty)
-            for connection in busy { #expect(try await connection.response().status == 200) }
             #expect(try await next.response().status == 200)
+            #expect(ContinuousClock.now - start >= .seconds(1))
+            for connection in busy { #expect(try await connection.response().status == 200) }
         }
     }
 }
