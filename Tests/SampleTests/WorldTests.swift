@@ -74,6 +74,16 @@ import Testing
         }
     }
 
+    @Test func foundationsYear1IsAnUnsetDate() async throws {
+        try await withWorld(.init(seed: .document(["extends": "full"]), profile: .server)) { world in
+            _ = try await world.client().getJob(5_000_000_042)
+            let failure = await #expect(throws: TestWorld.Failure.self) {
+                try await world.checkDecoded(["endDate": Date.distantPast, "dateCreated": .now])
+            }
+            #expect(["dateCreated", "endDate"].map { failure?.description.contains($0) } == [true, false])
+        }
+    }
+
     @Test func aHandlerChoosesTheStatus() async throws {
         try await withWorld { world in
             let job = TestWorld.JobID(try await world.api.createJobsAndWait([daily])[0].id)

@@ -52,7 +52,7 @@ package struct DecodedComparison: Sendable {
             for (name, field) in fields {
                 var found = own[name] ?? byName[FieldPattern.normalised(name)]
                 // A generic page has one name for the rows of every list, such as `items`.
-                if found == .none, name == sent.nameOfRows { found = Self.rows(ofPage: own) }
+                if found == .none, name == sent.nameOfRows { found = Self.rows(ofPage: own, sent: field) }
                 // An SDK that throws on errors has no use for the envelope's flag.
                 if found == .none, path.isEmpty, name == "success" { continue }
                 compare(field, found, at: path + [name])
@@ -67,10 +67,14 @@ package struct DecodedComparison: Sendable {
         }
     }
 
-    /// A page may have other lists too, such as its errors or its sort order.
-    private static func rows(ofPage page: JSONObject) -> JSON? {
-        let fields = page.map(\.value)
-        return fields.first { $0[0]?.objectValue != nil } ?? fields.first { $0.arrayValue?.isEmpty == true }
+    /// A page may have other lists too, such as its links or the undecoded rows. A usual name decides between them,
+    /// and otherwise the fields of the first row do.
+    private static func rows(ofPage page: JSONObject, sent: JSON) -> JSON? {
+        func names(_ rows: JSON) -> Set<String> { Set(rows[0]?.objectValue?.keys.map(FieldPattern.normalised) ?? []) }
+        let lists = page.filter { $0.value.arrayValue != nil }, sentNames = names(sent)
+        let usual = lists.first { ["items", "results", "rows", "data"].contains($0.key.lowercased()) }
+        let similar = lists.first { !names($0.value).isDisjoint(with: sentNames) }
+        return (usual ?? similar ?? lists.first(where: \.value.isUnset) ?? lists.first)?.value
     }
 
     /// The names of a response's fields at any depth, including those inside strings that hold JSON.

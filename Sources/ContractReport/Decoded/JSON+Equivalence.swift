@@ -3,6 +3,8 @@ import WireJSON
 
 /// The differences between a response and an SDK's value that lose no information.
 extension JSON {
+    private static let groupsOfUUID = [8, 4, 4, 4, 12]
+
     /// Whether this is one of the ways in which languages write "no value".
     var isUnset: Bool {
         switch self {
@@ -10,7 +12,8 @@ extension JSON {
         case .bool(let flag): !flag
         case .int, .double, .bigNumber: doubleValue == 0
         // Go's zero time is the start of the year 1, which is still the year 0 west of Greenwich.
-        case .string(let text): text.isEmpty || text.hasPrefix("0001-01-01") || text.hasPrefix("0000-12-31")
+        // Foundation reads it in the Julian calendar, two days earlier.
+        case .string(let text): text.isEmpty || text.hasPrefix("0001-01-01") || text.hasPrefix("0000-12-")
         case .array(let rows): rows.isEmpty
         case .object(let fields): fields.allSatisfy(\.value.isUnset)
         }
@@ -25,7 +28,12 @@ extension JSON {
     func isDecoded(as decoded: JSON) -> Bool {
         switch (self, decoded) {
         case (.string(let sent), .string(let own)):
-            if sent.utf8.elementsEqual(own.utf8) { return true }
+            if sent.utf8.elementsEqual(own.utf8) || (try? JSON.parse(sent)) == decoded { return true }
+            // A model may encode what it has parsed in its own way.
+            if let parsed = parsedString { return decoded.parsedString.map { $0 == parsed } ?? false }
+            if sent.split(separator: "-").map(\.count) == Self.groupsOfUUID {
+                return sent.lowercased() == own.lowercased()
+            }
             guard let instant = Instant(text: sent, in: .utc) else { return false }
             return instant == Instant(text: own, in: .utc)
         // An SDK may parse a string that has a number or a Boolean in it, and may keep a number as a string.
