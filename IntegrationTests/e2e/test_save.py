@@ -147,16 +147,17 @@ def test_an_incomplete_recording_with_steps_goes_only_to_a_new_or_empty_file(cli
         assert cli("replay", f"{name}.json", "--until", 3).returncode == 0
 
 
-def test_a_recording_without_steps_does_not_replace_one_with_steps(cli, tmp_path):
+def test_the_recording_of_an_unused_world_does_not_replace_a_good_one(cli, tmp_path):
     file = tmp_path / "bug.json"
     with Server() as used, Server() as unused:
         used.world().call("POST", "jobs", {"spec": "0 0 9 * * *"})
         for server in (unused, unused, used, used):
             cli("save", file.name, "--url", server.url, check=True)
         good = file.read_text()
+        cli("jobs", "--url", unused.url, check=True)
         refused = cli("save", file.name, "--url", unused.url)
     assert (refused.returncode, file.read_text()) == (2, good)
-    assert "bug.json was not replaced: this world has recorded no step" in refused.stderr
+    assert "bug.json was not replaced: nothing has happened in this world" in refused.stderr
 
 
 def test_save_says_when_the_file_does_not_replay(cli, tmp_path):

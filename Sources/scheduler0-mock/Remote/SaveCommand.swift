@@ -33,9 +33,11 @@ struct SaveCommand: ParsableCommand {
                 "save: \(file) was not replaced: the new recording is incomplete, because \(reason). "
                     + Self.remedy + otherName)
         }
-        if replacesFile, steps == 0, recording["start"]?["omittedSteps"] == .none, fileHasSteps {
+        if replacesFile, Self.isEmpty(recording), let old = try? InputFile(path: file, kind: .recording).json(),
+            !Self.isEmpty(old)
+        {
             throw CommandFailure.cannotStart(
-                "save: \(file) was not replaced: this world has recorded no step. "
+                "save: \(file) was not replaced: nothing has happened in this world. "
                     + "Check --url and --world, or choose another name.")
         }
         try write(recording.prettyPrinted() + "\n")
@@ -50,8 +52,10 @@ struct SaveCommand: ParsableCommand {
         if let problem = Self.problem(of: recording) { client.note("\(problem). \(Self.remedy)") }
     }
 
-    private var fileHasSteps: Bool {
-        (try? InputFile(path: file, kind: .recording).json())?["steps"]?.arrayValue?.isEmpty == false
+    /// Reads of the control API do not count, because commands and the web UI make them in any world.
+    private static func isEmpty(_ recording: JSON) -> Bool {
+        recording["start"]?["omittedSteps"] == .none
+            && recording.rows("steps").allSatisfy { $0["kind"] == "control" && $0["request"]?["method"] == "GET" }
     }
 
     private func write(_ text: String) throws(CommandFailure) {
