@@ -47,13 +47,16 @@ def test_no_part_of_a_secret_is_imitated(scheduler0_mock, cli, tmp_path, form, s
 
 
 @pytest.mark.parametrize("secret", [SECRET, "P@ssw0rdLong.Enough", "correct-horse-battery-staple-20240101"])
-@pytest.mark.parametrize("place", ["executor", "job"])
+@pytest.mark.parametrize("place", ["executor", "command", "job"])
 def test_a_secret_that_is_named_only_elsewhere_is_not_imitated(scheduler0_mock, cli, tmp_path, place, secret):
     data = [{"check": secret}, {"password": secret if place == "job" else ""}]
     scheduler0_mock.load({
         "extends": "quickstart",
-        "executors": [{"id": 456, "webhookSecret": secret if place == "executor" else "hush"}],
-        "jobs": [{"spec": "0 0 9 * * *", "data": json.dumps(each)} for each in data],
+        "executors": [
+            {"id": 456, "webhookSecret": secret if place == "executor" else "hush"},
+            {"id": 457, "name": "a", "type": "local", "command": f"TOKEN='{secret}' a" if place == "command" else "a"},
+        ],
+        "jobs": [{"spec": "0 0 9 * * *", "executorId": 456, "data": json.dumps(each)} for each in data],
     })
     scheduler0_mock.fault("other-jobs", count=2)
     (invented,) = RawWorld(scheduler0_mock.url).api("GET", "jobs?limit=1&orderBy=id&orderByDirection=asc")["jobs"]

@@ -85,7 +85,8 @@ struct OtherJobs {
             "SELECT \(StoredExecutor.columns) FROM executors WHERE account_id = ?", [account], StoredExecutor.init)
         let secrets = executors.flatMap { [$0.webhookSecret, $0.cloudAPIKey, $0.cloudAPISecret] }.compactMap(\.self)
         let named = secrets.map { JSON.object(["secret": .string($0)]).text }
-        row["data"] = JSON.string(OtherJobData.withoutSecrets(data, context: jobs + named))
+        let context = jobs + named + executors.flatMap { [$0.command, $0.webhookURL, $0.cloudResourceURL] }
+        row["data"] = JSON.string(OtherJobData.withoutSecrets(data, context: context))
         return .object(row)
     }
 
