@@ -469,7 +469,7 @@ extension Quirk {
             QuirkFacts(
                 [], "A time without an offset in a local executor's report is in UTC.",
                 server: "The report is accepted, but a time that is not RFC 3339 is stored as year 1.",
-                instead: "Write the times of a report with an offset, such as `2026-01-01T09:00:00Z`.")
+                instead: "Write the times of a report in RFC 3339, with an offset, as in `2026-01-01T09:00:00Z`.")
         case .restoreKeepsClock:
             QuirkFacts(
                 [], "A restore brings back the whole world, with its clock and its sinks.",

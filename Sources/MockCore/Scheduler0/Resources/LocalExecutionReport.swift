@@ -33,11 +33,8 @@ struct LocalExecutionReport {
 
     /// An invalid time is treated as unset, as on the real server, for which only RFC 3339 is valid.
     private static func time(_ text: String?, at pointer: String, _ api: Scheduler0) -> Instant? {
-        func read(_ text: String) -> Instant? { try? Fields.date(text, field: "time", in: .utc) }
-        guard let text else { return nil }
-        let instant = read(text)
-        // A time as Python's `str` or Go's `String` writes it is lost here too. It still deserves the warning.
-        guard instant ?? read(String(text.prefix(10))) != nil, !text.hasPrefix("0001") else { return instant }
+        guard let text, !text.isEmpty, !text.hasPrefix("0001-01-01") else { return nil }
+        let instant = try? Fields.date(text, field: "time", in: .utc)
         if (try? GoTime.validate(text)) != nil { return instant }
         let words = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
         return api.follows(.reportTimesNeedOffset, at: pointer, words) ? nil : instant
