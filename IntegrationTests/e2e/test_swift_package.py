@@ -88,6 +88,13 @@ def test_a_sweep_fails_a_handlers_declared_call_and_sees_what_it_throws(tests, t
     assert "OutOfTea" in output
 
 
+def test_a_reproduction_keeps_a_command_that_may_build_the_tests(tests, tmp_path):
+    command = ["env", tests, *SWIFT_TESTING, "--filter", "swept"]
+    _, output, findings = sweep(tmp_path, "--skip=response-lost,real-server,task-fails", "--", *command)
+    assert " -- env " in findings["transient-503:createJobs"], output
+    assert run(tmp_path, "sh", "-c", findings["transient-503:createJobs"])[0] == 1
+
+
 def test_a_variant_fails_a_declared_call_without_a_sweep(tests, tmp_path):
     assert "with 1 test" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", "declaredCallUnderVariant")
 

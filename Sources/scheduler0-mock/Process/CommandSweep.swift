@@ -176,7 +176,10 @@ struct CommandSweep {
         case .named(let name): words.append("--test=\(name)")
         case .world(let world): if selectors.count > 1 { words.append("--world=\(world)") }
         }
-        return (words + ["--"] + (commands[selector]?.words ?? runner.command)).map(Self.quoted).joined(separator: " ")
+        let alone = commands[selector]?.words ?? runner.command
+        // Swift's test program alone would still run the old code after a fix, where `swift test` builds it again.
+        let skipsBuild = alone[0].hasSuffix(".xctest") && !runner.command[0].hasSuffix(".xctest")
+        return (words + ["--"] + (skipsBuild ? runner.command : alone)).map(Self.quoted).joined(separator: " ")
     }
 
     private static func quoted(_ word: String) -> String {
