@@ -9,7 +9,7 @@ CONFTEST = """
 def pytest_addoption(parser):
     parser.addoption("--region", choices=["eu"])
     parser.addoption("--range", nargs=2, type=int)
-    parser.addoption("-E", "--environment")
+    parser.addoption("-T", "--service-token")
     for name in "slow no-auth".split():
         parser.addoption(f"--{name}", action="store_true")
     for name in "mail-password db db-pass api-keys secret-value header authors bypass".split():
@@ -29,13 +29,13 @@ def test_it(scheduler0_mock, pytestconfig):
 KEPT = """
     -c pytest.ini -o xfail_strict=true -pno:doctest --scheduler0-mock-profile documented --scheduler0-mock-sync-time
     --scheduler0-mock-execution-quota 2 --scheduler0-mock-webhook-timeout=1m --region eu --range -1 2 --rootdir . --slow
-    --no-auth --authors ada --bypass cache -E staging
+    --no-auth --authors ada --bypass cache
 """.split()
 LEFT_OUT = f"""
     . -xvv -k test_it --tb short --junitxml out.xml --scheduler0-mock-token hush --mail-password=hush {SWEEP}-budget 1
     --scheduler0-mock-min-coverage 0 --scheduler0-mock-save saved --scheduler0-mock-strict --deselect other
     --db postgres://me:hush@localhost -o scheduler0_mock_token=hush --override-ini=API_KEY=hush
-    --db-pass hush --api-keys hush --secret-value hush --db https://hush@localhost/1 --header X-Api-Key:hush
+    -T hush --db-pass hush --api-keys hush --secret-value hush --db https://hush@localhost/1 --header X-Api-Key:hush
 """.split() + ["--header", "Bearer hush", "--db", '{"accessToken": "hush"}']
 
 

@@ -28,8 +28,8 @@ _LEFT_OUT = re.compile(
     """,
     re.VERBOSE,
 )
-#: The short options of pytest and xdist that choose or distribute tests, or only change the output.
-_LEFT_OUT_SHORT = "kmxndfsvqrl"
+#: A project's own short option does not show whether its value is a secret, so only these are repeated.
+_REPEATED_SHORT = ("-c", "-o", "-p", "-W")
 #: The command is printed, so it leaves out an option whose value may be a secret.
 _SECRET = re.compile(
     r"""
@@ -77,7 +77,7 @@ def _is_repeated(option: list[str]) -> bool:
     name = option[0].partition("=")[0]
     if _SECRET.search("=".join(option)):
         return False
-    return not _LEFT_OUT.fullmatch(name[2:]) if name.startswith("--") else name[1:2] not in _LEFT_OUT_SHORT
+    return not _LEFT_OUT.fullmatch(name[2:]) if name.startswith("--") else name.startswith(_REPEATED_SHORT)
 
 
 def _is_path(arguments: Sequence[str], index: int, parser: pytest.Parser) -> bool:
