@@ -154,7 +154,8 @@ def test_the_recording_of_an_unused_world_does_not_replace_a_good_one(cli, tmp_p
         for server in (unused, unused, used, used):
             cli("save", file.name, "--url", server.url, check=True)
         good = file.read_text()
-        cli("jobs", "--url", unused.url, check=True)
+        for command in ("wait", "jobs"):
+            cli(command, "--url", unused.url, check=True)
         refused = cli("save", file.name, "--url", unused.url)
     assert (refused.returncode, file.read_text()) == (2, good)
     assert "bug.json was not replaced: nothing has happened in this world" in refused.stderr

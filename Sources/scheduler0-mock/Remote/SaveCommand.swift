@@ -52,10 +52,13 @@ struct SaveCommand: ParsableCommand {
         if let problem = Self.problem(of: recording) { client.note("\(problem). \(Self.remedy)") }
     }
 
-    /// Reads of the control API do not count, because commands and the web UI make them in any world.
+    /// Health checks and reads of the control API do not count, because commands and the web UI make them in any world.
     private static func isEmpty(_ recording: JSON) -> Bool {
-        recording["start"]?["omittedSteps"] == .none
-            && recording.rows("steps").allSatisfy { $0["kind"] == "control" && $0["request"]?["method"] == "GET" }
+        guard recording["start"]?["omittedSteps"] == .none else { return false }
+        return recording.rows("steps").allSatisfy { step in
+            guard let request = step["request"], request["method"] == "GET" else { return false }
+            return step["kind"] == "control" || request["path"] == "/api/v1/healthcheck"
+        }
     }
 
     private func write(_ text: String) throws(CommandFailure) {
