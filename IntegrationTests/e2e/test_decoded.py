@@ -6,7 +6,7 @@ from collections import namedtuple
 from dataclasses import make_dataclass
 from datetime import datetime
 from enum import Enum
-from ipaddress import ip_address
+from ipaddress import ip_network
 from types import SimpleNamespace
 from zoneinfo import ZoneInfo
 
@@ -95,10 +95,10 @@ def test_an_undeclared_field_does_not_hide_a_wrong_alias(scheduler0_mock, api):
 
 
 def test_a_json_string_may_be_parsed_into_a_model(scheduler0_mock):
-    data = json.dumps({"orderId": 7, "host": "127.0.0.1"})
+    data = json.dumps({"orderId": 7, "hosts": "127.0.0.0/8"})
     scheduler0_mock.load({"extends": "quickstart", "jobs": [{"spec": "0 0 9 * * *", "data": data}]})
     job = RawWorld(scheduler0_mock.url).api("GET", "jobs/1")
-    scheduler0_mock.check_decoded({**job, "data": SimpleNamespace(order_id=7, host=ip_address("127.0.0.1"))})
+    scheduler0_mock.check_decoded({**job, "data": SimpleNamespace(order_id=7, hosts=ip_network("127.0.0.0/8"))})
     with pytest.raises(AssertionError, match="lost /data/data/orderId"):
         scheduler0_mock.check_decoded({**job, "data": SimpleNamespace(order=7)})
 

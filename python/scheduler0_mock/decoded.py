@@ -7,7 +7,6 @@ from contextlib import suppress
 from datetime import date, time, timedelta, tzinfo
 from decimal import Decimal
 from enum import Enum
-from ipaddress import IPv4Address, IPv6Address
 from pathlib import PurePath
 from typing import Any, Optional
 from urllib.parse import ParseResult, SplitResult
@@ -120,5 +119,5 @@ def _unwrapped(value: Any) -> Any:
         return value.geturl()
     is_url = type(value).__name__.lower().endswith("url")  # Those of pydantic, httpx, yarl and urllib3.
     is_nonfinite = isinstance(value, float) and not math.isfinite(value)
-    is_text = isinstance(value, (Decimal, IPv4Address, IPv6Address, PurePath, UUID, timedelta, tzinfo))
+    is_text = isinstance(value, (Decimal, PurePath, UUID, timedelta, tzinfo)) or type(value).__module__ == "ipaddress"
     return str(value) if is_url or is_nonfinite or is_text else value

@@ -71,11 +71,15 @@ package struct DecodedComparison: Sendable {
     /// and otherwise the fields of the first row do.
     private static func rows(ofPage page: JSONObject, sent: JSON) -> JSON? {
         func names(_ rows: JSON) -> Set<String> { Set(rows[0]?.objectValue?.keys.map(FieldPattern.normalised) ?? []) }
-        let lists = page.filter { $0.value.arrayValue != nil }, sentNames = names(sent)
-        let usual = lists.first { ["items", "results", "rows", "data"].contains($0.key.lowercased()) }
-        let similar = lists.first { !names($0.value).isDisjoint(with: sentNames) }
-        return (usual ?? similar ?? lists.first(where: \.value.isUnset) ?? lists.first)?.value
+        let sentNames = names(sent), lists = page.map(\.value).filter { $0.arrayValue != nil }
+        func sharedNames(_ rows: JSON) -> Int { names(rows).intersection(sentNames).count }
+        let usual = page.filter { usualNamesOfRows.contains($0.key.lowercased()) }.map(\.value)
+        if let named = usual.first(where: { $0.arrayValue != nil }) ?? usual.first(where: \.isNull) { return named }
+        if sent.isUnset, let empty = lists.first(where: \.isUnset) { return empty }
+        return lists.max { sharedNames($0) < sharedNames($1) }
     }
+
+    private static let usualNamesOfRows = ["items", "results", "rows", "records", "values", "content", "data"]
 
     /// The names of a response's fields at any depth, including those inside strings that hold JSON.
     package static func fieldNames(in response: JSON) -> Set<String> {
