@@ -28,6 +28,8 @@ let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
 let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
+let asyncHTTPClient = Target.Dependency.product(
+    name: "AsyncHTTPClient", package: "async-http-client", condition: .when(traits: ["AsyncHTTPClient"]))
 
 // Homebrew installs outside the compiler's search paths.
 #if os(macOS)
@@ -35,8 +37,6 @@ let nioHTTP1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 #else
     let yamlConfig: String? = nil
 #endif
-let asyncHTTPClient = Target.Dependency.product(
-    name: "AsyncHTTPClient", package: "async-http-client", condition: .when(traits: ["AsyncHTTPClient"]))
 
 let package = Package(
     name: "scheduler0-mock",
@@ -73,20 +73,20 @@ let package = Package(
         .systemLibrary(name: "CScheduler0Zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(
             name: "CScheduler0YAML", pkgConfig: yamlConfig, providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
-        module("UserInput", ["CScheduler0YAML", "CivilTime", "HTTPSyntax", "WireJSON"]),
+        module("UserInput", ["CivilTime", "CScheduler0YAML", "HTTPSyntax", "WireJSON"]),
+        module("Secrets"),
         module("OpenAPIContract", ["HTTPSyntax", "WireJSON"]),
-        module("ContractReport", ["CivilTime", "HTTPSyntax", "OpenAPIContract", "UserInput", "WireJSON"]),
+        module("ContractReport", ["CivilTime", "HTTPSyntax", "OpenAPIContract", "Secrets", "UserInput", "WireJSON"]),
         module(
             "ContractProxy",
             [
                 "BodyCoding", "CivilTime", "ContractReport", "HTTPSyntax", "OpenAPIContract", "Sockets", "WireJSON",
-                logging,
-                nioCore, nioHTTP1,
+                logging, nioCore, nioHTTP1,
             ]),
         module("BodyCoding", ["CScheduler0Zlib", nioHTTP1]),
         module("Sockets", ["HTTPSyntax", nioCore, nioHTTP1, nioPosix, nioSSL]),
         module("Cron", ["CivilTime"]),
-        module("SweepPlanner", ["CivilTime", "UserInput"]),
+        module("SweepPlanner", ["CivilTime", "Secrets"]),
         module("APSchedulerTriggers", ["CivilTime"]),
         module("ScheduleLanguage", ["CivilTime", "Cron", "WireJSON"]),
         module("Suggestions", ["CivilTime", "WireJSON"]),
@@ -94,23 +94,23 @@ let package = Package(
         module(
             "Scheduler0Client",
             ["CivilTime", "HTTPSyntax", "Scheduler0API", "Sockets", "WireJSON", asyncHTTPClient, nioCore, nioHTTP1]),
-        module("MockEngine", ["CScheduler0SQLite", "CivilTime", "HTTPSyntax", "WireJSON"]),
+        module("MockEngine", ["CivilTime", "CScheduler0SQLite", "HTTPSyntax", "WireJSON"]),
         module(
             "MockCore",
             [
-                "APSchedulerTriggers", "CScheduler0Document", "CivilTime", "Cron", "HTTPSyntax", "MockEngine",
-                "OpenAPIContract",
-                "ScheduleLanguage",
-                "Scheduler0API", "Suggestions", "UserInput", "WireJSON", crypto,
-            ], exclude: ["Control/control.json", "FlaskAPScheduler/flask-apscheduler.json"]),
+                "APSchedulerTriggers", "CivilTime", "Cron", "CScheduler0Document", "HTTPSyntax", "MockEngine",
+                "OpenAPIContract", "ScheduleLanguage", "Scheduler0API", "Secrets", "Suggestions", "UserInput",
+                "WireJSON", crypto,
+            ],
+            exclude: ["Control/control.json", "FlaskAPScheduler/flask-apscheduler.json"]),
         module(
             "MockServer",
             [
-                "BodyCoding", "CScheduler0Document", "CScheduler0Library", "CivilTime", "ContractReport", "HTTPSyntax",
-                "MockCore",
-                "OpenAPIContract", "Sockets", "SweepPlanner", "UserInput",
-                "WireJSON", logging, nioCore, nioHTTP1, nioPosix,
-            ], exclude: ["Page"]),
+                "BodyCoding", "CivilTime", "ContractReport", "CScheduler0Document", "CScheduler0Library", "HTTPSyntax",
+                "MockCore", "OpenAPIContract", "Secrets", "Sockets", "SweepPlanner", "UserInput", "WireJSON", logging,
+                nioCore, nioHTTP1, nioPosix,
+            ],
+            exclude: ["Page"]),
         module(
             "Scheduler0Testing",
             [
@@ -126,10 +126,9 @@ let package = Package(
         .executableTarget(
             name: "scheduler0-mock",
             dependencies: [
-                "CScheduler0Library", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CivilTime",
-                "HTTPSyntax", "MockCore", "UserInput",
-                "MockServer", "OpenAPIContract", "Scheduler0Client", "Sockets", "SweepPlanner", "WireJSON",
-                argumentParser, logging,
+                "CivilTime", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CScheduler0Library",
+                "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0Client", "Secrets", "Sockets",
+                "SweepPlanner", "UserInput", "WireJSON", argumentParser, logging,
             ],
             swiftSettings: strict),
         .executableTarget(
@@ -143,10 +142,8 @@ let package = Package(
         tests("TidyTests", []),
         tests("WireJSONTests", ["WireJSON"]),
         tests("UserInputTests", ["CivilTime", "UserInput", "WireJSON"]),
-        tests("CivilTimeTests", ["SeededTesting", "CivilTime"]),
-        tests(
-            "CommandTests",
-            ["CivilTime", "scheduler0-mock", "Sockets", argumentParser]),
+        tests("CivilTimeTests", ["CivilTime", "SeededTesting"]),
+        tests("CommandTests", ["CivilTime", "scheduler0-mock", "Sockets", argumentParser]),
         tests(
             "ContractProxyTests",
             [
@@ -156,20 +153,19 @@ let package = Package(
         tests("ContractReportTests", ["CivilTime", "ContractReport", "OpenAPIContract", "WireJSON"]),
         tests("APSchedulerTriggersTests", ["APSchedulerTriggers", "CivilTime"]),
         tests("SweepPlannerTests", ["CivilTime", "SweepPlanner"]),
-        tests("CronTests", ["SeededTesting", "CivilTime", "Cron"]),
+        tests("CronTests", ["CivilTime", "Cron", "SeededTesting"]),
         tests("SocketsTests", ["HTTPSyntax", "Sockets", nioCore, nioPosix, nioSSL]),
         tests(
             "MockCoreTests",
             [
-                "SeededTesting", "CivilTime", "MockCore", "MockEngine", "MockServer", "OpenAPIContract", "WireJSON",
-                "CScheduler0SQLite",
+                "CivilTime", "CScheduler0SQLite", "MockCore", "MockEngine", "MockServer", "OpenAPIContract",
+                "SeededTesting", "WireJSON",
             ]),
         tests(
             "MockServerTests",
             [
                 "CivilTime", "ContractReport", "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Sockets",
-                "WireJSON", logging,
-                nioCore, nioPosix,
+                "WireJSON", logging, nioCore, nioPosix,
             ]),
         tests(
             "Scheduler0ClientTests",
@@ -181,15 +177,14 @@ let package = Package(
             "ContractSuiteTests",
             [
                 "CivilTime", "ContractReport", "ContractSuite", "MockCore", "MockServer", "OpenAPIContract",
-                "Scheduler0API",
-                "Scheduler0Client", "WireJSON", logging, nioCore, nioPosix,
+                "Scheduler0API", "Scheduler0Client", "WireJSON", logging, nioCore, nioPosix,
             ]),
         tests(
             "SampleTests",
             ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "Scheduler0Testing", "WireJSON"]),
-        tests("ScheduleLanguageTests", ["SeededTesting", "CivilTime", "ScheduleLanguage", "WireJSON"]),
-        tests("PromptTests", ["SeededTesting", "CivilTime", "Cron", "ScheduleLanguage"]),
-        tests("SuggestionsTests", ["SeededTesting", "CivilTime", "Suggestions", "WireJSON"]),
+        tests("ScheduleLanguageTests", ["CivilTime", "ScheduleLanguage", "SeededTesting", "WireJSON"]),
+        tests("PromptTests", ["CivilTime", "Cron", "ScheduleLanguage", "SeededTesting"]),
+        tests("SuggestionsTests", ["CivilTime", "SeededTesting", "Suggestions", "WireJSON"]),
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),
     ]
 )

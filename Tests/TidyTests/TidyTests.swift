@@ -62,7 +62,7 @@ import Testing
     /// Only the pipeline and the problems know the profile's quirks as a set; rules ask for one by name.
     @Test func rulesAskForAQuirkNotForTheProfile() throws {
         let homes = [
-            "Scheduler0/Scheduler0.swift", "Surface/WorldOptions.swift", "Surface/Quirk.swift",
+            "Scheduler0/Scheduler0.swift", "Options/WorldOptions.swift", "Quirks/Quirk.swift",
             "Control/SettingsControl.swift",
         ]
         for source in try Self.sources(under: "Sources/MockCore") where !homes.contains(where: source.path.hasSuffix) {
@@ -72,11 +72,15 @@ import Testing
         }
     }
 
-    /// The folders of MockCore, each of which may use those before it and none after.
+    /// The layers of MockCore, each of which may use those before it and none after.
     @Test func dependenciesBetweenTheCoresFoldersPointOneWay() throws {
-        let order = ["Surface", "FlaskAPScheduler", "Scheduler0", "World", "Control"]
-        let sources = try order.map { try Self.sources(under: "Sources/MockCore/\($0)") }
-        #expect(sources.allSatisfy { !$0.isEmpty })
+        let order = [
+            ["HTTP", "Input", "Options", "Quirks"], ["State"], ["API"], ["FlaskAPScheduler"], ["Scheduler0"], ["World"],
+            ["Control"],
+        ]
+        let sources = try order.map { try $0.flatMap { try Self.sources(under: "Sources/MockCore/\($0)") } }
+        let all = try Self.sources(under: "Sources/MockCore")
+        #expect(sources.joined().count == all.count, "a folder of MockCore belongs to no layer")
         let declared = sources.map { Set($0.flatMap(\.lines).compactMap(Self.declaredType)) }
         for (index, folder) in order.enumerated() {
             let above = declared[(index + 1)...].reduce(into: Set()) { $0.formUnion($1) }.subtracting(declared[index])
@@ -143,9 +147,7 @@ import Testing
     @Test func theCoreKnowsNoSocketsAndNoConcurrency() throws {
         let folders = [
             "MockCore", "MockEngine", "APSchedulerTriggers", "Cron", "CivilTime", "ScheduleLanguage", "Suggestions",
-            "SweepPlanner", "HTTPSyntax",
-            "OpenAPIContract",
-            "WireJSON",
+            "SweepPlanner", "HTTPSyntax", "OpenAPIContract", "Secrets", "WireJSON",
         ]
         for source in try folders.flatMap({ try Self.sources(under: "Sources/\($0)") }) {
             for (index, line) in source.lines.enumerated() {

@@ -1,4 +1,4 @@
-import UserInput
+import Secrets
 
 /// Hides the secrets in what a log or a report shows. `SecretName` defines them, and `SecretWalk` finds them.
 public enum SecretMask {

@@ -1,4 +1,4 @@
-import UserInput
+import Secrets
 import WireJSON
 
 /// Short names for jobs. Where `data` is a JSON object, the label has the fields that tell the job from similar ones.

@@ -1,4 +1,5 @@
 import MockCore
+import Secrets
 import UserInput
 import WireJSON
 

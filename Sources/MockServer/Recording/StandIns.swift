@@ -1,5 +1,5 @@
 import MockCore
-import UserInput
+import Secrets
 
 /// A stand-in for each secret that a user supplied. Asterisks would not do: in a replay the right password must still
 /// differ from a wrong one.

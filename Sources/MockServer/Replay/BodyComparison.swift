@@ -1,5 +1,5 @@
 import MockCore
-import UserInput
+import Secrets
 import WireJSON
 
 /// One place where a replayed body differs from the recorded one.

@@ -1,7 +1,7 @@
 import CivilTime
 import MockCore
 import SweepPlanner
-import UserInput
+import Secrets
 import WireJSON
 
 /// `POST test/verdict`: whether a test has failed, and everything that its package has to print and do.

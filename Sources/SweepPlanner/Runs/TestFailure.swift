@@ -1,4 +1,4 @@
-import UserInput
+import Secrets
 
 /// Why a test or a webhook handler failed.
 package struct TestFailure: Codable, Sendable {

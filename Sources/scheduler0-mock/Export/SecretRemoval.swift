@@ -1,4 +1,4 @@
-import UserInput
+import Secrets
 import WireJSON
 
 /// Removes the secrets from the rows of an export, and remembers where.

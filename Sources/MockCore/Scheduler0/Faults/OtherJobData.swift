@@ -1,4 +1,5 @@
 import CivilTime
+import Secrets
 import UserInput
 import WireJSON
 
