@@ -17,7 +17,7 @@ struct Firing<Source: JobSource> {
         let runs = try source.due(at: instant, before: sequence, limit: 1000)
         var calls: [(shared: Int64?, runs: [Run<Source.Job>])] = []
         for var run in runs {
-            guard try isTried(&run) else { continue }
+            guard try beginOrResume(&run) else { continue }
             run.attemptAt = instant
             switch try attempt(run) {
             case .ends where run.fault?.effect == .unrecorded: try finish(run, nil)
@@ -40,7 +40,7 @@ struct Firing<Source: JobSource> {
     }
 
     /// Begins or resumes a run. Returns false if the run ends or is postponed without a new attempt.
-    private func isTried(_ run: inout Run<Source.Job>) throws -> Bool {
+    private func beginOrResume(_ run: inout Run<Source.Job>) throws -> Bool {
         if let outcome = run.pending {
             try end([run], outcome)
             return false
@@ -51,7 +51,7 @@ struct Firing<Source: JobSource> {
             try finish(run, .failure)
             return false
         }
-        if !engine.faults.isEmpty, try isKept(&run) { return false }
+        if !engine.faults.isEmpty, try applyFault(&run) { return false }
         guard try source.begins(run) else { return false }
         engine.progress.fired += 1
         return true
@@ -87,30 +87,30 @@ struct Firing<Source: JobSource> {
     // MARK: Faults
 
     /// Sets the run's fault, if one applies. Returns true if a fault has skipped or postponed the run.
-    private func isKept(_ run: inout Run<Source.Job>) throws -> Bool {
+    private func applyFault(_ run: inout Run<Source.Job>) throws -> Bool {
         // A postponed run has had its fault already.
         guard run.dueAt == run.runAt else { return false }
         let subject: FaultSubject = [
             .job: [try source.name(of: run.jobID)],
             .executor: source.plan(of: run.job).executorID.map { [.int($0)] } ?? [],
         ]
-        run.fault = engine.meet(RunFault.self, subject)
+        run.fault = engine.triggerFault(RunFault.self, subject)
         switch run.fault?.effect {
         case .missed: try finish(run, nil)
         // If the run were postponed by zero, the fault would apply to it again for ever.
         case .late(let delay) where delay == .zero: return false
         case .late(let delay): try schedules.postpone(job: run.jobID, until: run.dueAt + delay)
         case .repeated, .unrecorded: return false
-        case nil: return try isDelayedAtMidnight(run, subject)
+        case nil: return try delayAtMidnight(run, subject)
         }
         return true
     }
 
-    private func isDelayedAtMidnight(_ run: Run<Source.Job>, _ subject: FaultSubject) throws -> Bool {
+    private func delayAtMidnight(_ run: Run<Source.Job>, _ subject: FaultSubject) throws -> Bool {
         guard let timezone = source.plan(of: run.job).webhookTimezone,
             let midnight = MidnightFault.midnight(after: run.dueAt, in: timezone)
         else { return false }
-        let met = engine.meet(MidnightFault.self, subject) { fault in
+        let met = engine.triggerFault(MidnightFault.self, subject) { fault in
             let arrival = midnight + fault.offset
             // A later arrival would swallow the job's next run.
             guard arrival > run.dueAt, following(run).map({ arrival < $0 }) ?? true else { return false }

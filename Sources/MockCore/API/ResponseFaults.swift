@@ -47,7 +47,7 @@ extension Engine {
         faults.forgetMet()
         let namesOperation = faults.active.contains { $0.rule.place[.operation] != nil }
         let subject = call.faultSubject(namesOperation ? document.operation(of: call) : nil)
-        if let met = meet(ReplacedResponseFault.self, subject) {
+        if let met = triggerFault(ReplacedResponseFault.self, subject) {
             let operation = document.operation(of: call)
             var response = met.effect.response(refuse, operation)
             response.operation = operation
@@ -74,7 +74,7 @@ extension Engine {
     /// Applies the faults that affect sending, and names them and the `earlier` ones in `X-Mock-Fault`.
     private func changed(_ response: HTTPResponse, _ subject: FaultSubject, met earlier: [String]) -> HTTPResponse {
         var response = response
-        let last = faults.meetAll(ResponseSendingFault.self, at: clock.now, subject)
+        let last = faults.triggerAll(ResponseSendingFault.self, at: clock.now, subject)
         for met in last { met.effect.change(&response, met.chance) }
         guard !earlier.isEmpty || !last.isEmpty else { return response }
         let names = (earlier + last.map(\.name)).joined(separator: ", ")

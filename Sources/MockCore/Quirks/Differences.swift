@@ -181,10 +181,10 @@ public final class Differences {
 
 extension Differences {
     /// Returns whether the quirk is on. If it is off, this notes a difference, which `there` describes.
-    func follows(
+    func isOnElseReport(
         _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "", _ there: () -> String
     ) -> Bool {
-        if meets(quirk, of: quirks) { return true }
+        if markTriggered(quirk, of: quirks) { return true }
         note(quirk.name, condition) {
             Difference(name: quirk.name, pointer: pointer, sentence: there(), instead: quirk.facts.instead)
         }
@@ -193,7 +193,7 @@ extension Differences {
 
     /// Whether the quirk is on; if so, it counts as met. Ask only where it changes something.
     @discardableResult
-    func meets(_ quirk: Quirk, of quirks: Set<Quirk>) -> Bool {
+    func markTriggered(_ quirk: Quirk, of quirks: Set<Quirk>) -> Bool {
         guard quirks.contains(quirk) else { return false }
         if !metQuirks.contains(quirk) { metQuirks.append(quirk) }
         return true

@@ -29,11 +29,11 @@ enum OldRule {
 }
 
 extension WorldOptions {
-    func follows(_ rule: OldRule) -> Bool { replayedRevision.map { $0 <= rule.lastRevision } ?? false }
+    func usesOldRule(_ rule: OldRule) -> Bool { replayedRevision.map { $0 <= rule.lastRevision } ?? false }
 
     /// The quirks of the release whose rules this world follows.
     var knownQuirks: Set<Quirk> {
-        guard follows(.noReportOrBackupQuirks) else { return Quirk.all }
+        guard usesOldRule(.noReportOrBackupQuirks) else { return Quirk.all }
         return Quirk.all.filter { $0.rawValue < Quirk.reportedJobsStayActive.rawValue }
     }
 }

@@ -83,7 +83,7 @@ extension Scheduler0 {
             Request(
                 call: call, operation: route.operation, parameters: ["id": "\(id)"], caller: .operator,
                 account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
-                db: db, api: self, meetsFaults: options.follows(.controlMeetsJobFaults)))
+                db: db, api: self, isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults)))
         try countWrite(db)
         try pastRuns.readNews(db, options)
         return try StoredJob.find(id, in: db).map { try summary($0, db) }

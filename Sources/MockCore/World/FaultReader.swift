@@ -160,7 +160,7 @@ struct FaultReader {
     ) -> Bool {
         if let name, name != operation.id { return false }
         if let method, method != operation.method, method != "HEAD" || operation.method != "GET" { return false }
-        return path?.meets(operation.pathTemplate) ?? true
+        return path?.overlaps(operation.pathTemplate) ?? true
     }
 
     /// Whether this is a legacy path, which the mock serves although the OpenAPI document lacks it.
@@ -174,7 +174,7 @@ struct FaultReader {
 
 extension HTTPRequest {
     /// Whether the path fits a template such as `/jobs/{id}`.
-    package func matches(template: String) -> Bool { PathPattern(HTTPRequest.apiPath(template)).meets(apiPath) }
+    package func matches(template: String) -> Bool { PathPattern(HTTPRequest.apiPath(template)).overlaps(apiPath) }
 }
 
 extension World {

@@ -25,13 +25,13 @@ extension EarlyWebhook.RunID {
 extension World {
     package func earlyWebhook(before response: HTTPResponse) -> EarlyWebhook? {
         guard engine.faults.current(EarlyWebhookFault.self, at: engine.clock.now) != nil else { return nil }
-        let isOld = options.follows(.earlyWebhooksLeaveNoTrace)
+        let isOld = options.usesOldRule(.earlyWebhooksLeaveNoTrace)
         lazy var withinQuota = (try? engine.upcoming(until: engine.clock.now + DueWebhook.dueWithin, each: 20)) ?? []
         for var delivery in dueWebhooks(after: response) {
             // A run that has begun is paid for, and already has its place in the delivery log.
             let hasBegun = hasRunBegun(of: delivery)
             guard hasBegun || isOld || withinQuota.contains(where: { [$0.job] == delivery.cause.jobs }),
-                let met = engine.meet(EarlyWebhookFault.self, delivery.faultSubject)
+                let met = engine.triggerFault(EarlyWebhookFault.self, delivery.faultSubject)
             else { continue }
             delivery.cause.faults.append(met.name)
             // This stores the fault's count.

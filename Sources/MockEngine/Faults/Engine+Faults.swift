@@ -3,21 +3,21 @@ import WireJSON
 
 extension Engine {
     /// Returns and counts the first fault of this kind that applies now. `subject` is evaluated only if a fault is on.
-    package func meet<Effect: FaultEffect>(
+    package func triggerFault<Effect: FaultEffect>(
         _ kind: Effect.Type, _ subject: @autoclosure () throws -> FaultSubject,
         where concerns: (Effect) -> Bool = { _ in true }
     ) rethrows -> AppliedFault<Effect>? {
         guard !faults.isEmpty else { return nil }
-        return faults.meet(kind, at: clock.now, try subject(), where: concerns)
+        return faults.trigger(kind, at: clock.now, try subject(), where: concerns)
     }
 
     /// Returns the delivery with the matching webhook faults applied.
     package func withFaults(_ delivery: Delivery) -> Delivery {
         guard !faults.isEmpty else { return delivery }
         var delivery = delivery
-        let met = meet(WebhookFault.self, delivery.faultSubject)
+        let met = triggerFault(WebhookFault.self, delivery.faultSubject)
         if met?.effect.end == nil {
-            for change in faults.meetAll(WebhookChange.self, at: clock.now, delivery.faultSubject) {
+            for change in faults.triggerAll(WebhookChange.self, at: clock.now, delivery.faultSubject) {
                 delivery.cause.faults.append(change.name)
                 change.effect.apply(&delivery)
             }

@@ -37,7 +37,7 @@ package struct FaultRule: Sendable {
                 guard condition == .path, let pattern = wanted.stringValue, let path = found.stringValue else {
                     return found == wanted
                 }
-                return PathPattern(pattern).meets(path)
+                return PathPattern(pattern).overlaps(path)
             }
         }
     }
@@ -147,20 +147,20 @@ package struct Faults {
 
     /// Returns and counts the first fault of this kind that applies to the subject. `concerns` excludes faults that
     /// would have no effect, so that they are not used up.
-    package mutating func meet<Effect: FaultEffect>(
+    package mutating func trigger<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject, where concerns: (Effect) -> Bool = { _ in true }
     ) -> AppliedFault<Effect>? {
         for index in active.indices {
-            if let found = meet(index, kind, at: now, subject, concerns) { return found }
+            if let found = trigger(index, kind, at: now, subject, concerns) { return found }
         }
         return nil
     }
 
     /// Returns and counts all faults of this kind that apply, in the order in which they were switched on.
-    package mutating func meetAll<Effect: FaultEffect>(
+    package mutating func triggerAll<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject
     ) -> [AppliedFault<Effect>] {
-        active.indices.compactMap { meet($0, kind, at: now, subject) { _ in true } }
+        active.indices.compactMap { trigger($0, kind, at: now, subject) { _ in true } }
     }
 
     /// The effect of the first fault of this kind that has not ended. This ignores `where` and counts no match.
@@ -168,7 +168,7 @@ package struct Faults {
         active.lazy.filter { $0.left(at: now) != 0 }.compactMap { $0.effect as? Effect }.first
     }
 
-    private mutating func meet<Effect: FaultEffect>(
+    private mutating func trigger<Effect: FaultEffect>(
         _ index: Int, _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject, _ concerns: (Effect) -> Bool
     ) -> AppliedFault<Effect>? {
         let fault = active[index], rule = fault.rule
@@ -199,7 +199,7 @@ package struct PathPattern {
     }
 
     /// Whether the pattern matches a path or, given a path template, could match one of its paths.
-    package func meets(_ path: String) -> Bool {
+    package func overlaps(_ path: String) -> Bool {
         let found = Self.segments(path[...])
         guard isOpen ? segments.count <= found.count : segments.count == found.count else { return false }
         let parameter = UInt8(ascii: "{")

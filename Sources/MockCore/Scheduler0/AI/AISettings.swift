@@ -15,7 +15,7 @@ enum AISettings {
         let stored = try StoredAISettings.find(account, request.db)
         var members = ObjectBuilder(request.api.quirks)
         members.add("account_id", account)
-        if !request.api.meets(.settingsWithoutModel) {
+        if !request.api.markTriggered(.settingsWithoutModel) {
             members.add("provider", stored?.provider ?? stored?.activeModels.first?["provider"]?.stringValue ?? "")
             members.add("model", stored?.model ?? stored?.activeModels.first?["model"]?.stringValue ?? "")
         }
@@ -63,7 +63,7 @@ enum AISettings {
     }
 
     private static func isIgnored(_ name: String, _ request: Request) -> Bool {
-        request.api.follows(.snakeCaseSettingsOnly, at: "/\(name)", "the real server ignores \(name)")
+        request.api.isOnElseReport(.snakeCaseSettingsOnly, at: "/\(name)", "the real server ignores \(name)")
     }
 
     private static func camelCase(_ name: String) -> String {

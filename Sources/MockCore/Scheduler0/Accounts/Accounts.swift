@@ -142,7 +142,8 @@ enum Accounts {
 
     private static func reportSpentTokens(_ account: Int64, _ request: Request) {
         guard request.api.quirkState.tokenSpenders.contains(account) else { return }
-        _ = request.api.follows(.promptsCostNoToken, "the real server shows more tokens, because prompts cost none")
+        _ = request.api.isOnElseReport(
+            .promptsCostNoToken, "the real server shows more tokens, because prompts cost none")
     }
 
     /// Adds to a column of the account and returns the sum. It throws if the sum would overflow.

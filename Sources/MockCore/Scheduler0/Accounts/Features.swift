@@ -31,7 +31,7 @@ enum Features {
 
     static func json(ofAccount id: Int64, _ request: Request) throws -> JSON {
         let held = try held(by: id, request.db)
-        if held.isEmpty, request.api.meets(.zeroDates) { return .null }
+        if held.isEmpty, request.api.markTriggered(.zeroDates) { return .null }
         return .array(
             Feature.allCases.filter(held.contains).map {
                 ["accountId": .int(id), "featureId": .int($0.rawValue), "feature": .string($0.name)]

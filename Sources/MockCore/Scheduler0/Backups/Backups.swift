@@ -54,7 +54,7 @@ enum Backups {
         guard let named = request.account?.id, named != Accounts.systemID else { return Accounts.systemID }
         // A seed may lack the System account.
         guard case .some = try Accounts.level(of: Accounts.systemID, request.db) else { return named }
-        return request.api.meets(.backupsBelongToSystem) ? Accounts.systemID : named
+        return request.api.markTriggered(.backupsBelongToSystem) ? Accounts.systemID : named
     }
 
     /// Reports the progress of the latest backup or restore. Documented: sdk-behaviour 2 (Go client 1.4.0).

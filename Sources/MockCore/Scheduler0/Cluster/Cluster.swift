@@ -45,11 +45,14 @@ enum Cluster {
     private static func removeNode(_ request: Request) throws -> HTTPResponse {
         let id = try nodeID(request)
         let there = "the real server returns 200 although there is no such node"
-        guard try isKnown(id, request) || request.api.follows(.unknownNodesRemoved, when: .status(200), there) else {
+        guard try isKnown(id, request) || request.api.isOnElseReport(.unknownNodesRemoved, when: .status(200), there)
+        else {
             throw Problem.nodeToRemoveUnknown(id)
         }
         try request.db.run("DELETE FROM nodes WHERE id = ?", [id])
-        if id == Raft.ownID, !request.api.options.follows(.ownNodeStays) { try request.raft.setOwnNodeRemoved(true) }
+        if id == Raft.ownID, !request.api.options.usesOldRule(.ownNodeStays) {
+            try request.raft.setOwnNodeRemoved(true)
+        }
         return status("node removed")
     }
 

@@ -57,7 +57,9 @@ enum Credentials {
         var members = try find(id, request).members(request.api.quirks)
         members.add("plaintextSecret", secret)
         // The Go client 1.4.0 reads the secret under this name. Documented: sdk-behaviour 7.3.
-        if request.apiLevel == .v1_0, !request.api.meets(.plaintextSecretOnly) { members.add("apiSecret", secret) }
+        if request.apiLevel == .v1_0, !request.api.markTriggered(.plaintextSecretOnly) {
+            members.add("apiSecret", secret)
+        }
         return .success(members.json, status: 201)
     }
 

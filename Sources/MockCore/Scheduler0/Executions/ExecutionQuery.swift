@@ -100,7 +100,7 @@ struct ExecutionQuery {
     /// Reports the differences that matter for a result of `total` rows.
     func reportDifferences(total: Int64, _ api: Scheduler0) {
         for difference in differences where total > difference.rows {
-            _ = api.follows(difference.quirk, difference.words)
+            _ = api.isOnElseReport(difference.quirk, difference.words)
         }
     }
 }

@@ -25,7 +25,7 @@ enum Executions {
                 """, SQLArguments(query.arguments + [query.limit, offset])
             ) { StoredExecution($0).json(request.api.quirks) }
         }
-        let items: JSON = found.total == 0 && request.api.meets(.emptyPageIsNull) ? .null : .array(found.rows)
+        let items: JSON = found.total == 0 && request.api.markTriggered(.emptyPageIsNull) ? .null : .array(found.rows)
         return .success(
             .object([
                 "total": .int(found.total), "offset": .int(query.offset), "limit": .int(query.limit),
@@ -49,7 +49,7 @@ enum Executions {
                 WHERE executor_id IN (\(local)) AND NOT (\(wasNeverActive))
             ) WHERE \(condition))
             """, SQLArguments(arguments))
-        if matches > 0 { _ = request.api.follows(.localJobsLogFirstRun, localJobDifference) }
+        if matches > 0 { _ = request.api.isOnElseReport(.localJobsLogFirstRun, localJobDifference) }
     }
 
     private static func totals(_ request: Request) throws -> HTTPResponse {
@@ -81,7 +81,9 @@ enum Executions {
         let hasRows = try request.db.count(
             "SELECT EXISTS (SELECT 1 FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?)",
             [request.accountID, hours.start, hours.end])
-        if hasRows > 0 { _ = request.api.follows(.hourlyAnalytics, "the real server counts by the hour: 13 points") }
+        if hasRows > 0 {
+            _ = request.api.isOnElseReport(.hourlyAnalytics, "the real server counts by the hour: 13 points")
+        }
         try reportLocalJobs(
             where: "account_id = ? AND date_created >= ? AND date_created < ?",
             [request.accountID, window.start, window.end], request)
@@ -112,7 +114,7 @@ enum Executions {
             "SELECT COUNT(*) FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?",
             [account, min(here, there), max(here, there)])
         let words = "the real server counts a month as 30 days, which affects \(between) rows"
-        return between > 0 && request.api.follows(.monthsOfThirtyDays, words) ? there : here
+        return between > 0 && request.api.isOnElseReport(.monthsOfThirtyDays, words) ? there : here
     }
 
     /// Read in source: server-behaviour 7.4, side effect.
@@ -123,7 +125,7 @@ enum Executions {
         let left = try Quota(api: request.api, db: request.db).remaining(account: account)
         let words = "the real server sets the \(active) active jobs of the account inactive"
         guard account != Accounts.systemID, active > 0, left > month,
-            request.api.follows(.cleanupRetiresJobs, words)
+            request.api.isOnElseReport(.cleanupRetiresJobs, words)
         else { return }
         try Planner(api: request.api, db: request.db).deactivateAll(ofAccount: account)
     }

@@ -62,7 +62,7 @@ struct ExecutorBody {
     func knownType(_ api: Scheduler0) throws -> ExecutorType {
         if let known = ExecutorType(rawValue: type) { return known }
         guard let meant = ExecutorType.allCases.first(where: { type.contains($0.rawValue) }),
-            api.follows(
+            api.isOnElseReport(
                 .anyExecutorType, when: .status(201), at: "/type", "the real server accepts the type \"\(type)\"")
         else { throw Problem.executorTypeInvalid }
         return meant

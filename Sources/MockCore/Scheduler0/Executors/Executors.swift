@@ -16,7 +16,7 @@ enum Executors {
     private static func list(_ request: Request) throws -> HTTPResponse {
         let total = try request.liveCount("executors")
         let page = try page(request, total: total)
-        if total == 0, request.api.meets(.emptyExecutorListIsShort) {
+        if total == 0, request.api.markTriggered(.emptyExecutorListIsShort) {
             let offset: JSONObject = page.offset == 0 ? [:] : ["offset": .int(page.offset)]
             return .success(.object(JSONObject([(key: "limit", value: .int(page.limit))] + offset.members)))
         }
@@ -45,7 +45,9 @@ enum Executors {
         if stored != nil { noteRead(of: id, request.api) }
         if let stored, stored.deletedBy == nil { return .success(stored.members(request.api).json) }
         let there = stored == nil ? "an executor with id 0 and empty values" : "the deleted executor in full"
-        guard request.api.follows(.unknownExecutorIsZero, when: .status(200), "the real server returns 200: \(there)")
+        guard
+            request.api.isOnElseReport(
+                .unknownExecutorIsZero, when: .status(200), "the real server returns 200: \(there)")
         else {
             throw Problem.executorUnknown(id)
         }
@@ -109,14 +111,14 @@ enum Executors {
         let still = "the real server changes the deleted executor"
         guard let stored = try StoredExecutor.find(id, request, evenDeleted: still) else {
             let there = "the real server returns 200 with an executor of id 0, and changes nothing"
-            if request.api.follows(.unknownExecutorIsZero, when: .status(200), there) {
+            if request.api.isOnElseReport(.unknownExecutorIsZero, when: .status(200), there) {
                 return .success(StoredExecutor.zero)
             }
             throw Problem.executorUnknown(id)
         }
         try store(try merged(body, into: stored, request.api), id: id, modifiedBy: modifiedBy, request)
         let other = "the real server returns executor 1 instead of \(id)"
-        let answered = id != 1 && request.api.follows(.executorUpdateAnswersFirst, other) ? 1 : id
+        let answered = id != 1 && request.api.isOnElseReport(.executorUpdateAnswersFirst, other) ? 1 : id
         if id != 1, answered == id { request.api.quirkState.unreadUpdates[id, default: 0] += 1 }
         let result = try StoredExecutor.find(answered, account: request.accountID, in: request.db, evenDeleted: true)
         return .success(result?.members(request.api).json ?? StoredExecutor.zero)
@@ -145,7 +147,7 @@ enum Executors {
         if type == .local, body.command.isEmpty { try api.refuse(.executorUpdateClears, command, at: "/command") }
         if type == .local { keep(\.command, stored.command) }
         let isCleared = body.name.isEmpty && !stored.name.isEmpty
-        if isCleared, !api.follows(.executorUpdateClears, at: "/name", "the real server clears the name") {
+        if isCleared, !api.isOnElseReport(.executorUpdateClears, at: "/name", "the real server clears the name") {
             keep(\.name, stored.name)
         }
         try merged.checkAddress(of: type)

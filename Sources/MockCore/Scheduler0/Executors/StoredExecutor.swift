@@ -75,7 +75,7 @@ struct StoredExecutor {
         guard let found = try find(id, account: request.accountID, in: request.db, evenDeleted: true) else {
             return nil
         }
-        return found.deletedBy == nil || request.api.follows(.deletedExecutorsWork, when: .status(200), there)
+        return found.deletedBy == nil || request.api.isOnElseReport(.deletedExecutorsWork, when: .status(200), there)
             ? found : nil
     }
 

@@ -89,13 +89,13 @@ enum AdmissionFault: RequestFaultEffect, Hashable {
 extension Scheduler0 {
     /// The response of a fault that rejects the request, or nil if none does.
     func gate(_ route: Route, _ call: HTTPRequest) -> HTTPResponse? {
-        let met = engine.meet(AdmissionFault.self, call.faultSubject(route.operation)) {
+        let met = engine.triggerFault(AdmissionFault.self, call.faultSubject(route.operation)) {
             $0.response(to: route, call, number: 1) != nil
         }
         guard let met, let response = met.effect.response(to: route, call, number: met.number) else { return nil }
         // The real server still runs the handler after it has written the redirect.
         // Read in source: server-behaviour 2.6, row 4f.
-        guard response.status == 302, meets(.followersAnswerTwice) else { return response }
+        guard response.status == 302, markTriggered(.followersAnswerTwice) else { return response }
         return response.followed(by: AdmissionFault.notLeader)
     }
 }

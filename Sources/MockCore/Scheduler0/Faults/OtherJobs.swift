@@ -39,7 +39,8 @@ struct OtherJobs {
     let request: Request
 
     private var account: Int64 {
-        request.api.options.follows(.accountsShareOtherJobs) ? Self.anyAccount : request.account?.id ?? Self.anyAccount
+        request.api.options.usesOldRule(.accountsShareOtherJobs)
+            ? Self.anyAccount : request.account?.id ?? Self.anyAccount
     }
 
     private var state: State {
@@ -54,7 +55,9 @@ struct OtherJobs {
         of list: List, offset: Int64, limit: Int64, total: Int64, ownRows: (Int64) throws -> [JSON]
     ) throws -> (rows: [JSON], total: Int64) {
         let hasModel = total > 0 || state.models.keys.contains(list)
-        let fault = meet { list == .jobs ? hasModel || !$0.needsModel : hasModel && request.call.query("jobId") == nil }
+        let fault = triggerFault {
+            list == .jobs ? hasModel || !$0.needsModel : hasModel && request.call.query("jobId") == nil
+        }
         guard let fault else { return (try ownRows(offset), total) }
         if !state.models.keys.contains(list) { state.models[list] = try ownRows(0).first.map(model) }
         let ids = ids(of: fault)
@@ -67,7 +70,7 @@ struct OtherJobs {
 
     /// Returns the invented job with this ID, or nil if the fault has none.
     func find(_ id: Int64) throws -> JSON? {
-        let fault = meet { ids(of: $0).contains(id) && (state.models.keys.contains(.jobs) || !$0.needsModel) }
+        let fault = triggerFault { ids(of: $0).contains(id) && (state.models.keys.contains(.jobs) || !$0.needsModel) }
         return try fault.map { _ in try job(id) }
     }
 
@@ -90,10 +93,10 @@ struct OtherJobs {
         return .object(row)
     }
 
-    private func meet(where applies: (OtherJobsFault) -> Bool) -> OtherJobsFault? {
-        guard request.meetsFaults else { return nil }
+    private func triggerFault(where applies: (OtherJobsFault) -> Bool) -> OtherJobsFault? {
+        guard request.isSubjectToFaults else { return nil }
         var subject: FaultSubject { request.call.faultSubject(request.operation) }
-        return request.api.engine.meet(OtherJobsFault.self, subject, where: applies)?.effect
+        return request.api.engine.triggerFault(OtherJobsFault.self, subject, where: applies)?.effect
     }
 
     private func ids(of fault: OtherJobsFault) -> [Int64] {

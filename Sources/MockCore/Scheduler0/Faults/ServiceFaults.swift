@@ -33,7 +33,7 @@ struct AIFault: RequestFaultEffect {
 extension Request {
     /// Returns and counts the AI fault that applies to this request at the given stage.
     func fault(_ place: AIFault.Place) -> AIFault? {
-        api.engine.meet(AIFault.self, call.faultSubject(operation)) { $0.place == place }?.effect
+        api.engine.triggerFault(AIFault.self, call.faultSubject(operation)) { $0.place == place }?.effect
     }
 }
 

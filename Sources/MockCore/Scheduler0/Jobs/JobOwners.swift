@@ -40,7 +40,7 @@ struct JobOwners {
             if row.isDeleted { deleted.append(id) }
         }
         var accepts: String { "the real server accepts \(table) that were deleted: \(deleted)" }
-        guard deleted.isEmpty || request.api.follows(.deletedOwnersAccepted, when: .status(202), accepts) else {
+        guard deleted.isEmpty || request.api.isOnElseReport(.deletedOwnersAccepted, when: .status(202), accepts) else {
             throw problem
         }
         return owners

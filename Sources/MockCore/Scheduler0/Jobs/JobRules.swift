@@ -33,7 +33,7 @@ struct JobRules {
         do { return try check(body, SentFields(body: body, place: place, isNew: true)) } catch let problem as Problem {
             let skips = "the real server does not validate the jobs of the System account"
             guard account == Accounts.systemID,
-                api.follows(.systemAccountUnchecked, when: .status(202), at: place, skips)
+                api.isOnElseReport(.systemAccountUnchecked, when: .status(202), at: place, skips)
             else { throw problem }
             return JobValues(unchecked: body)
         }
@@ -80,7 +80,7 @@ struct JobRules {
         if isSent, isAcceptedThere != (secondsFirst != nil) {
             let words = "spec `\(text)`: the real server \(isAcceptedThere ? "accepts" : "rejects") this spelling"
             let status = !isAcceptedThere ? 400 : sent.isNew ? 202 : 200
-            _ = api.follows(.cronLibrarySyntax, when: .status(status), at: place, words)
+            _ = api.isOnElseReport(.cronLibrarySyntax, when: .status(status), at: place, words)
         } else if isSent || sent.body.status != nil, !api.quirks.contains(.cronSecondsFirst) {
             // For an inactive job it only matters whether the spec is accepted.
             if isActive || spec == nil || secondsFirst == nil { try compare(text, spec, secondsFirst, at: place) }
@@ -88,7 +88,7 @@ struct JobRules {
             noteSecondsFirst(text)
         }
         let isDocumentedSyntax = (try? api.quirks.subtracting([.cronLibrarySyntax]).cronSpec(text)) != nil
-        if isSent, isDocumentedSyntax != (spec != nil) { api.meets(.cronLibrarySyntax) }
+        if isSent, isDocumentedSyntax != (spec != nil) { api.markTriggered(.cronLibrarySyntax) }
         if spec == nil { throw Problem.jobSpecInvalid(text) }
     }
 
@@ -102,7 +102,7 @@ struct JobRules {
     /// Counts `cron-seconds-first` as met if it changes the meaning of this spec.
     private func noteSecondsFirst(_ text: String) {
         let documented = try? api.quirks.subtracting([.cronSecondsFirst]).storedCronSpec(text)
-        if documented != (try? api.quirks.storedCronSpec(text)) { api.meets(.cronSecondsFirst) }
+        if documented != (try? api.quirks.storedCronSpec(text)) { api.markTriggered(.cronSecondsFirst) }
     }
 
     private func compare(_ text: String, _ spec: CronSpec?, _ there: CronSpec?, at place: String) throws {
@@ -111,7 +111,7 @@ struct JobRules {
         let fields = zip(CronField.allCases, text.split(separator: " ")).map { "\($0.rawValue) \($1)" }
         let reading = "spec `\(text)`: the real server reads seconds first (\(fields.joined(separator: ", ")))"
         guard let often = there.runsADay, let spec, let oftenHere = spec.runsADay else {
-            _ = api.follows(.cronSecondsFirst, when: .status(202), at: place, "\(reading) and accepts it")
+            _ = api.isOnElseReport(.cronSecondsFirst, when: .status(202), at: place, "\(reading) and accepts it")
             return
         }
         var times: String {
@@ -119,7 +119,7 @@ struct JobRules {
             return often == oftenHere ? "at other times" : "\(often) times a day, not \(oftenHere)"
         }
         let same = fields.count == 5 ? "; `0 \(text)` is the same in both" : ""
-        _ = api.follows(.cronSecondsFirst, at: place, "\(reading) and would run it \(times)\(same)")
+        _ = api.isOnElseReport(.cronSecondsFirst, at: place, "\(reading) and would run it \(times)\(same)")
     }
 
     /// Describes both readings of a spec that skips days, for which a count of runs a day would mislead.
@@ -164,7 +164,7 @@ struct JobRules {
         // In an update, shifting a date that has already passed would affect no run.
         let matters = sent.isNew || instant > api.engine.clock.now
         let words = "the real server reads \(text) as local time: \(there)"
-        func read() -> Instant { matters && api.follows(.zuluDatesAreLocal, at: place, words) ? there : instant }
+        func read() -> Instant { matters && api.isOnElseReport(.zuluDatesAreLocal, at: place, words) ? there : instant }
         if isSent { return read() }
         let advice = "Send \(name) again in the PUT, with the offset of the job's time zone: the stored date ends in Z."
         return api.differences.advising(advice, read)
@@ -190,7 +190,7 @@ struct JobRules {
             "Compute dates from the world's time: the X-Mock-Now header of a webhook, GET /__admin/clock, "
             + "or sync_time=True in pytest."
         api.shared.hints.append("\(cause). \(advice)")
-        if api.meets(quirk) { throw problem }
+        if api.markTriggered(quirk) { throw problem }
         api.differences.note(quirk.name, .status(problem.status)) {
             Difference(
                 name: quirk.name, pointer: pointer,

@@ -116,7 +116,9 @@ enum Jobs {
         if let other = try OtherJobs(request: request).find(id) { return .success(other) }
         let back = "the real server updates and restores the deleted job"
         let stored = try find(id, request, deleted: .deletedJobsComeBack, .status(200), back)
-        if try isDeletedByFault(id, request), !request.api.follows(.deletedJobsComeBack, when: .status(200), back) {
+        if try isDeletedByFault(id, request),
+            !request.api.isOnElseReport(.deletedJobsComeBack, when: .status(200), back)
+        {
             // Throwing would roll the deletion back.
             return request.api.response(to: .jobUnknown)
         }
@@ -130,7 +132,7 @@ enum Jobs {
         try store(values, modifiedBy: modifiedBy, id: id, request)
         let planner = Planner(api: request.api, db: request.db)
         if values.executorID != stored.executorID, try planner.isLocal(executor: stored.executorID) {
-            _ = request.api.follows(.localJobsLogFirstRun, Executions.localJobDifference)
+            _ = request.api.isOnElseReport(.localJobsLogFirstRun, Executions.localJobDifference)
         }
         try planner.planChanged(job: id)
         return .success(try find(id, request).json(request.api.quirks))
@@ -138,7 +140,9 @@ enum Jobs {
 
     private static func isDeletedByFault(_ id: Int64, _ request: Request) throws -> Bool {
         var subject: FaultSubject { request.call.faultSubject(request.operation).merging([.job: [.int(id)]]) { $1 } }
-        guard request.meetsFaults, request.api.engine.meet(GoneJobFault.self, subject) != nil else { return false }
+        guard request.isSubjectToFaults, request.api.engine.triggerFault(GoneJobFault.self, subject) != nil else {
+            return false
+        }
         try remove(id, by: "someone-else", request)
         return true
     }
@@ -151,7 +155,7 @@ enum Jobs {
         guard try StoredProject.find(project, request) != nil else { throw Problem.jobUpdateProjectUnknown }
         let stays = "on the real server the job stays in project \(stored.projectID)"
         let moves =
-            project != stored.projectID && !request.api.follows(.updateNeedsProject, at: "/projectId", stays)
+            project != stored.projectID && !request.api.isOnElseReport(.updateNeedsProject, at: "/projectId", stays)
         return moves ? project : stored.projectID
     }
 
@@ -229,7 +233,7 @@ enum Jobs {
         _ id: Int64, _ request: Request, deleted quirk: Quirk, _ condition: Differences.Condition, _ there: String
     ) throws -> StoredJob {
         let found = try StoredJob.find(id, account: request.accountID, in: request.db, evenDeleted: true)
-        guard let found, found.dateDeleted == nil || request.api.follows(quirk, when: condition, there) else {
+        guard let found, found.dateDeleted == nil || request.api.isOnElseReport(quirk, when: condition, there) else {
             throw Problem.jobUnknown
         }
         return found

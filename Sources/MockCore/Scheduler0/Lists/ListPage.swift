@@ -39,7 +39,7 @@ struct ListPage {
             return try ListPage(request, plural: plural, columns: columns, index: index)
         } catch let problem as Problem {
             guard total == 0, let limit = Int64(request.call.query("limit") ?? "10"),
-                request.api.follows(
+                request.api.isOnElseReport(
                     .emptyListUnchecked, when: .status(200), "the real server does not check the query of an empty list"
                 )
             else { throw problem }

@@ -21,7 +21,7 @@ struct LocalExecutionReport {
         state = try fields.int("state") ?? 0
         guard
             ExecutionState(rawValue: state) != nil
-                || api.follows(.anyReportState, when: .status(200), "the real server accepts the state \(state)")
+                || api.isOnElseReport(.anyReportState, when: .status(200), "the real server accepts the state \(state)")
         else { throw Problem.reportStateInvalid(state) }
         executionVersion = try fields.uint("executionVersion") ?? 0
         jobQueueVersion = try fields.uint("jobQueueVersion") ?? 0
@@ -37,7 +37,7 @@ struct LocalExecutionReport {
         let instant = try? Fields.date(text, field: "time", in: .utc)
         if (try? GoTime.validate(text)) != nil { return instant }
         let words = "the real server stores the time `\(text.prefix(60))` as year 1, because it is not RFC 3339"
-        return api.follows(.reportTimesNeedOffset, at: pointer, words) ? nil : instant
+        return api.isOnElseReport(.reportTimesNeedOffset, at: pointer, words) ? nil : instant
     }
 
     var isComplete: Bool { jobID != 0 && !uniqueID.isEmpty }

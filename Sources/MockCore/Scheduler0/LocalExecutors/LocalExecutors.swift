@@ -52,7 +52,7 @@ enum LocalExecutors {
         let total = try request.db.count(
             "SELECT COUNT(*) FROM jobs WHERE \(ofExecutor)", [executor, request.accountID])
         let more = "the real server also lists \(Int(total) - active.count) inactive or ended jobs"
-        guard total > active.count, request.api.follows(.pullListsInactiveJobs, more) else { return active }
+        guard total > active.count, request.api.isOnElseReport(.pullListsInactiveJobs, more) else { return active }
         return try jobs("? IS NOT NULL")
     }
 
@@ -106,7 +106,7 @@ enum LocalExecutors {
     private static func apply(_ report: LocalExecutionReport, from executor: Int64, _ request: Request) throws {
         guard let outcome = Outcome(rawValue: report.state),
             let job = try StoredJob.find(report.jobID, account: request.accountID, in: request.db),
-            job.executorID == executor || request.api.options.follows(.reportsChangeAnyJob)
+            job.executorID == executor || request.api.options.usesOldRule(.reportsChangeAnyJob)
         else { return }
         try ReportedResult(report: report, outcome: outcome, job: job, request: request).apply()
     }

@@ -32,7 +32,7 @@ struct Authentication {
         let still = "the real server still accepts an archived credential"
         // The nightly clean-up archives expired credentials, and the real server refuses those too.
         let statusThere = found.hasExpired(at: now) ? Problem.credentialExpired.status : 200
-        if found.archived, !api.follows(.archivedAuthenticates, when: .status(statusThere), still) {
+        if found.archived, !api.isOnElseReport(.archivedAuthenticates, when: .status(statusThere), still) {
             throw Problem.credentialArchived
         }
         if found.hasExpired(at: now) { throw Problem.credentialExpired }
@@ -47,7 +47,7 @@ struct Authentication {
         guard named == 0 || credential.scopes.contains(.admin) else { return false }
         let advice = named == 0 ? "Always send X-Account-ID." : "Use the operator login for other accounts."
         return !api.differences.advising(advice) {
-            api.follows(
+            api.isOnElseReport(
                 .accountHeaderEverywhere, when: .status(401),
                 "the real server returns 401 for \(call.method) \(operation.pathTemplate), because it accepts this key "
                     + "only with X-Account-ID: \(credential.accountID)")

@@ -68,7 +68,7 @@ extension Scheduler0 {
         } catch let problem as Problem {
             if let there = problem.there {
                 let words = "the real server returns \(there.status): \(there.words)"
-                _ = follows(there.quirk, when: .status(there.status), words)
+                _ = isOnElseReport(there.quirk, when: .status(there.status), words)
             }
             var response = self.response(to: problem)
             response.notes.hint = problem.advice.flatMap { hint($0, call) }

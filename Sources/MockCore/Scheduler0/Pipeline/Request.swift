@@ -14,7 +14,7 @@ struct Request {
     let db: Database
     let api: Scheduler0
     /// This is false if a control operation has made the request. Faults are meant for the application only.
-    var meetsFaults = true
+    var isSubjectToFaults = true
 
     func has(_ quirk: Quirk) -> Bool { api.quirks.contains(quirk) }
 
@@ -63,7 +63,7 @@ extension Request {
     func changedID(_ fields: Fields) throws -> Int64 {
         let id = try pathID()
         guard let named = try? fields.uint("id"), named != 0, named != id,
-            api.follows(
+            api.isOnElseReport(
                 .bodyIdWins, at: "/id", "the real server updates ID \(named) from the body, not \(id) from the path")
         else { return id }
         return named

@@ -1,28 +1,29 @@
 extension Scheduler0 {
     /// Returns whether the quirk is on, and otherwise notes a difference that `there` describes. Call it only where the
-    /// quirk would change the outcome. For a difference in format alone, use `meets` or `quirks`.
-    func follows(
+    /// quirk would change the outcome. For a difference in format alone, use `markTriggered` or `quirks`.
+    func isOnElseReport(
         _ quirk: Quirk, when condition: Differences.Condition = .taken, at pointer: String = "",
         _ there: @autoclosure () -> String
     ) -> Bool {
-        differences.follows(quirk, of: quirks, when: condition, at: pointer, there)
+        differences.isOnElseReport(quirk, of: quirks, when: condition, at: pointer, there)
     }
 
-    /// Whether the quirk is on, at a place where it changes something. Unlike `follows`, it reports no difference.
+    /// Whether the quirk is on, at a place where it changes something. Unlike `isOnElseReport`, it reports no difference.
     @discardableResult
-    func meets(_ quirk: Quirk) -> Bool { differences.meets(quirk, of: quirks) }
+    func markTriggered(_ quirk: Quirk) -> Bool { differences.markTriggered(quirk, of: quirks) }
 
     /// The error response, with the quirks of its format counted as met.
     func response(to problem: Problem) -> HTTPResponse {
-        if problem.allowed != nil { meets(.noAllowHeader) }
-        if problem.objectThere != nil { meets(.errorObjects) }
-        if problem.second != nil { meets(.doubleBody) }
+        if problem.allowed != nil { markTriggered(.noAllowHeader) }
+        if problem.objectThere != nil { markTriggered(.errorObjects) }
+        if problem.second != nil { markTriggered(.doubleBody) }
         return problem.response(under: quirks)
     }
 
     /// Under the quirk, closes the connection without a response. Otherwise it reports a difference and returns.
     func breakOff(_ quirk: Quirk, at pointer: String = "") throws {
-        if follows(quirk, when: .always, at: pointer, "the real server closes the connection without a response") {
+        if isOnElseReport(quirk, when: .always, at: pointer, "the real server closes the connection without a response")
+        {
             throw Problem.noAnswer
         }
     }
@@ -31,6 +32,6 @@ extension Scheduler0 {
     func refuse(_ quirk: Quirk, _ problem: Problem, at pointer: String = "") throws {
         let status = problem.there?.status ?? problem.status
         let words = "the real server returns \(status): \(problem.words)"
-        if follows(quirk, when: .status(status), at: pointer, words) { throw problem }
+        if isOnElseReport(quirk, when: .status(status), at: pointer, words) { throw problem }
     }
 }

@@ -38,14 +38,14 @@ struct PromptPipeline {
         try quota.check(request)
         let isBroke = try provider == "platform" && PlatformCredits(ofAccount: request.accountID, request).balance == 0
         let errorResponse = "the account has no platform AI credits left: the real server returns 402"
-        if isBroke, request.api.follows(.platformModelsCost, when: .status(402), errorResponse) {
+        if isBroke, request.api.isOnElseReport(.platformModelsCost, when: .status(402), errorResponse) {
             throw Problem.creditsExhausted
         }
         let costs = !request.has(.promptsCostNoToken)
         if request.fault(.credits) != nil { throw Problem.creditsExhausted }
         if try tokens() <= 0 {
             let words = "a prompt costs no token on the real server"
-            _ = isBroke || request.api.follows(.promptsCostNoToken, when: .status(200), words)
+            _ = isBroke || request.api.isOnElseReport(.promptsCostNoToken, when: .status(200), words)
             if costs { throw Problem.creditsExhausted }
         }
         if let problem { throw problem }
@@ -101,20 +101,20 @@ struct PromptPipeline {
         let api = request.api
         if body.prompt.trimmed.isEmpty {
             let words = "the real server returns 500 for a blank prompt"
-            return api.follows(.blankPromptsPass, when: .status(500), at: "/prompt", words)
+            return api.isOnElseReport(.blankPromptsPass, when: .status(500), at: "/prompt", words)
                 ? .promptBlank : .promptRequired
         }
         let (here, there) = (body.sizeProblem(inBytes: false), body.sizeProblem(inBytes: true))
         if here == there { return here }
         let words = there.map { "the real server counts bytes: \($0.words)" } ?? "the real server accepts this size"
-        return api.follows(.promptLimitsInBytes, when: .status(there == nil ? 200 : 500), words) ? there : here
+        return api.isOnElseReport(.promptLimitsInBytes, when: .status(there == nil ? 200 : 500), words) ? there : here
     }
 
     /// Whether the quota and the balance are checked before this size error is returned.
     private func comesLast(_ problem: Problem) -> Bool {
         if quota.remaining == 0 {
             let words = "the real server checks the quota first and returns 429"
-            _ = request.api.follows(.promptSizesLast, when: .status(429), words)
+            _ = request.api.isOnElseReport(.promptSizesLast, when: .status(429), words)
         }
         return request.has(.promptSizesLast)
     }

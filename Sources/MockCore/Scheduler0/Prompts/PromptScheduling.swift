@@ -22,7 +22,7 @@ enum PromptScheduling {
                 return .success(.object(members), status: 201)
             } catch let problem as Problem {
                 let words = "the real server counts the failed prompt and keeps any project created for it"
-                guard request.api.follows(.failedSchedulesCount, when: .always, words) else { throw problem }
+                guard request.api.isOnElseReport(.failedSchedulesCount, when: .always, words) else { throw problem }
                 return problem.response(under: request.api.quirks)
             }
         }

@@ -39,7 +39,9 @@ enum Prompts {
         let locale = try fields.string("locale") ?? ""
         let passes = "the real server's classifier accepts a blank prompt"
         if prompt.isEmpty { throw Problem.promptRequired }
-        if prompt.trimmed.isEmpty, !request.api.follows(.blankPromptsPass, when: .status(200), at: "/prompt", passes) {
+        if prompt.trimmed.isEmpty,
+            !request.api.isOnElseReport(.blankPromptsPass, when: .status(200), at: "/prompt", passes)
+        {
             throw Problem.promptRequired
         }
         guard locale.isEmpty || locale.lowercased().hasPrefix("en") else {

@@ -19,11 +19,11 @@ enum AsyncTasks {
         // A GET that had to wait returns the state change without output. Measured: observed 1 (M1).
         if let state = request.api.quirkState.taskEvents[task.id], state == .inProgress || state == task.state {
             request.api.quirkState.taskEvents[task.id] = state == .inProgress ? .success : nil
-            request.api.meets(.taskEventsFirst)
+            request.api.markTriggered(.taskEventsFirst)
             return HTTPResponse.success(task.event(state))
         }
         if task.state.hasEnded,
-            request.api.engine.meet(UnfinishedTaskFault.self, [.task: [.string(task.service)]]) != nil
+            request.api.engine.triggerFault(UnfinishedTaskFault.self, [.task: [.string(task.service)]]) != nil
         {
             (task.state, task.output) = (.inProgress, "")
             return HTTPResponse.success(task.json)
@@ -47,7 +47,7 @@ enum AsyncTasks {
     private static func mayRead(_ task: StoredTask, _ request: Request) throws -> Bool {
         if try task.accountID == request.accountID { return true }
         guard task.accountID == Accounts.systemID, request.caller.mayNameAnyAccount else { return false }
-        return task.service == createJob || !request.api.meets(.backupsBelongToSystem)
+        return task.service == createJob || !request.api.markTriggered(.backupsBelongToSystem)
     }
 
     /// Stores a task and returns its request ID. A task with an `output` is stored as already completed.

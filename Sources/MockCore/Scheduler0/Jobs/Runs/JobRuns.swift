@@ -112,20 +112,20 @@ final class JobRuns: JobSource {
         let real = RealRetries(run.job, retryMax: retryMax)
         let made = run.attempt + 1
         if api.quirks.contains(.retriesOfRetries) {
-            if retryMax > 0 { api.meets(.retriesOfRetries) }
+            if retryMax > 0 { api.markTriggered(.retriesOfRetries) }
             guard made < real.calls else { return nil }
             if real.isLastOfRound(made) { try chargeRetry(account: run.job.accountID) }
             return real.isLastOfRound(made) ? .zero : Self.retryPause
         }
         guard made <= retryMax else { return nil }
         // Even the first retry differs, in its time or in what is logged.
-        if made == 1 { _ = api.follows(.retriesOfRetries, real.difference(retryMax: retryMax)) }
+        if made == 1 { _ = api.isOnElseReport(.retriesOfRetries, real.difference(retryMax: retryMax)) }
         try chargeRetry(account: run.job.accountID)
         return Self.retryPause
     }
 
     private func chargeRetry(account: Int64) throws {
-        if api.meets(.attemptsArePaid) {
+        if api.markTriggered(.attemptsArePaid) {
             _ = try ledger.take(account: account)
         } else {
             api.quirkState.fewerExecutions.add(1, account: account, because: .attemptsArePaid)
@@ -140,7 +140,7 @@ final class JobRuns: JobSource {
     func attempt(_ run: Run<Job>) throws -> Attempt {
         guard let executor = run.job.executorID else { return .ends(.success, after: .zero) }
         guard let type = run.job.executorType else {
-            _ = api.follows(
+            _ = api.isOnElseReport(
                 .deletedExecutorsWork, "the real server still runs the jobs of deleted executor \(executor)")
             return fail(run, because: "executor \(executor) was deleted")
         }
@@ -161,13 +161,13 @@ final class JobRuns: JobSource {
         let isHeld = try Leases.isHeld(executor: executor, at: run.attemptAt, db)
         if !isHeld { api.workerNotices.noteMissedRun(of: executor, during: api.engine.advance) }
         let words = "the real server logs no failure for a run that no local executor pulled"
-        if isHeld || api.follows(.noLeases, words) { return .handedOver }
+        if isHeld || api.isOnElseReport(.noLeases, words) { return .handedOver }
         return fail(run, because: "local executor \(executor) has no lease, or its lease expired")
     }
 
     /// A report can come before its run, for example if a fault has postponed the run but the worker was on time.
     private func reportedOutcome(of run: Run<Job>) -> Outcome? {
-        guard let reported = run.lastRun, !api.options.follows(.reportsAreOnlyAdded) else { return nil }
+        guard let reported = run.lastRun, !api.options.usesOldRule(.reportsAreOnlyAdded) else { return nil }
         return reported >= run.runAt && reported <= run.attemptAt ? run.lastOutcome : nil
     }
 
@@ -182,7 +182,7 @@ final class JobRuns: JobSource {
                 executor, account: runs[0].job.accountID, in: db,
                 evenDeleted: api.quirks.contains(.deletedExecutorsWork))
         else { throw Problem.executorUnknown(runs[0].job.executorID ?? 0) }
-        if stored.deletedBy != nil { api.meets(.deletedExecutorsWork) }
+        if stored.deletedBy != nil { api.markTriggered(.deletedExecutorsWork) }
         let body = try Payload(api: api, db: db).body(of: runs)
         return WebhookCall(executor: stored, api: api).delivery(id: id, body: body)
     }

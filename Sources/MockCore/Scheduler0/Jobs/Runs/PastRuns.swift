@@ -25,7 +25,7 @@ struct PastRuns {
             lastID = row[.id]
             // A result without a time counts for the moment of its report.
             let time: Instant? = row[.lastExecution]
-            if time == nil, options.follows(.reportsAreOnlyAdded) { return }
+            if time == nil, options.usesOldRule(.reportsAreOnlyAdded) { return }
             let at = time ?? row[.dateCreated] as Instant
             add(row[.jobID], at, succeeded: row[.state] as Int64 == Outcome.success.rawValue)
         }

@@ -43,13 +43,13 @@ struct Planner {
         if let next, next != queued {
             if let queued {
                 let words = "on the real server the next run stays at \(queued); here it is at \(next)"
-                if api.follows(.plannedRunStays, words) {
+                if api.isOnElseReport(.plannedRunStays, words) {
                     if old.dueAt == nil { try schedules.change(job: id, next: queued, version: old.version) }
                     return
                 }
             } else {
                 let words = "the real server does not run the job again: it left the queue while it was inactive"
-                if api.follows(.idleJobsStayIdle, words) { return }
+                if api.isOnElseReport(.idleJobsStayIdle, words) { return }
             }
         }
         try plan(job: id)
@@ -60,14 +60,14 @@ struct Planner {
         let next = firstRun(of: job)
         reportDifferences(of: job, next: next)
         if job.startDate == nil, job.lastRun == nil, job.status != .active || next == now {
-            _ = api.follows(
+            _ = api.isOnElseReport(
                 .firstRunAtOnce, "the real server sets startDate to the creation time and runs the job then")
         }
         try schedules.add(job: job.id, next: next)
         guard let next else { return try endIfOver(job) }
         try note(job, next: next, version: 1, evenLocal: api.quirks.contains(.localJobsLogFirstRun))
         if api.quirks.contains(.localJobsLogFirstRun), try isLocal(executor: job.executorID) {
-            api.meets(.localJobsLogFirstRun)
+            api.markTriggered(.localJobsLogFirstRun)
         }
         return job
     }
@@ -79,7 +79,7 @@ struct Planner {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
             var here: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
             if there != documented {
-                _ = api.follows(quirk, "the real server runs the job first at \(there), here \(here)")
+                _ = api.isOnElseReport(quirk, "the real server runs the job first at \(there), here \(here)")
             }
         }
         ScheduleWarnings(api: api).report(timetable(of: job), now: now)

@@ -128,13 +128,13 @@ struct RealQuotaDeficit {
     /// Reports that a response shows another execution count than the real server's would.
     func reportCount(_ api: Scheduler0, account: Int64) {
         guard let fewer = counts[account], fewer.count != 0 else { return }
-        _ = api.follows(fewer.because, "the real server has a different execution count for account \(account)")
+        _ = api.isOnElseReport(fewer.because, "the real server has a different execution count for account \(account)")
     }
 
     func report(_ api: Scheduler0, account: Int64, left: Int64) {
         guard !counts.isEmpty, let fewer = counts[account], left <= fewer.count else { return }
         let words = "account \(account) would have no executions left on the real server, and its jobs would not run"
-        _ = api.follows(fewer.because, words)
+        _ = api.isOnElseReport(fewer.because, words)
     }
 }
 

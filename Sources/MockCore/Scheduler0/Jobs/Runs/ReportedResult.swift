@@ -15,12 +15,12 @@ struct ReportedResult {
 
     /// Call this after the report's row has been logged.
     func apply() throws {
-        if !api.options.follows(.reportsAreOnlyAdded) { try giveToItsRun() }
+        if !api.options.usesOldRule(.reportsAreOnlyAdded) { try giveToItsRun() }
         // A row without a time counts for now, so a repeated one would pass for the awaited run's result.
         if report.lastExecution == nil, api.engine.awaitedRuns.contains(where: { $0.job == job.id }) { return }
         try schedules.recordRun(job: job.id, at: time, state: outcome.rawValue)
         guard job.spec.isEmpty else { return }
-        if !api.meets(.reportedJobsStayActive) { try planner.setInactive(job: job.id) }
+        if !api.markTriggered(.reportedJobsStayActive) { try planner.setInactive(job: job.id) }
         try planner.unplan(job: job.id)
     }
 

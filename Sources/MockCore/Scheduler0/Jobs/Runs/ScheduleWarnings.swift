@@ -20,12 +20,12 @@ struct ScheduleWarnings {
             let gap = "spec `\(spec)` has no match for over five years before \(local(run))"
             warn(.endlessCronSearch, "\(gap): \(busy)")
             if run <= timetable.end ?? run {
-                _ = api.follows(.cronSearchFiveYears, "\(gap): the real server never finds that run")
+                _ = api.isOnElseReport(.cronSearchFiveYears, "\(gap): the real server never finds that run")
             }
         }
         if let run = spec.firstRepeatedRun(during: start...end, in: zone) {
             let words = "the real server also runs `\(spec)` at \(local(run)), after the clocks go back in \(zone)"
-            _ = api.follows(.repeatedHourRunsTwice, words)
+            _ = api.isOnElseReport(.repeatedHourRunsTwice, words)
         }
         if let change = spec.firstUnusualClockChange(during: start...end, in: zone) {
             warn(
@@ -36,6 +36,6 @@ struct ScheduleWarnings {
 
     /// Reports a quirk that no profile reproduces, unless it was disabled by name.
     private func warn(_ quirk: Quirk, _ message: String) {
-        _ = api.differences.follows(quirk, of: [], when: .taken) { message }
+        _ = api.differences.isOnElseReport(quirk, of: [], when: .taken) { message }
     }
 }
