@@ -1,9 +1,9 @@
 import CivilTime
 
 /// Whenever the clock shows what the fields allow. Both day fields have to agree, and so has the week.
-public struct CronTrigger: Hashable, Sendable {
+package struct CronTrigger: Hashable, Sendable {
     /// From the coarsest to the finest.
-    public enum Field: String, CaseIterable, Sendable {
+    package enum Field: String, CaseIterable, Sendable {
         case year
         case month
         case day
@@ -37,16 +37,16 @@ public struct CronTrigger: Hashable, Sendable {
     }
 
     private let rules: [Rule]
-    public let bounds: TriggerBounds
+    package let bounds: TriggerBounds
 
     /// The fields that were asked for, as APScheduler writes them, from the coarsest to the finest.
-    public var fields: [(field: Field, text: String)] {
+    package var fields: [(field: Field, text: String)] {
         rules.filter(\.isGiven).map { ($0.field, $0.items.map(\.text).joined(separator: ",")) }
     }
 
     /// A field that is not asked for is `*` when it is coarser than the finest that is, else as low as it can be; week and
     /// day of week stay `*`. The first fault from the coarsest field on is the one reported.
-    public init(fields: [Field: String], bounds: TriggerBounds) throws(TriggerError) {
+    package init(fields: [Field: String], bounds: TriggerBounds) throws(TriggerError) {
         self.bounds = bounds
         let finest = Field.allCases.lastIndex { fields[$0] != nil } ?? Field.allCases.count
         var rules: [Rule] = []

@@ -1,14 +1,14 @@
 internal import CivilTime
 
 /// Every so often, in elapsed time, whatever clocks do meanwhile.
-public struct IntervalTrigger: Hashable, Sendable {
+package struct IntervalTrigger: Hashable, Sendable {
     /// Microseconds, not 0; less than 0 goes back in time.
-    public let interval: Int64
+    package let interval: Int64
     /// The first run.
-    public let start: ZonedTime
-    public let bounds: TriggerBounds
+    package let start: ZonedTime
+    package let bounds: TriggerBounds
 
-    public init(interval: Int64, start: ZonedTime, bounds: TriggerBounds) {
+    package init(interval: Int64, start: ZonedTime, bounds: TriggerBounds) {
         self.interval = interval
         self.start = start
         self.bounds = bounds
@@ -16,7 +16,7 @@ public struct IntervalTrigger: Hashable, Sendable {
 
     /// The start of an interval that is given none: one interval after `now`, microseconds since the epoch; nil when that
     /// is beyond the year 9999.
-    public static func start(after interval: Int64, from now: Int64, clock: ZonedTime.Clock) -> ZonedTime? {
+    package static func start(after interval: Int64, from now: Int64, clock: ZonedTime.Clock) -> ZonedTime? {
         let (first, isOverflow) = now.addingReportingOverflow(interval)
         return isOverflow ? nil : ZonedTime(sinceEpoch: first, clock: clock)
     }

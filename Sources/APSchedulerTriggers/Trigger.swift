@@ -1,7 +1,7 @@
-public import CivilTime
+import CivilTime
 
 /// When a job of APScheduler 3 runs.
-public enum Trigger: Hashable, Sendable {
+package enum Trigger: Hashable, Sendable {
     /// Once, also when that is past.
     case date(ZonedTime)
     case interval(IntervalTrigger)
@@ -10,7 +10,7 @@ public enum Trigger: Hashable, Sendable {
     /// The first run of a job that is planned at `now`, microseconds since the epoch; nil when there is none.
     ///
     /// `chance`, from 0 to 1, says where in the range of the trigger's jitter the run falls.
-    public func first(from now: Int64, chance: Double) -> ZonedTime? {
+    package func first(from now: Int64, chance: Double) -> ZonedTime? {
         switch self {
         case .date(let date): date
         case .interval(let interval): interval.first(from: now, chance: chance)
@@ -22,7 +22,7 @@ public enum Trigger: Hashable, Sendable {
     /// is passed over.
     ///
     /// Not always later: a negative jitter or interval goes back in time, and the caller has to see to that.
-    public func next(after previous: ZonedTime, notBefore limit: Int64 = .min, chance: Double) -> ZonedTime? {
+    package func next(after previous: ZonedTime, notBefore limit: Int64 = .min, chance: Double) -> ZonedTime? {
         switch self {
         case .date: nil
         case .interval(let interval): interval.next(after: previous, notBefore: limit, chance: chance)
@@ -32,16 +32,16 @@ public enum Trigger: Hashable, Sendable {
 }
 
 /// What the interval and cron triggers have in common.
-public struct TriggerBounds: Hashable, Sendable {
+package struct TriggerBounds: Hashable, Sendable {
     /// Where runs are shown, and read if they are cron's.
-    public var clock: ZonedTime.Clock
-    public var start: ZonedTime?
+    package var clock: ZonedTime.Clock
+    package var start: ZonedTime?
     /// The last moment for a run.
-    public var end: ZonedTime?
+    package var end: ZonedTime?
     /// Seconds by which a run may come later.
-    public var jitter: Double?
+    package var jitter: Double?
 
-    public init(
+    package init(
         clock: ZonedTime.Clock = .zone(.utc), start: ZonedTime? = nil, end: ZonedTime? = nil, jitter: Double? = nil
     ) {
         self.clock = clock

@@ -1,5 +1,5 @@
 /// Why a trigger cannot be; `description` has APScheduler's own words.
-public enum TriggerError: Error, Hashable, Sendable {
+package enum TriggerError: Error, Hashable, Sendable {
     // Dates
     case noDate
     case noSuchDay
@@ -19,7 +19,7 @@ public enum TriggerError: Error, Hashable, Sendable {
 }
 
 extension TriggerError: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         switch self {
         case .noDate: "Invalid date string"
         case .noSuchDay: "day is out of range for month"

@@ -5,7 +5,7 @@ extension ZonedTime {
     /// a fraction and an offset (`Z`, `+02:00`). Without an offset it is read on `clock`.
     ///
     /// The digits of a fraction are a number of microseconds, so that `.5` is 5 of them.
-    public init(reading text: String, clock: Clock) throws(TriggerError) {
+    package init(reading text: String, clock: Clock) throws(TriggerError) {
         var reader = TriggerText(text.hasSuffix("\n") ? text.dropLast() : text[...])
         guard let year = reader.number(digits: 4...4), reader.take("-"), let month = reader.number(digits: 1...2),
             reader.take("-"), let day = reader.number(digits: 1...2)
@@ -34,10 +34,10 @@ extension ZonedTime {
     }
 
     /// The time itself, or what the clock shows in place of a time that it skips.
-    public var existing: ZonedTime? { on(clock) }
+    package var existing: ZonedTime? { on(clock) }
 
     /// The place of a date and time on the face of a clock, or the first part that no calendar or clock has.
-    public static func faceSeconds(
+    package static func faceSeconds(
         year: Int, month: Int, day: Int, hour: Int = 0, minute: Int = 0, second: Int = 0
     ) throws(TriggerError) -> Int64 {
         guard (1...9999).contains(year) else { throw .yearOutOfRange(year) }

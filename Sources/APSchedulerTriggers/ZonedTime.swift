@@ -1,27 +1,27 @@
-public import CivilTime
+package import CivilTime
 
 /// A date and time as Python's `datetime` has it: what a clock shows, to the microsecond, and where that clock hangs.
 ///
 /// Unlike an `Instant` it can name a time that its clock skips: `2031-03-30T02:30:00+01:00` in Paris. The years are 1 to
 /// 9999. All microseconds are those since 1970-01-01T00:00:00.
-public struct ZonedTime: Hashable, Sendable {
+package struct ZonedTime: Hashable, Sendable {
     /// What the clock goes by.
-    public enum Clock: Hashable, Sendable {
+    package enum Clock: Hashable, Sendable {
         case zone(Zone)
         /// Seconds ahead of UTC, less than a day either way.
         case offset(seconds: Int)
     }
 
-    public let clock: Clock
+    package let clock: Clock
     /// Counted on the clock's face: those since the epoch if it hung in UTC.
-    public let faceMicroseconds: Int64
+    package let faceMicroseconds: Int64
     /// Whether the clock shows this time for the second time, having been put back in between.
-    public let isSecondPass: Bool
+    package let isSecondPass: Bool
 
     static let faces: ClosedRange<Int64> = -62_135_596_800_000_000...253_402_300_799_999_999
 
     /// Nil outside the years 1 to 9999. A skipped time stays as it is named.
-    public init?(face microseconds: Int64, isSecondPass: Bool = false, clock: Clock) {
+    package init?(face microseconds: Int64, isSecondPass: Bool = false, clock: Clock) {
         guard Self.faces.contains(microseconds) else { return nil }
         self.clock = clock
         self.isSecondPass = isSecondPass
@@ -29,7 +29,7 @@ public struct ZonedTime: Hashable, Sendable {
     }
 
     /// What the clock shows that long after the epoch; nil outside the years 1 to 9999.
-    public init?(sinceEpoch microseconds: Int64, clock: Clock) {
+    package init?(sinceEpoch microseconds: Int64, clock: Clock) {
         guard Self.faces.contains(microseconds) else { return nil }
         let seconds = microseconds.flooredQuotient(by: 1_000_000)
         switch clock {
@@ -45,10 +45,10 @@ public struct ZonedTime: Hashable, Sendable {
     }
 
     /// Microseconds since the epoch. A skipped time counts as if the clock had not been put forward.
-    public var microsecondsSinceEpoch: Int64 { faceMicroseconds - Int64(offsetSeconds) * 1_000_000 }
+    package var microsecondsSinceEpoch: Int64 { faceMicroseconds - Int64(offsetSeconds) * 1_000_000 }
 
     /// Seconds ahead of UTC.
-    public var offsetSeconds: Int {
+    package var offsetSeconds: Int {
         switch clock {
         case .offset(let seconds): return seconds
         case .zone(let zone):
@@ -63,7 +63,7 @@ public struct ZonedTime: Hashable, Sendable {
     }
 
     /// The same moment on another clock.
-    public func on(_ other: Clock) -> ZonedTime? { ZonedTime(sinceEpoch: microsecondsSinceEpoch, clock: other) }
+    package func on(_ other: Clock) -> ZonedTime? { ZonedTime(sinceEpoch: microsecondsSinceEpoch, clock: other) }
 
     /// The clock set forward by hand, whatever it skips or repeats meanwhile.
     func setForward(microseconds: Int64) -> ZonedTime? {
@@ -79,7 +79,7 @@ public struct ZonedTime: Hashable, Sendable {
 
 extension ZonedTime: Comparable {
     /// By their faces on one clock, also where it repeats itself; else by the moment.
-    public static func < (left: ZonedTime, right: ZonedTime) -> Bool {
+    package static func < (left: ZonedTime, right: ZonedTime) -> Bool {
         left.clock == right.clock
             ? left.faceMicroseconds < right.faceMicroseconds
             : left.microsecondsSinceEpoch < right.microsecondsSinceEpoch
@@ -88,7 +88,7 @@ extension ZonedTime: Comparable {
 
 extension ZonedTime: CustomStringConvertible {
     /// `2031-05-06T07:08:09.250000+02:00`: six digits of a fraction or none, always an offset, with seconds if it has any.
-    public var description: String {
+    package var description: String {
         let fraction = faceMicroseconds.flooredRemainder(by: 1_000_000)
         let face = CivilDateTime(clockSeconds: faceMicroseconds.flooredQuotient(by: 1_000_000))
         let offset = offsetSeconds

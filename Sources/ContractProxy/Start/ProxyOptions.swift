@@ -1,49 +1,49 @@
-public import CivilTime
+package import CivilTime
 package import ContractReport
-public import Logging
-public import OpenAPIContract
+package import Logging
+package import OpenAPIContract
 package import Sockets
-public import WireJSON
+package import WireJSON
 
-public struct ProxyOptions: Sendable {
-    public var target: ProxyTarget
+package struct ProxyOptions: Sendable {
+    package var target: ProxyTarget
     /// The address to listen on: a name, an IPv4 or an IPv6 address.
-    public var host = "127.0.0.1"
+    package var host = "127.0.0.1"
     /// With 0, the system chooses a free port.
-    public var port = 7071
-    public var document: OpenAPIDocument
+    package var port = 7071
+    package var document: OpenAPIDocument
     /// The document's JSON, for the coverage of response fields.
-    public var documentSource: JSON?
+    package var documentSource: JSON?
     /// The time allowed from the end of a request to the response's headers, or to its end if the body is buffered.
-    public var timeout = Duration.seconds(60)
+    package var timeout = Duration.seconds(60)
     /// JSON bodies up to this size are buffered and validated. Longer ones are streamed without validation.
-    public var heldBodyLimitBytes = 8 << 20
+    package var heldBodyLimitBytes = 8 << 20
     /// Whether the proxy replaces a response that violates the contract with a 502.
-    public var answersErrors = false
+    package var answersErrors = false
     /// Whether a request that violates the OpenAPI document fails the run.
-    public var strictRequests = false
+    package var strictRequests = false
     /// Whether input that the server ignores is a contract violation.
     package var failsOnIgnored = false
     /// Deviations of the real server that are listed in the report without failing it.
     package var knownDeviations: [KnownDeviation] = []
     /// The report keeps this many findings with their exchanges, and only counts further ones.
-    public var findingLimit = 200
+    package var findingLimit = 200
     /// The bodies that the report keeps with a finding are truncated to this size.
-    public var keptBodyLimitBytes = 32 << 10
-    public var minimumCoverage: Double?
+    package var keptBodyLimitBytes = 32 << 10
+    package var minimumCoverage: Double?
     /// A PEM file of certificate authorities to trust for the target, in addition to the system's.
-    public var caFile: String?
+    package var caFile: String?
     /// Opens the connections to the target. If set, `caFile` is not used.
     package var dialer: Dialer?
     /// The maximum number of simultaneous client connections. The system's own limit may be lower.
-    public var connectionLimit = 10_000
+    package var connectionLimit = 10_000
     /// How long a shutdown waits for requests in flight before it closes their connections.
-    public var stopLimit = Duration.seconds(4)
+    package var stopLimit = Duration.seconds(4)
     /// The wall clock, for the report.
-    public var wall: @Sendable () -> Instant
-    public var logger: Logger
+    package var wall: @Sendable () -> Instant
+    package var logger: Logger
 
-    public init(
+    package init(
         target: ProxyTarget, document: OpenAPIDocument, documentSource: JSON? = nil, logger: Logger,
         wall: @escaping @Sendable () -> Instant
     ) {

@@ -2,23 +2,23 @@ import HTTPSyntax
 import Sockets
 
 /// The server behind the proxy.
-public struct ProxyTarget: Sendable, Hashable {
+package struct ProxyTarget: Sendable, Hashable {
     /// The reason why a string is not a valid target URL.
-    public struct Fault: Error, Hashable, CustomStringConvertible {
-        public let description: String
+    package struct Fault: Error, Hashable, CustomStringConvertible {
+        package let description: String
     }
 
     /// The URL as the user wrote it.
-    public let text: String
-    public let usesTLS: Bool
+    package let text: String
+    package let usesTLS: Bool
     /// The host name or IP address, without the brackets of an IPv6 address.
-    public let host: String
-    public let port: Int
+    package let host: String
+    package let port: Int
     /// The prefix that is added to each request's path, such as `/worlds/a`. It may be empty.
-    public let basePath: String
+    package let basePath: String
 
     /// - Parameter text: `http://127.0.0.1:7070`, `https://scheduler0.example/base`.
-    public init(parsing text: String) throws(Fault) {
+    package init(parsing text: String) throws(Fault) {
         func refuse(_ reason: String) -> Fault { Fault(description: "'\(text)' \(reason)") }
         let url = URLParts(text)
         guard url.isHTTP, let name = url.host else {

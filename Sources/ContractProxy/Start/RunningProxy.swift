@@ -1,12 +1,12 @@
-public import ContractReport
+package import ContractReport
 import Sockets
 
 /// A proxy that accepts connections.
-public final class RunningProxy: Sendable {
+package final class RunningProxy: Sendable {
     /// `http://127.0.0.1:7071`
-    public let baseURL: String
+    package let baseURL: String
     /// The port that is actually bound, even if the options asked for port 0.
-    public let port: Int
+    package let port: Int
 
     private let proxyReport: ProxyReport
     private let running: Stoppable
@@ -19,13 +19,13 @@ public final class RunningProxy: Sendable {
     }
 
     /// A snapshot of the report so far.
-    public var report: Report { proxyReport.snapshot }
+    package var report: Report { proxyReport.snapshot }
 
     /// Stops accepting, lets the requests in flight finish, and returns when all is closed.
-    public func stop() async throws {
+    package func stop() async throws {
         try await running.stop()
     }
 
     /// Returns when the proxy has stopped, whoever has called ``stop()``.
-    public func waitUntilStopped() async throws { try await running.waitUntilStopped() }
+    package func waitUntilStopped() async throws { try await running.waitUntilStopped() }
 }

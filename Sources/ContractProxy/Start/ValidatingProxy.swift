@@ -1,13 +1,13 @@
-public import Sockets
+package import Sockets
 
-public typealias StartError = Sockets.StartError
+package typealias StartError = Sockets.StartError
 
 /// A proxy in front of any server that checks what passes through it against an OpenAPI document.
-public enum ValidatingProxy {
+package enum ValidatingProxy {
     /// Starts a proxy; returns when it accepts connections.
     ///
     /// - Throws: ``StartError`` when it cannot listen.
-    public static func start(_ options: ProxyOptions) async throws(StartError) -> RunningProxy {
+    package static func start(_ options: ProxyOptions) async throws(StartError) -> RunningProxy {
         let services = ProxyServices(options)
         let listener = try await Listener.bind(
             .tcp(host: options.host, port: options.port), connectionLimit: options.connectionLimit)

@@ -4,10 +4,10 @@ import WireJSON
 /// The contract violations that a user has accepted, identified by cause, so that only new ones fail a run.
 ///
 /// It is stored as a JSON file that people may edit: `{"accepted": [{"what": …, "cause": …, "where": […]}]}`.
-public struct Baseline: Sendable, Hashable {
+package struct Baseline: Sendable, Hashable {
     /// An error in a baseline file. The description includes its position.
-    public struct Fault: Error, Hashable, CustomStringConvertible {
-        public let description: String
+    package struct Fault: Error, Hashable, CustomStringConvertible {
+        package let description: String
     }
 
     /// Maps each cause's ID to the operations or checks in which it is accepted. An empty set accepts it everywhere.
@@ -16,7 +16,7 @@ public struct Baseline: Sendable, Hashable {
     private var words: [String: String] = [:]
 
     /// Accepts all the contract violations in a report, including those that an earlier baseline accepted.
-    public init(of report: Report) {
+    package init(of report: Report) {
         for finding in report.findings where finding.severity == .violation || finding.severity == .accepted {
             let sentence = FindingText(finding, in: report.coverage).sentence
             for cause in finding.causes {
@@ -26,7 +26,7 @@ public struct Baseline: Sendable, Hashable {
         }
     }
 
-    public init(parsing text: [UInt8]) throws(Fault) {
+    package init(parsing text: [UInt8]) throws(Fault) {
         try self.init(InputFile(bytes: text, name: "", kind: .baseline))
     }
 
@@ -68,7 +68,7 @@ public struct Baseline: Sendable, Hashable {
     }
 
     /// The file's contents. They are sorted, with one operation or check per line, so that a diff is easy to review.
-    public var text: String {
+    package var text: String {
         let entries = places.sorted { $0.key < $1.key }.map { id, places -> JSON in
             [
                 "what": .string(words[id] ?? id), "cause": .string(id),
@@ -78,7 +78,7 @@ public struct Baseline: Sendable, Hashable {
         return JSON.object(["accepted": .array(entries)]).prettyPrinted() + "\n"
     }
 
-    public var count: Int { places.count }
+    package var count: Int { places.count }
 
     /// Whether every cause of the finding is accepted at the place where it occurred.
     func accepts(_ finding: Finding) -> Bool {

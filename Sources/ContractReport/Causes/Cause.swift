@@ -3,13 +3,13 @@ import OpenAPIContract
 /// The underlying problem of a finding. A report groups findings that have the same cause.
 ///
 /// A problem has the same cause in every run, whatever IDs, dates and bodies the exchanges contain.
-public struct Cause: Sendable, Hashable {
+package struct Cause: Sendable, Hashable {
     /// A stable description, such as `gateway page 403`, `Project/required a member "accountId"` or
     /// `bodies: status 422, not 400`.
-    public let id: String
+    package let id: String
     /// The operation or check in which the problem occurred, or nil if it can affect any request at random. A baseline
     /// treats a known cause at a new place as a new violation.
-    public let place: String?
+    package let place: String?
 }
 
 extension Finding {

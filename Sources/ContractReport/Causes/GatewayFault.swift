@@ -5,7 +5,7 @@ import WireJSON
 ///
 /// A gateway, cache or load balancer sometimes responds in place of the server. Such a response says nothing about the
 /// server, and one wrong setting can affect thousands of exchanges.
-public enum GatewayFault: Sendable, Hashable {
+package enum GatewayFault: Sendable, Hashable {
     /// The gateway responded with a page of its own.
     case ownPage(status: Int)
     /// The gateway rate-limited the request.
@@ -24,7 +24,7 @@ public enum GatewayFault: Sendable, Hashable {
 
 extension GatewayFault {
     /// Returns nil if there is no response, or if the response came from the server itself, even if it is an error.
-    public init?(_ exchange: RecordedExchange) {
+    package init?(_ exchange: RecordedExchange) {
         guard let status = exchange.status else { return nil }
         if exchange.method == "GET", status < 300, let sign = Self.cacheSign(exchange) {
             self = .cached(sign: sign)

@@ -1,15 +1,15 @@
 /// A known way in which the real server departs from its documentation. Reports list it, but it does not fail a run.
-public struct KnownDeviation: Sendable, Hashable {
+package struct KnownDeviation: Sendable, Hashable {
     /// The row of server-behaviour 13.2.
-    public let row: Int
+    package let row: Int
     /// What the server does, in one sentence.
-    public let sentence: String
+    package let sentence: String
     /// The check failures that this deviation explains. Keep them specific, so that they do not hide other failures.
-    public let signs: [Sign]
+    package let signs: [Sign]
 
-    public struct Sign: Sendable, Hashable {
+    package struct Sign: Sendable, Hashable {
         /// A pattern for the check's full name, in which `*` matches any text.
-        public let check: String
+        package let check: String
         let symptom: Symptom
         /// A substring that the response body must contain. An empty string matches any body.
         let body: String
@@ -19,13 +19,13 @@ public struct KnownDeviation: Sendable, Hashable {
         }
     }
 
-    public init(row: Int, _ sentence: String, _ signs: [Sign]) {
+    package init(row: Int, _ sentence: String, _ signs: [Sign]) {
         self.row = row
         self.sentence = sentence
         self.signs = signs
     }
 
-    public func explains(_ finding: Finding) -> Bool {
+    package func explains(_ finding: Finding) -> Bool {
         if ExchangeDeviation(rawValue: row)?.explains(finding) == true { return true }
         guard let check = finding.checkName, finding.fault == nil else { return false }
         return signs.contains { sign in

@@ -1,24 +1,24 @@
-public import OpenAPIContract
-public import WireJSON
+package import OpenAPIContract
+package import WireJSON
 
 /// The result of validating an exchange against the OpenAPI document.
-public struct CheckedExchange: Sendable {
+package struct CheckedExchange: Sendable {
     /// This is nil if the document has no operation for the request's method and path.
-    public var operation: Operation?
-    public var request: [Violation] = []
-    public var response: [Violation] = []
+    package var operation: Operation?
+    package var request: [Violation] = []
+    package var response: [Violation] = []
     /// A method or path that is not documented.
-    public var undocumented: Finding.Expectation?
+    package var undocumented: Finding.Expectation?
     /// What could not be checked, and why.
-    public var unchecked: [String] = []
+    package var unchecked: [String] = []
     /// The number of entries in `unchecked` that are about a body.
     private(set) var uncheckedBodyCount = 0
     /// The response's body, when it is JSON.
-    public var responseJSON: JSON?
+    package var responseJSON: JSON?
     /// The parameters and fields that the request sent, including those that the server ignores.
     package var input = RequestInput()
 
-    public init(operation: Operation?) { self.operation = operation }
+    package init(operation: Operation?) { self.operation = operation }
 
     /// The raw value is the prefix of an entry in `unchecked`.
     package enum Body: String {
@@ -33,11 +33,11 @@ public struct CheckedExchange: Sendable {
     }
 
     /// The number of violations in the request and the response. An undocumented route counts as one.
-    public var faultCount: Int { request.count + response.count + (undocumented == nil ? 0 : 1) }
+    package var faultCount: Int { request.count + response.count + (undocumented == nil ? 0 : 1) }
 
     /// Returns one finding for each cause. An invalid response fails the run, but an invalid request is only a warning
     /// unless `strictRequests` is set.
-    public func findings(
+    package func findings(
         _ exchange: RecordedExchange, strictRequests: Bool = false, source: String? = nil
     ) -> [Finding] {
         var findings = responseFindings(exchange, source)
@@ -67,7 +67,7 @@ public struct CheckedExchange: Sendable {
     }
 
     /// Returns the findings about the response, or about an undocumented route.
-    public func responseFindings(_ exchange: RecordedExchange, _ source: String? = nil) -> [Finding] {
+    package func responseFindings(_ exchange: RecordedExchange, _ source: String? = nil) -> [Finding] {
         guard !response.isEmpty || undocumented != nil else { return [] }
         if operation != nil, let fault = GatewayFault(exchange) {
             return [Finding(operationID: operation?.id, source: source, exchange: exchange, fault: fault)]
@@ -99,7 +99,7 @@ public struct CheckedExchange: Sendable {
 
 extension Report {
     /// Counts a checked exchange and adds its findings. Their bodies are truncated to `bodyLimitBytes`.
-    public mutating func add(
+    package mutating func add(
         _ checked: CheckedExchange, of exchange: RecordedExchange, strictRequests: Bool = false,
         source: String? = nil, bodyLimitBytes: Int = 64 << 10
     ) {

@@ -1,19 +1,19 @@
 import HTTPSyntax
-public import OpenAPIContract
+package import OpenAPIContract
 import Synchronization
-public import WireJSON
+package import WireJSON
 
 /// Validates exchanges from any source against an OpenAPI document.
-public struct ExchangeChecker: Sendable {
-    public let document: OpenAPIDocument
+package struct ExchangeChecker: Sendable {
+    package let document: OpenAPIDocument
     private let inputs = ExpectedInputs()
 
-    public init(document: OpenAPIDocument) { self.document = document }
+    package init(document: OpenAPIDocument) { self.document = document }
 
     /// Validates the request and the response.
     ///
     /// - Parameter responseJSON: The response's body, if the caller has already parsed it.
-    public func check(_ exchange: RecordedExchange, responseJSON: JSON? = nil) -> CheckedExchange {
+    package func check(_ exchange: RecordedExchange, responseJSON: JSON? = nil) -> CheckedExchange {
         var checked = checkRequest(exchange)
         if let operation = checked.operation { checkResponse(exchange, operation, responseJSON, into: &checked) }
         return checked
@@ -140,7 +140,7 @@ extension RecordedBody {
 
 extension ExchangeChecker {
     /// The operation an exchange is for, when the document has one.
-    public func operationID(of exchange: RecordedExchange) -> String? {
+    package func operationID(of exchange: RecordedExchange) -> String? {
         guard let path = APIPath(of: exchange.path, in: document).text,
             case .operation(let operation, pathParameters: _) = document.match(method: exchange.method, path: path)
         else { return nil }

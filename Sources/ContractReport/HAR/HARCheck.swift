@@ -1,26 +1,26 @@
 import HTTPSyntax
-public import OpenAPIContract
+package import OpenAPIContract
 package import UserInput
-public import WireJSON
+package import WireJSON
 
 /// Checks recorded traffic: HAR 1.2, as browsers, proxies and HTTP tools write it.
-public struct HARCheck: Sendable {
-    public struct Options: Sendable {
+package struct HARCheck: Sendable {
+    package struct Options: Sendable {
         /// Only entries for these hosts are checked, each as `host` or `host:port`; empty for all.
-        public var hosts: [String] = []
+        package var hosts: [String] = []
         /// Whether a request that violates the OpenAPI document fails the run.
-        public var strictRequests = false
+        package var strictRequests = false
         /// Whether input that the server ignores is a contract violation.
         package var failsOnIgnored = false
-        public var minimumCoverage: Double?
+        package var minimumCoverage: Double?
         /// Contract violations that are accepted.
-        public var baseline: Baseline?
+        package var baseline: Baseline?
         /// Only entries at or under this path are checked. It has no trailing slash.
         package var basePath = ""
         /// Known deviations that are listed and do not fail the run.
         package var knownDeviations: [KnownDeviation] = []
 
-        public init(hosts: [String] = [], strictRequests: Bool = false, minimumCoverage: Double? = nil) {
+        package init(hosts: [String] = [], strictRequests: Bool = false, minimumCoverage: Double? = nil) {
             self.hosts = hosts
             self.strictRequests = strictRequests
             self.minimumCoverage = minimumCoverage
@@ -32,7 +32,7 @@ public struct HARCheck: Sendable {
     private let options: Options
 
     /// - Parameter source: The document's JSON, for the coverage of response fields.
-    public init(document: OpenAPIDocument, source: JSON? = nil, options: Options = Options()) {
+    package init(document: OpenAPIDocument, source: JSON? = nil, options: Options = Options()) {
         checker = ExchangeChecker(document: document)
         self.source = source
         self.options = options
@@ -41,7 +41,7 @@ public struct HARCheck: Sendable {
     /// Checks every entry.
     ///
     /// - Throws: If the bytes are not a HAR file or have no entry to check, because an empty check must not pass.
-    public func report(of bytes: [UInt8], fileName: String) throws(HARError) -> Report {
+    package func report(of bytes: [UInt8], fileName: String) throws(HARError) -> Report {
         try report(of: InputFile(bytes: bytes, name: fileName, kind: .har), addingTo: nil)
     }
 

@@ -1,16 +1,16 @@
 import CivilTime
 import HTTPSyntax
-public import WireJSON
+package import WireJSON
 
 /// Writes exchanges in HAR 1.2 format, which browsers and ``HARCheck`` can read. Secrets are masked.
-public struct HARWriter: Sendable {
+package struct HARWriter: Sendable {
     private let creator: JSON
 
-    public init(creator: String, version: String) {
+    package init(creator: String, version: String) {
         self.creator = ["name": .string(creator), "version": .string(version)]
     }
 
-    public func json(_ exchanges: [RecordedExchange]) -> JSON {
+    package func json(_ exchanges: [RecordedExchange]) -> JSON {
         ["log": ["version": "1.2", "creator": creator, "entries": .array(exchanges.map(entry))]]
     }
 

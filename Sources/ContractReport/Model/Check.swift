@@ -1,6 +1,6 @@
 /// One test case and its outcome.
-public struct Check: Sendable, Hashable {
-    public enum Outcome: Sendable, Hashable {
+package struct Check: Sendable, Hashable {
+    package enum Outcome: Sendable, Hashable {
         case passed
         /// The report's findings that name this check give the reasons.
         case failed
@@ -8,15 +8,15 @@ public struct Check: Sendable, Hashable {
     }
 
     /// A name that is unique within the scenario, such as `a job without project is refused`.
-    public var name: String
+    package var name: String
     /// The name of the group of checks that run in order with this one, such as `jobs` or `credentials`.
-    public var scenario: String
+    package var scenario: String
     /// The operation the check is about, when it is about one.
-    public var operationID: String?
-    public var outcome: Outcome
-    public var durationMilliseconds: Double
+    package var operationID: String?
+    package var outcome: Outcome
+    package var durationMilliseconds: Double
 
-    public init(
+    package init(
         name: String, scenario: String, operationID: String? = nil, outcome: Outcome, durationMilliseconds: Double = 0
     ) {
         self.name = name
@@ -27,5 +27,5 @@ public struct Check: Sendable, Hashable {
     }
 
     /// `jobs: a job without project is refused`
-    public var fullName: String { "\(scenario): \(name)" }
+    package var fullName: String { "\(scenario): \(name)" }
 }

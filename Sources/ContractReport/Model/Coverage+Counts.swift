@@ -23,31 +23,31 @@ extension Coverage {
     }
 
     /// The documented responses that did not occur, in the order of the OpenAPI document.
-    public var unseenPairs: [Pair] { units.filter { !$0.isSeen }.map(\.pair) }
+    package var unseenPairs: [Pair] { units.filter { !$0.isSeen }.map(\.pair) }
 
     /// How many parameters or request fields were sent, over all operations.
     func total(_ names: (Row) -> Names) -> (seen: Int, all: Int) {
         (rows.reduce(0) { $0 + names($1).seen.count }, rows.reduce(0) { $0 + names($1).all.count })
     }
 
-    public var seenPairCount: Int { units.count(where: \.isSeen) }
-    public var documentedPairCount: Int { units.count }
-    public var seenOperationCount: Int { rows.count { !$0.seen.isEmpty } }
-    public var documentedFieldCount: Int { rows.reduce(0) { $0 + $1.fields.values.reduce(0) { $0 + $1.count } } }
-    public var seenFieldCount: Int { rows.reduce(0) { $0 + $1.seenFields.values.reduce(0) { $0 + $1.count } } }
+    package var seenPairCount: Int { units.count(where: \.isSeen) }
+    package var documentedPairCount: Int { units.count }
+    package var seenOperationCount: Int { rows.count { !$0.seen.isEmpty } }
+    package var documentedFieldCount: Int { rows.reduce(0) { $0 + $1.fields.values.reduce(0) { $0 + $1.count } } }
+    package var seenFieldCount: Int { rows.reduce(0) { $0 + $1.seenFields.values.reduce(0) { $0 + $1.count } } }
 
-    public var provocablePairCount: Int { units.count { provocable?.contains($0.pair) ?? true } }
-    public var seenProvocablePairCount: Int {
+    package var provocablePairCount: Int { units.count { provocable?.contains($0.pair) ?? true } }
+    package var seenProvocablePairCount: Int {
         provocablePairCount - unseenPairs.count { provocable?.contains($0) ?? true }
     }
 
     /// The percentage of ``provocable`` responses that were seen, or 0 if there are none.
-    public var provocablePercentage: Double {
+    package var provocablePercentage: Double {
         provocablePairCount == 0 ? 0 : Double(seenProvocablePairCount) * 100 / Double(provocablePairCount)
     }
 
     /// The percentage of documented responses that were seen, or 0 if there are none.
-    public var percentage: Double {
+    package var percentage: Double {
         let all = documentedPairCount
         return all == 0 ? 0 : Double(seenPairCount) * 100 / Double(all)
     }

@@ -1,14 +1,14 @@
-public import OpenAPIContract
-public import WireJSON
+package import OpenAPIContract
+package import WireJSON
 
 /// Which of the documented responses were seen.
-public struct Coverage: Sendable, Hashable {
+package struct Coverage: Sendable, Hashable {
     /// A documented response of an operation: the unit that is counted.
-    public struct Pair: Sendable, Hashable {
-        public var operationID: String
-        public var status: StatusRange
+    package struct Pair: Sendable, Hashable {
+        package var operationID: String
+        package var status: StatusRange
 
-        public init(operationID: String, status: StatusRange) {
+        package init(operationID: String, status: StatusRange) {
             self.operationID = operationID
             self.status = status
         }
@@ -28,18 +28,18 @@ public struct Coverage: Sendable, Hashable {
     }
 
     /// One operation of the document.
-    public struct Row: Sendable, Hashable {
-        public let operationID: String
-        public let method: String
+    package struct Row: Sendable, Hashable {
+        package let operationID: String
+        package let method: String
         /// The path template with the server's prefix, such as `/api/v1/jobs/{id}`.
-        public let path: String
+        package let path: String
         /// The documented statuses, in ascending order.
-        public let documented: [StatusRange]
+        package let documented: [StatusRange]
         /// How often each status was seen, those that are not documented included.
-        public internal(set) var seen: [Int: Int] = [:]
+        package internal(set) var seen: [Int: Int] = [:]
         /// The fields of each documented response, as JSON pointers with `*` for any element: `/data/jobs/*/id`.
-        public internal(set) var fields: [StatusRange: Set<String>] = [:]
-        public internal(set) var seenFields: [StatusRange: Set<String>] = [:]
+        package internal(set) var fields: [StatusRange: Set<String>] = [:]
+        package internal(set) var seenFields: [StatusRange: Set<String>] = [:]
         /// Query parameters.
         var parameters = Names()
         /// Fields of the request body, as pointers.
@@ -51,27 +51,27 @@ public struct Coverage: Sendable, Hashable {
         var unsentInput: [String] { seen.isEmpty ? [] : parameters.unseen.map { "?\($0)" } + requestFields.unseen }
 
         /// The documented response that `status` is an instance of.
-        public func range(of status: Int) -> StatusRange? {
+        package func range(of status: Int) -> StatusRange? {
             [.exact(status), .hundreds(status / 100), .standard].first { documented.contains($0) }
         }
 
-        public func count(of range: StatusRange) -> Int {
+        package func count(of range: StatusRange) -> Int {
             seen.reduce(0) { $0 + (self.range(of: $1.key) == range ? $1.value : 0) }
         }
     }
 
     /// The operations, in the order of the OpenAPI document.
-    public internal(set) var rows: [Row]
+    package internal(set) var rows: [Row]
     /// The responses that a client can trigger with requests alone. Nil means all of them. The others depend on
     /// conditions that a client cannot create.
-    public var provocable: Set<Pair>?
+    package var provocable: Set<Pair>?
     /// Why a pair was not seen, as far as the checks can tell.
-    public var reasons: [Pair: String] = [:]
+    package var reasons: [Pair: String] = [:]
 
     let placeByID: [String: Int]
 
     /// - Parameter source: The document's JSON; with it, coverage also counts response fields.
-    public init(of document: OpenAPIDocument, source: JSON? = nil) {
+    package init(of document: OpenAPIDocument, source: JSON? = nil) {
         let prefix = document.serverPrefixes.first ?? ""
         let fields = source.map(ResponseFields.init)
         rows = document.operations.map { operation in
@@ -91,7 +91,7 @@ public struct Coverage: Sendable, Hashable {
     }
 
     /// Notes a response. `body` is its JSON, when it has one.
-    public mutating func record(operationID: String, status: Int, body: JSON? = nil) {
+    package mutating func record(operationID: String, status: Int, body: JSON? = nil) {
         guard let place = placeByID[operationID] else { return }
         rows[place].seen[status, default: 0] += 1
         guard let body, let range = rows[place].range(of: status), let fields = rows[place].fields[range],
@@ -108,7 +108,7 @@ public struct Coverage: Sendable, Hashable {
     }
 
     /// Adds the coverage of another run against the same OpenAPI document.
-    public mutating func merge(_ other: Coverage) {
+    package mutating func merge(_ other: Coverage) {
         for row in other.rows {
             guard let place = placeByID[row.operationID] else { continue }
             rows[place].seen.merge(row.seen, uniquingKeysWith: +)

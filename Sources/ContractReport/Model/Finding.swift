@@ -1,10 +1,10 @@
-public import OpenAPIContract
+package import OpenAPIContract
 
 /// A contract violation or a warning, with its evidence.
 ///
 /// A report merges findings that have the same cause. It keeps the first as the example and counts the others.
-public struct Finding: Sendable, Hashable {
-    public enum Severity: String, Sendable, Hashable, CaseIterable {
+package struct Finding: Sendable, Hashable {
+    package enum Severity: String, Sendable, Hashable, CaseIterable {
         /// The server or a gateway in front of it violated the contract. This fails the run.
         case violation = "breach"
         /// A problem that does not fail the run, such as a request that violates the OpenAPI document.
@@ -16,45 +16,45 @@ public struct Finding: Sendable, Hashable {
     }
 
     /// A failed expectation that does not come from a schema, described for people.
-    public struct Expectation: Sendable, Hashable {
+    package struct Expectation: Sendable, Hashable {
         /// For example, `status 404`.
-        public var expected: String
+        package var expected: String
         /// For example, `status 200`.
-        public var found: String
+        package var found: String
         package var subject = Subject.other
 
-        public init(expected: String, found: String) {
+        package init(expected: String, found: String) {
             self.expected = expected
             self.found = found
         }
     }
 
-    public var severity: Severity
+    package var severity: Severity
     package internal(set) var kind = Kind.response
     var summary: Summary?
     /// ``Check/fullName`` of the check it belongs to.
-    public var checkName: String?
-    public var operationID: String?
+    package var checkName: String?
+    package var operationID: String?
     /// Where the exchange came from, such as a user's test or an entry of a HAR file.
-    public var source: String?
+    package var source: String?
     /// This is nil if the finding is not about a single exchange.
-    public var exchange: RecordedExchange?
+    package var exchange: RecordedExchange?
     /// A gateway's fault. If it is set, it takes precedence over `violations` and `expectation`.
-    public var fault: GatewayFault?
+    package var fault: GatewayFault?
     /// The exchange's violations of the OpenAPI document, all with the same cause.
-    public var violations: [Violation]
-    public var expectation: Expectation?
+    package var violations: [Violation]
+    package var expectation: Expectation?
     /// The known deviation that explains it.
-    public internal(set) var deviation: KnownDeviation?
+    package internal(set) var deviation: KnownDeviation?
 
     /// The number of times that the cause occurred.
-    public internal(set) var count = 1
+    package internal(set) var count = 1
     /// The occurrences in order. There may be fewer than `count`, because a report can limit them.
     var occurrences: [Occurrence] = []
     /// The operations in which the cause occurred, in order of first occurrence.
-    public private(set) var operationIDs: [String] = []
+    package private(set) var operationIDs: [String] = []
     /// The checks in which the cause occurred, in order of first occurrence.
-    public private(set) var checkNames: [String] = []
+    package private(set) var checkNames: [String] = []
     /// The causes of all occurrences and of their `consequences`. A baseline must accept all of them.
     private(set) var causes: Set<Cause> = []
     /// The seriousness of the worst occurrence.
@@ -62,7 +62,7 @@ public struct Finding: Sendable, Hashable {
     /// The check's other failed expectations about the same exchange.
     private var consequences: [Expectation] = []
 
-    public init(
+    package init(
         severity: Severity = .violation, checkName: String? = nil, operationID: String? = nil, source: String? = nil,
         exchange: RecordedExchange?, fault: GatewayFault? = nil, violations: [Violation] = [],
         expectation: Expectation? = nil
@@ -78,10 +78,10 @@ public struct Finding: Sendable, Hashable {
     }
 
     /// The number of individual violations and failed expectations in this finding.
-    public var faultCount: Int { fault == nil && summary == nil ? violations.count + (expectation == nil ? 0 : 1) : 1 }
+    package var faultCount: Int { fault == nil && summary == nil ? violations.count + (expectation == nil ? 0 : 1) : 1 }
 
     /// Adds another failed expectation about the same exchange, so that the exchange is reported only once.
-    public mutating func absorb(_ consequence: Expectation) { consequences.append(consequence) }
+    package mutating func absorb(_ consequence: Expectation) { consequences.append(consequence) }
 
     /// A copy with its causes, seriousness, operations and checks filled in, ready to be grouped with others.
     var settled: Finding {

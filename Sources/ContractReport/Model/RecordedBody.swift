@@ -1,5 +1,5 @@
 /// As much of a request or response body as was recorded.
-public enum RecordedBody: Sendable, Hashable {
+package enum RecordedBody: Sendable, Hashable {
     /// The complete body. An empty array means that there was none.
     case whole([UInt8])
     /// The start of a truncated body, with its full length. It cannot be validated.
@@ -7,10 +7,10 @@ public enum RecordedBody: Sendable, Hashable {
     /// A body that was not read, with a reason such as `gzip`, `an event stream` or `longer than 8388608 bytes`.
     case unread(reason: String)
 
-    public static let none = RecordedBody.whole([])
+    package static let none = RecordedBody.whole([])
 
     /// The bytes that are known.
-    public var bytes: [UInt8] {
+    package var bytes: [UInt8] {
         switch self {
         case .whole(let bytes), .beginning(let bytes, length: _): bytes
         case .unread: []
@@ -18,7 +18,7 @@ public enum RecordedBody: Sendable, Hashable {
     }
 
     /// The body, no longer than `limitBytes`.
-    public func shortened(to limitBytes: Int) -> RecordedBody {
+    package func shortened(to limitBytes: Int) -> RecordedBody {
         guard bytes.count > limitBytes else { return self }
         switch self {
         case .whole(let bytes): return .beginning(Array(bytes.prefix(limitBytes)), length: bytes.count)

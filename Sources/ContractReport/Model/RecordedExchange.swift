@@ -1,37 +1,37 @@
-public import CivilTime
+package import CivilTime
 import HTTPSyntax
 
 /// A request and its response, as evidence in a report. Bodies may be truncated. Secrets are masked when the exchange
 /// is rendered, not here.
-public struct RecordedExchange: Sendable, Hashable {
+package struct RecordedExchange: Sendable, Hashable {
     /// A header or a query parameter. A repeated name is a repeated field.
-    public struct Field: Sendable, Hashable {
-        public var name: String
-        public var value: String
+    package struct Field: Sendable, Hashable {
+        package var name: String
+        package var value: String
 
-        public init(_ name: String, _ value: String) {
+        package init(_ name: String, _ value: String) {
             self.name = name
             self.value = value
         }
     }
 
     /// The method in upper case.
-    public var method: String
+    package var method: String
     /// The absolute, percent-encoded URL as it was sent, such as `http://127.0.0.1:7070/worlds/a/api/v1/jobs?limit=1`.
-    public var url: String
-    public var requestHeaders: [Field]
-    public var requestBody: RecordedBody
+    package var url: String
+    package var requestHeaders: [Field]
+    package var requestBody: RecordedBody
     /// Nil when no response came.
-    public var status: Int?
-    public var responseHeaders: [Field]
-    public var responseBody: RecordedBody
+    package var status: Int?
+    package var responseHeaders: [Field]
+    package var responseBody: RecordedBody
     /// The time from the request's first byte to the response's last byte.
-    public var durationMilliseconds: Double
-    public var startedAt: Instant?
+    package var durationMilliseconds: Double
+    package var startedAt: Instant?
     /// The kind of credential in each header, keyed by its lower-case name. Only the contract suite fills this in.
     package var credentials: [String: CredentialKind] = [:]
 
-    public init(
+    package init(
         method: String, url: String, requestHeaders: [Field] = [], requestBody: RecordedBody = .none,
         status: Int?, responseHeaders: [Field] = [], responseBody: RecordedBody = .none,
         durationMilliseconds: Double = 0, startedAt: Instant? = nil
@@ -48,10 +48,10 @@ public struct RecordedExchange: Sendable, Hashable {
     }
 
     /// The percent-encoded path, without the query.
-    public var path: String { URLParts(requestTarget: url).path }
+    package var path: String { URLParts(requestTarget: url).path }
 
     /// The percent-decoded query parameters, in order.
-    public var query: [Field] { URLParts(requestTarget: url).queryItems.map { Field($0.name, $0.value) } }
+    package var query: [Field] { URLParts(requestTarget: url).queryItems.map { Field($0.name, $0.value) } }
 
     /// Whether it is a browser's CORS preflight.
     var isPreflight: Bool { method == "OPTIONS" && requestHeaders["Access-Control-Request-Method"] != nil }

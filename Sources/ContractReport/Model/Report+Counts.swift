@@ -1,21 +1,21 @@
 extension Report {
-    public struct Counts: Sendable, Hashable {
-        public var passed = 0
-        public var failed = 0
-        public var skipped = 0
-        public var exchanges = 0
+    package struct Counts: Sendable, Hashable {
+        package var passed = 0
+        package var failed = 0
+        package var skipped = 0
+        package var exchanges = 0
         /// The number of contract violations, one for each cause, plus those omitted from the report.
-        public var contractViolations = 0
-        public var warnings = 0
+        package var contractViolations = 0
+        package var warnings = 0
         /// The number of findings that the user has accepted.
-        public var accepted = 0
+        package var accepted = 0
         /// The number of findings that a known deviation of the real server explains.
-        public var knownDeviations = 0
+        package var knownDeviations = 0
         /// The sum of ``Finding/faultCount`` over all findings, before they are grouped.
-        public var faults = 0
+        package var faults = 0
     }
 
-    public var counts: Counts {
+    package var counts: Counts {
         var counts = Counts()
         for check in checks {
             switch check.outcome {

@@ -1,32 +1,32 @@
-public import CivilTime
-public import OpenAPIContract
+package import CivilTime
+package import OpenAPIContract
 
 /// What a run of checks has found out about a server.
-public struct Report: Sendable {
-    public enum Kind: String, Sendable {
+package struct Report: Sendable {
+    package enum Kind: String, Sendable {
         case suite, har, proxy
         /// A test run against the mock: `exec` or the pytest plugin.
         case tests
     }
 
-    public var kind: Kind
+    package var kind: Kind
     /// The base URL, or the file, that was checked.
-    public var target: String
-    public var documentTitle: String
-    public var documentVersion: String
-    public var startedAt: Instant?
-    public var durationMilliseconds: Double
-    public var checks: [Check]
+    package var target: String
+    package var documentTitle: String
+    package var documentVersion: String
+    package var startedAt: Instant?
+    package var durationMilliseconds: Double
+    package var checks: [Check]
     /// One finding for each cause, in order of first occurrence.
-    public private(set) var findings: [Finding]
+    package private(set) var findings: [Finding]
     private var placeByCause: [FindingKey: Int] = [:]
     private var keptByKind: [Finding.Kind: Int] = [:]
     /// Contract violations that are accepted.
-    public var baseline: Baseline?
+    package var baseline: Baseline?
     /// The deviations that the server under test is known to have. They do not fail the run.
-    public var knownDeviations: [KnownDeviation] = []
+    package var knownDeviations: [KnownDeviation] = []
     /// Findings that were counted but not kept, see ``findingLimit``.
-    public var omitted: [Finding.Severity: Int] {
+    package var omitted: [Finding.Severity: Int] {
         omittedByKind.values.reduce(into: [:]) { $0.merge($1, uniquingKeysWith: +) }
     }
     private(set) var omittedByKind: [Finding.Kind: [Finding.Severity: Int]] = [:]
@@ -36,15 +36,15 @@ public struct Report: Sendable {
     package var severities: [Finding.Kind: Finding.Severity] = [:]
     /// The names of the differences and hazards that do not fail the run.
     package var acceptedDifferences: Set<String> = []
-    public private(set) var faultCounts: [Finding.Severity: Int] = [:]
+    package private(set) var faultCounts: [Finding.Severity: Int] = [:]
     /// The maximum number of findings that are kept. In a test run the limit applies to each kind separately, so that
     /// one kind cannot crowd out the kind that fails a test.
-    public let findingLimit: Int
-    public var coverage: Coverage
+    package let findingLimit: Int
+    package var coverage: Coverage
     /// The number of requests, including those that got no response.
-    public var exchangeCount: Int
+    package var exchangeCount: Int
     /// Counts the exchanges, or parts of them, that were not checked, by reason.
-    public private(set) var unchecked: [String: Int] = [:]
+    package private(set) var unchecked: [String: Int] = [:]
     /// The number of request and response bodies counted in `unchecked`.
     private(set) var uncheckedBodyCount = 0
     /// The constraints in the OpenAPI document that the validator does not enforce, each with its location.
@@ -54,15 +54,15 @@ public struct Report: Sendable {
     /// What a sweep has tried.
     package var sweepRows: [SweepRow] = []
     /// What else the reader should know, one line each.
-    public var notes: [String] = []
+    package var notes: [String] = []
     /// Whether the run was interrupted, in which case a lack of findings does not mean that it passed.
-    public var isInterrupted = false
+    package var isInterrupted = false
     private var couldNotRun = false
     /// The run fails if ``Coverage/provocablePercentage`` is below this.
-    public var minimumCoverage: Double?
+    package var minimumCoverage: Double?
     package var operationGate = OperationGate()
 
-    public init(
+    package init(
         kind: Kind, target: String, document: OpenAPIDocument, coverage: Coverage, startedAt: Instant? = nil,
         findingLimit: Int = .max
     ) {
@@ -81,7 +81,7 @@ public struct Report: Sendable {
     }
 
     /// Adds a finding. It is only counted if its cause has occurred before or ``findingLimit`` is reached.
-    public mutating func add(_ finding: Finding) { _ = isNews(judged(finding)) }
+    package mutating func add(_ finding: Finding) { _ = isNews(judged(finding)) }
 
     /// Adds a check and its findings.
     ///
@@ -89,7 +89,7 @@ public struct Report: Sendable {
     /// already reported, it is marked as skipped, because they say nothing about the behaviour that it tests.
     ///
     /// - Returns: The check with its outcome.
-    public mutating func add(_ check: Check, _ findings: [Finding]) -> Check {
+    package mutating func add(_ check: Check, _ findings: [Finding]) -> Check {
         var check = check
         for var finding in findings {
             finding.checkName = check.fullName
@@ -193,14 +193,14 @@ public struct Report: Sendable {
     }
 
     /// Adds a note for each baseline entry that did not occur. Call this only after a complete run.
-    public mutating func noteWhatIsGone() {
+    package mutating func noteWhatIsGone() {
         for words in baseline?.gone(from: self) ?? [] {
             notes.append("no longer occurs; remove it from the baseline: \(words)")
         }
     }
 
     /// Notes that something was not checked.
-    public mutating func addUnchecked(_ reason: String) { addUnchecked(reason, count: 1) }
+    package mutating func addUnchecked(_ reason: String) { addUnchecked(reason, count: 1) }
 
     package mutating func addUnchecked(in checked: CheckedExchange) {
         for reason in checked.unchecked { addUnchecked(reason) }
@@ -224,14 +224,14 @@ public struct Report: Sendable {
     }
 
     /// Whether the run has failed, which gives exit code 1.
-    public var hasFailed: Bool {
+    package var hasFailed: Bool {
         counts.failed > 0 || counts.contractViolations > 0 || !isCoveredEnough || !operationGate.isMet(by: coverage)
     }
 
     /// Whether the user has asked for a minimum of statuses or of operations.
     package var hasMinimum: Bool { minimumCoverage != nil || operationGate.minimum != nil }
 
-    public var isCoveredEnough: Bool { minimumCoverage.map { coverage.provocablePercentage >= $0 } ?? true }
+    package var isCoveredEnough: Bool { minimumCoverage.map { coverage.provocablePercentage >= $0 } ?? true }
 }
 
 /// Findings that share a key are grouped.

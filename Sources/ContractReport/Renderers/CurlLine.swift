@@ -5,7 +5,7 @@ import HTTPSyntax
 /// Credentials come from the environment variables that `exec` sets and `contract` reads, or from variables that the
 /// shell asks the user to set. Long lines are continued with `\`, and a subcommand generates long runs of one
 /// character.
-public struct CurlLine: Sendable {
+package struct CurlLine: Sendable {
     /// A body whose quoted form is longer than this is too long to paste, so the command refers to a file instead.
     private static let bodyLimitBytes = 8_000
     /// A single argument may have 128 KiB on Linux.
@@ -15,9 +15,9 @@ public struct CurlLine: Sendable {
         "host", "content-length", "connection", "transfer-encoding", "accept-encoding", "user-agent", "expect",
     ]
 
-    public let text: String
+    package let text: String
 
-    public init(_ exchange: RecordedExchange) {
+    package init(_ exchange: RecordedExchange) {
         var words = [exchange.method == "HEAD" ? "curl -I" : "curl -i"]
         let body = Self.body(exchange.requestBody)
         // With a body, curl would send a POST.

@@ -103,7 +103,7 @@ struct GatewayText {
 
 extension GatewayFault {
     /// Returns one line that says what the gateway did to the exchange and how to fix it.
-    public func words(for exchange: RecordedExchange) -> String {
+    package func words(for exchange: RecordedExchange) -> String {
         let text = GatewayText(self, Finding(exchange: exchange, fault: self), nil)
         return "\(text.label); \(text.advice)"
     }

@@ -1,7 +1,7 @@
 import UserInput
 
 /// The report for GitHub Actions: annotations for standard output, and Markdown for the step's summary.
-public struct GitHubReport: Sendable {
+package struct GitHubReport: Sendable {
     /// GitHub shows ten annotations of each level per step. Further findings appear only in the summary.
     static let annotationLimit = 10
     /// Findings shown in full in the summary, which may hold 1 MiB.
@@ -11,12 +11,12 @@ public struct GitHubReport: Sendable {
 
     private let report: Report
 
-    public init(_ report: Report) { self.report = report }
+    package init(_ report: Report) { self.report = report }
 
     // MARK: - Annotations
 
     /// Workflow commands, one a line: `::error title=…::…`.
-    public var annotations: String {
+    package var annotations: String {
         let contractViolations = report.rankedFindings.filter { $0.severity == .violation }
         let warnings = report.rankedFindings.filter { $0.severity == .warning }
         var lines = annotations("error", contractViolations) + annotations("warning", warnings)
@@ -48,7 +48,7 @@ public struct GitHubReport: Sendable {
     // MARK: - Summary
 
     /// Markdown for `$GITHUB_STEP_SUMMARY`.
-    public var stepSummary: String {
+    package var stepSummary: String {
         let words = ReportWords(report)
         var lines = [
             "## \(report.hasFailed ? "❌" : report.isInterrupted ? "⚠️" : "✅") \(Self.inline(words.verdict))", "",

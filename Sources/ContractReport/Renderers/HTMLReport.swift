@@ -4,16 +4,16 @@ import CivilTime
 ///
 /// All external text is escaped and written into the markup, so the page is complete without JavaScript. The script
 /// only filters rows and expands the findings for printing.
-public struct HTMLReport: Sendable {
+package struct HTMLReport: Sendable {
     let report: Report
     let words: ReportWords
 
-    public init(_ report: Report) {
+    package init(_ report: Report) {
         self.report = report
         words = ReportWords(report)
     }
 
-    public var text: String {
+    package var text: String {
         """
         <!DOCTYPE html>
         <html lang="en">

@@ -1,16 +1,16 @@
 import CivilTime
 import OpenAPIContract
-public import WireJSON
+package import WireJSON
 
 /// The report as JSON.
-public struct JSONReport: Sendable {
+package struct JSONReport: Sendable {
     private let report: Report
 
-    public init(_ report: Report) { self.report = report }
+    package init(_ report: Report) { self.report = report }
 
-    public var text: String { json.prettyPrinted() + "\n" }
+    package var text: String { json.prettyPrinted() + "\n" }
 
-    public var json: JSON {
+    package var json: JSON {
         let counts = report.counts
         return [
             "kind": .string(report.kind.rawValue),

@@ -4,7 +4,7 @@
 /// Each scenario is a test suite, and each check is a test case. Findings without a check become cases in the suite
 /// `contract`. An operation without violations becomes a passing case, so that recorded traffic gives a readable list
 /// too.
-public struct JUnitReport: Sendable {
+package struct JUnitReport: Sendable {
     private struct Case {
         var suite: String
         var name: String
@@ -20,9 +20,9 @@ public struct JUnitReport: Sendable {
 
     private let report: Report
 
-    public init(_ report: Report) { self.report = report }
+    package init(_ report: Report) { self.report = report }
 
-    public var text: String {
+    package var text: String {
         let cases = Self.distinctlyNamed(cases)
         let suites = Dictionary(grouping: cases, by: \.suite)
         var seen: Set<String> = []

@@ -1,15 +1,15 @@
 /// A parsed value of `--report`, such as `junit=results.xml`, `json=-` for standard output, or `github`.
-public struct ReportDestination: Sendable, Hashable {
+package struct ReportDestination: Sendable, Hashable {
     /// An invalid value, with a message for the user.
-    public struct Fault: Error, Hashable, CustomStringConvertible {
-        public let description: String
+    package struct Fault: Error, Hashable, CustomStringConvertible {
+        package let description: String
     }
 
-    public let format: ReportFormat
+    package let format: ReportFormat
     /// Nil for `github`, which goes to standard output and `$GITHUB_STEP_SUMMARY`, and for `-`, standard output.
-    public let path: String?
+    package let path: String?
 
-    public init(parsing text: String) throws(Fault) {
+    package init(parsing text: String) throws(Fault) {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
         let forms = "junit=FILE, json=FILE, html=FILE, text=FILE or github"
         guard let format = ReportFormat(rawValue: parts[0]) else {

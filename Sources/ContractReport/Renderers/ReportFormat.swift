@@ -1,9 +1,9 @@
 /// How a report can be written.
-public enum ReportFormat: String, Sendable, Hashable, CaseIterable {
+package enum ReportFormat: String, Sendable, Hashable, CaseIterable {
     case text, junit, json, html, github
 
     /// Renders the report. For `github` this returns only the annotations; ``GitHubReport`` has the step summary.
-    public func render(_ report: Report) -> String {
+    package func render(_ report: Report) -> String {
         switch self {
         case .text: TerminalReport(report).text
         case .junit: JUnitReport(report).text
@@ -13,7 +13,7 @@ public enum ReportFormat: String, Sendable, Hashable, CaseIterable {
         }
     }
 
-    public var contentType: String {
+    package var contentType: String {
         switch self {
         case .text, .github: "text/plain; charset=utf-8"
         case .junit: "application/xml; charset=utf-8"

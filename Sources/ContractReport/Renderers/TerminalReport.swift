@@ -1,8 +1,8 @@
 import OpenAPIContract
 
 /// The report as plain text, either shortened to fit a terminal's screen or complete for a file.
-public struct TerminalReport: Sendable {
-    public enum Length: Sendable {
+package struct TerminalReport: Sendable {
+    package enum Length: Sendable {
         case screen, whole
     }
 
@@ -12,14 +12,14 @@ public struct TerminalReport: Sendable {
     private let usesColors: Bool
 
     /// - Parameter usesColors: Whether the terminal shows ANSI colours.
-    public init(_ report: Report, _ length: Length = .whole, usesColors: Bool = false) {
+    package init(_ report: Report, _ length: Length = .whole, usesColors: Bool = false) {
         self.report = report
         words = ReportWords(report)
         self.length = length
         self.usesColors = usesColors
     }
 
-    public var text: String {
+    package var text: String {
         var lines = [words.title, ""] + findings
         switch length {
         case .whole: lines += [known, skipped(Int.max), table, unsentInput, [words.coverage], words.remarks].joined()
@@ -37,7 +37,7 @@ public struct TerminalReport: Sendable {
     }
 
     /// The outcome in one line, such as `RED: 2 breaches (…)`.
-    public var verdict: String { "\(words.verdict) (\(words.summary); \(words.coverage))" }
+    package var verdict: String { "\(words.verdict) (\(words.summary); \(words.coverage))" }
 
     private enum Color: String {
         case red = "31"

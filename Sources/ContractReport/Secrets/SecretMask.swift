@@ -1,22 +1,22 @@
 import Secrets
 
 /// Hides the secrets in what a log or a report shows. `SecretName` defines them, and `SecretWalk` finds them.
-public enum SecretMask {
+package enum SecretMask {
     static let hidden = SecretWalk.hidden
 
     /// Masks the value of a header or a field.
-    public static func shown(_ value: String, of name: String) -> String {
+    package static func shown(_ value: String, of name: String) -> String {
         SecretWalk.masked(value, as: SecretName(name.utf8))
     }
 
     /// Masks a URL's login and the secrets in its query.
-    public static func shown(url: String) -> String { SecretWalk.masked(url) }
+    package static func shown(url: String) -> String { SecretWalk.masked(url) }
 
     /// Masks the secrets in a body or a message.
-    public static func shown(text: String) -> String { SecretWalk.masked(text) }
+    package static func shown(text: String) -> String { SecretWalk.masked(text) }
 
     /// Masks a violation's `found`, which quotes the value at `pointer`.
-    public static func shown(found: String, at pointer: String) -> String {
+    package static func shown(found: String, at pointer: String) -> String {
         let isSecret = pointer.utf8.split(separator: UInt8(ascii: "/")).contains { SecretName.hidesContents($0) }
         guard isSecret, let type = ["string ", "integer ", "number "].first(where: found.hasPrefix) else {
             return shown(text: found)

@@ -1,15 +1,15 @@
-public import CivilTime
-public import ContractReport
-public import OpenAPIContract
+package import CivilTime
+package import ContractReport
+package import OpenAPIContract
 import Scheduler0Client
 import Synchronization
-public import WireJSON
+package import WireJSON
 
 /// Checks a server against Scheduler0's contract by running a series of scenarios.
 ///
 /// The suite creates credentials and other resources in accounts of its own, and deletes what it can afterwards, even
 /// if its task is cancelled. The API cannot delete accounts, so they remain and the next run reuses them.
-public struct Suite: Sendable {
+package struct Suite: Sendable {
     private let target: SuiteTarget
     private let options: SuiteOptions
     private let document: OpenAPIDocument
@@ -19,7 +19,7 @@ public struct Suite: Sendable {
     /// - Parameters:
     ///   - source: The document's JSON, for the coverage of response fields.
     ///   - wall: Returns the current wall-clock time.
-    public init(
+    package init(
         target: SuiteTarget, options: SuiteOptions = .init(), document: OpenAPIDocument, source: JSON? = nil,
         wall: @escaping @Sendable () -> Instant
     ) {
@@ -31,12 +31,12 @@ public struct Suite: Sendable {
     }
 
     /// Name and summary of every scenario.
-    public static var scenarios: [(name: String, summary: String)] { Scenarios.all.map { ($0.name, $0.summary) } }
+    package static var scenarios: [(name: String, summary: String)] { Scenarios.all.map { ($0.name, $0.summary) } }
 
     /// Runs the scenarios and returns the report. `progress` is called after each check.
     ///
     /// - Throws: ``CouldNotRun`` when there is nothing to report.
-    public func run(progress: @escaping @Sendable (Check) -> Void = { _ in }) async throws(CouldNotRun) -> Report {
+    package func run(progress: @escaping @Sendable (Check) -> Void = { _ in }) async throws(CouldNotRun) -> Report {
         let scenarios = try Scenarios.chosen(by: options)
         let started = ContinuousClock.now
         let session = session(progress)

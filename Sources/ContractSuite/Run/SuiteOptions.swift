@@ -1,41 +1,41 @@
-public import ContractReport
+package import ContractReport
 
-public struct SuiteOptions: Sendable {
+package struct SuiteOptions: Sendable {
     /// The behaviour to expect where the real server departs from its documentation.
-    public enum Profile: String, Sendable, CaseIterable {
+    package enum Profile: String, Sendable, CaseIterable {
         case documented, server
     }
 
     /// The names or name prefixes of the scenarios to run. If it is empty, all of them run.
-    public var only: [String] = []
+    package var only: [String] = []
     /// The names or name prefixes of the scenarios to leave out.
-    public var except: [String] = []
+    package var except: [String] = []
     /// Ends after the first check that fails.
-    public var failsFast = false
+    package var failsFast = false
     /// The longest one exchange may take.
-    public var timeout = Duration.seconds(60)
+    package var timeout = Duration.seconds(60)
     /// The longest an async task may take.
-    public var taskTimeout = Duration.seconds(60)
+    package var taskTimeout = Duration.seconds(60)
     /// The maximum number of requests per second, or nil for no limit.
-    public var rate: Double?
+    package var rate: Double?
     /// The random seed for the order of the scenarios and for their test data.
-    public var seed: UInt64 = 0
+    package var seed: UInt64 = 0
     /// The run fails if it sees a smaller percentage of the documented responses that a request can trigger.
-    public var minimumCoverage: Double?
+    package var minimumCoverage: Double?
     /// Contract violations that are accepted.
-    public var baseline: Baseline?
+    package var baseline: Baseline?
     /// With `server`, the real server's known deviations are listed but do not fail the run.
-    public var profile = Profile.documented
+    package var profile = Profile.documented
     /// Whether to run checks that would harm a production cluster: rotating secrets, restoring backups, removing nodes
     /// and exhausting quotas. With nil, they run only if the API under test is proven to be this mock.
-    public var mayHarm: Bool?
+    package var mayHarm: Bool?
     /// The longest to wait for a server that keeps rejecting a request with `Retry-After`.
     package var maximumWait = Duration.seconds(15)
     package var userAgent = "scheduler0-mock"
     /// Quirks that are known to be present or absent, by name; `profile` decides the others.
     package var quirks: [String: Bool] = [:]
 
-    public init() {}
+    package init() {}
 
     /// Whether every scenario is selected. Only such a run can tell that a response or a violation never occurs.
     var isWhole: Bool { only.isEmpty && except.isEmpty }

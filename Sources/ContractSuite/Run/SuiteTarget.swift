@@ -1,19 +1,19 @@
 import HTTPSyntax
-public import Scheduler0Client
+package import Scheduler0Client
 
 /// The server a suite is pointed at, and what it may use there.
-public struct SuiteTarget: Sendable {
+package struct SuiteTarget: Sendable {
     /// The URL of the server or of one world of a mock, without `/api/v1`, such as `http://127.0.0.1:7070/worlds/a`.
-    public let baseURL: String
+    package let baseURL: String
     /// An API key with its secret.
-    public var key: (key: String, secret: String)?
-    public var operatorLogin: (username: String, password: String)?
+    package var key: (key: String, secret: String)?
+    package var operatorLogin: (username: String, password: String)?
     /// The key's account. The suite also works in it if it cannot create accounts of its own.
-    public var account: Int64?
+    package var account: Int64?
     /// Whether the suite stays in `account` even where it might use accounts of its own.
-    public var staysInAccount = false
+    package var staysInAccount = false
     /// A custom transport, or nil for the default HTTP client.
-    public var transport: (any Transport)?
+    package var transport: (any Transport)?
     /// The headers that `transport` adds to every request. Reports mask their values.
     package var addedHeaders: [(name: String, value: String)] = []
     let hadLoginInURL: Bool
@@ -25,7 +25,7 @@ public struct SuiteTarget: Sendable {
     }
 
     /// - Parameter baseURL: May end in `/api/v1`, as the base URLs of some clients do.
-    public init(
+    package init(
         baseURL: String, key: (key: String, secret: String)? = nil,
         operatorLogin: (username: String, password: String)? = nil, account: Int64? = nil,
         transport: (any Transport)? = nil

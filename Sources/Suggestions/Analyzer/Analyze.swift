@@ -1,5 +1,5 @@
-public import CivilTime
-public import WireJSON
+package import CivilTime
+package import WireJSON
 
 /// Finds the commitments, requests, reminders, deadlines and pending items in a conversation.
 ///
@@ -12,7 +12,7 @@ public import WireJSON
 ///   - now: the response's `analyzed_at`. The analysis itself uses the timestamps of the messages.
 ///   - requestNumber: determines `request_id`. Different numbers below 2^48 give different IDs.
 /// - Returns: the `data` of the response, or what is wrong with the request.
-public func analyze(_ body: JSON, now: Instant, requestNumber: UInt64) -> Result<JSON, AnalyzerProblem> {
+package func analyze(_ body: JSON, now: Instant, requestNumber: UInt64) -> Result<JSON, AnalyzerProblem> {
     do {
         let request = try AnalyzerRequest(body)
         let analysis = ConversationAnalyzer.analyze(request)

@@ -2,7 +2,7 @@
 ///
 /// Documented: server-behaviour 10.4 for `noMessages` and `unsupportedLocale`. The other cases stand for the real
 /// server's analyzer and JSON decoding errors. Their messages are the mock's own, and say what to correct.
-public enum AnalyzerProblem: Error, Hashable, Sendable {
+package enum AnalyzerProblem: Error, Hashable, Sendable {
     case noMessages
     /// `options.locale` is not an English locale.
     case unsupportedLocale(String)
@@ -22,7 +22,7 @@ public enum AnalyzerProblem: Error, Hashable, Sendable {
     case limitExceeded(field: String, limit: Int, unit: String)
 
     /// The stage at which the real server would detect the problem, which decides the HTTP status.
-    public enum Stage: Hashable, Sendable {
+    package enum Stage: Hashable, Sendable {
         /// Decoding of the JSON text (422).
         case decoding
         /// Checks before the analysis (400).
@@ -31,7 +31,7 @@ public enum AnalyzerProblem: Error, Hashable, Sendable {
         case analysis
     }
 
-    public var stage: Stage {
+    package var stage: Stage {
         switch self {
         case .wrongType: .decoding
         case .noMessages, .unsupportedLocale, .limitExceeded: .validation
@@ -40,7 +40,7 @@ public enum AnalyzerProblem: Error, Hashable, Sendable {
     }
 
     /// A machine-readable code. The real server sends only `UNSUPPORTED_LOCALE`.
-    public var code: String {
+    package var code: String {
         switch self {
         case .noMessages: "NO_MESSAGES"
         case .unsupportedLocale: "UNSUPPORTED_LOCALE"
@@ -55,7 +55,7 @@ public enum AnalyzerProblem: Error, Hashable, Sendable {
     }
 
     /// The field at fault; nil when it is the request as a whole.
-    public var field: String? {
+    package var field: String? {
         switch self {
         case .noMessages: "messages"
         case .unsupportedLocale: "options.locale"
@@ -67,7 +67,7 @@ public enum AnalyzerProblem: Error, Hashable, Sendable {
         }
     }
 
-    public var message: String {
+    package var message: String {
         switch self {
         case .noMessages: "at least one message is required"
         case .unsupportedLocale(let locale):

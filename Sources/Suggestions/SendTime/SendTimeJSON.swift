@@ -1,5 +1,5 @@
-public import CivilTime
-public import WireJSON
+package import CivilTime
+package import WireJSON
 
 /// Finds the best times to send a message to people in several zones.
 ///
@@ -12,7 +12,7 @@ public import WireJSON
 ///   - now: the reference time of a request that has none.
 ///   - requestID: the `request_id` of the response (`req_` and a ksuid).
 /// - Returns: the `data` of the response, even if no time is suitable, or what is wrong with the request.
-public func suggestSendTimes(_ body: JSON, now: Instant, requestID: String) -> Result<JSON, SendTimeProblem> {
+package func suggestSendTimes(_ body: JSON, now: Instant, requestID: String) -> Result<JSON, SendTimeProblem> {
     let request: SendTimeRequest
     do { request = try SendTimeRequest(body) } catch { return .failure(SendTimeProblem(error)) }
     do {

@@ -1,13 +1,13 @@
-public import WireJSON
+package import WireJSON
 
 /// An error response to a request for send times.
 ///
 /// Read in source: server-behaviour 10.5, Refusals, in this order.
-public struct SendTimeProblem: Error, Hashable, Sendable {
-    public let status: Int
-    public let message: String
+package struct SendTimeProblem: Error, Hashable, Sendable {
+    package let status: Int
+    package let message: String
     /// The `data` field of the response.
-    public let data: JSON
+    package let data: JSON
 
     private init(_ code: String, _ field: String, _ message: String) {
         status = 400

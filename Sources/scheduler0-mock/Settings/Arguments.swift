@@ -1,6 +1,6 @@
 public import ArgumentParser
 import CivilTime
-public import ContractSuite
+package import ContractSuite
 public import Logging
 public import MockCore
 public import MockServer
