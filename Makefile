@@ -160,7 +160,7 @@ test-e2e: $(E2E_SUITES)
 
 $(E2E_SUITES): test-e2e-%:
 	@SCHEDULER0_MOCK_BINARY="$(PROGRAM)" bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' \
-		$$(ls IntegrationTests/e2e/test_*.py | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
+		$$(ls IntegrationTests/e2e/*/test_*.py | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
 
 test-e2e-extra:
 	@SCHEDULER0_MOCK_BINARY="$(PROGRAM)" bash .ci/pytest $(PYTEST_FLAGS) -m extra IntegrationTests/e2e

@@ -12,7 +12,7 @@ import WireJSON
         }
     }
 
-    /// Flask quirks are tested with that API, and those that only warn in `IntegrationTests/e2e/test_observed.py`.
+    /// Flask quirks are tested with that API, and those that only warn in `IntegrationTests/e2e/differences/test_observed.py`.
     @Test(arguments: Quirk.allCases.filter { $0.facts.evidence != .flask && !$0.isWarningOnly })
     func aQuirkChangesTheOutcomeWhenOnAndIsReportedWhenOff(_ quirk: Quirk) throws {
         let documented = try world(quirk, isOn: false)

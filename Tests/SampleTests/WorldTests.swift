@@ -3,7 +3,7 @@ import Scheduler0Testing
 import Synchronization
 import Testing
 
-/// The calls of a world. `IntegrationTests/e2e/test_swift_package.py` has the tests that must fail.
+/// The calls of a world. `IntegrationTests/e2e/packages/test_swift_package.py` has the tests that must fail.
 @Suite struct WorldTests {
     private let daily = JobCreate(projectID: 123, timezone: "UTC", executorID: 456, spec: "0 0 9 * * *", data: "tea")
 

@@ -25,7 +25,7 @@ if [ -n "$oldest" ]; then
     PART=plugin "$python" -m pytest -p no:cacheprovider python/tests \
         --ignore=python/tests/test_{layout,server,wheel,world}.py "$@"
     PART=sweep PATH=$PWD/$(dirname "$python"):$PATH "$python" -m pytest -p no:cacheprovider \
-        IntegrationTests/e2e/test_sweep.py -m 'not any_pytest' "$@"
+        IntegrationTests/e2e/sweep/test_sweep.py -m 'not any_pytest' "$@"
     exit
 fi
 

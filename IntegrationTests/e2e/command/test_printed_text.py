@@ -1,0 +1,71 @@
+"""What a command quotes from a user or a receiver is no command to a terminal or a CI system."""
+
+import json
+import re
+import threading
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+import pytest
+from support.calls import JOB, api, executor
+
+from scheduler0_mock import Server
+
+TEXT = "MARK\x1b[2J\x9b1m\r\n::error::a\n  ::add-mask::b ##[error]c ##vso[task.complete]"
+
+
+def assert_is_text(output):
+    assert "MARK" in output
+    assert not re.search(r"[\x1b\x9b\r]|^\s*::|##\w*\[", output, re.MULTILINE), output
+
+
+def printed(cli, *arguments):
+    result = cli(*arguments, text=False)
+    return (result.stdout + result.stderr).decode()
+
+
+@pytest.fixture
+def receiver():
+    class Handler(BaseHTTPRequestHandler):
+        def do_POST(self):
+            self.rfile.read(int(self.headers["Content-Length"]))
+            self.send_response_only(500)
+            self.end_headers()
+            self.wfile.write(TEXT.encode())
+
+    with HTTPServer(("127.0.0.1", 0), Handler) as server:
+        threading.Thread(target=server.serve_forever, args=[0.01], daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}"
+        server.shutdown()
+
+
+def test_run_jobs_and_advance_escape_users_text(scheduler0_mock, receiver, cli):
+    job = {**JOB, "executorId": executor(scheduler0_mock, receiver), "data": TEXT}
+    api(scheduler0_mock, "POST", "/api/v1/jobs", [job])
+    for command in (["run", 1], ["jobs"], ["advance", "1d"]):
+        assert_is_text(printed(cli, *command, "--url", scheduler0_mock.url))
+    assert json.loads(printed(cli, "jobs", "--json", "--url", scheduler0_mock.url))["jobs"][0]["data"] == TEXT
+
+
+@pytest.mark.parametrize(
+    "seed", [{TEXT: 1}, {"jobs": [{"spec": TEXT}]}, {"jobs": [{"spec": "@daily", "timezone": TEXT}]}]
+)
+def test_seed_errors_escape_users_text(cli, tmp_path, seed):
+    (tmp_path / "seed.json").write_text(json.dumps(seed))
+    assert_is_text(printed(cli, "exec", "--seed-file", "seed.json", "--", "true"))
+
+
+def test_replay_reports_and_the_log_escape_users_text(cli, tmp_path):
+    with Server(log_level="debug") as server:
+        world = server.world()
+        world.call("PUT", "report")
+        api(world, "POST", "/api/v1/jobs", [{**JOB, TEXT: 1, "retryMax": TEXT}])
+        api(world, "GET", "/api/v1/MARK%1b%0a::error::%23%23[error]")
+        recording = world.call("GET", "recording")
+        (tmp_path / "report.json").write_text(json.dumps(world.call("GET", "report")))
+    assert_is_text(server.log)
+    assert_is_text(printed(cli, "report", "report.json", "--report", "text=-"))
+    recording["steps"][-1]["request"]["path"] = f"/api/v1/{TEXT}"
+    for changes in ({}, {"incomplete": TEXT}):
+        recording["steps"][-1]["response"]["status"] = 200
+        (tmp_path / "recording.json").write_text(json.dumps(recording | changes))
+        assert_is_text(printed(cli, "replay", "recording.json"))

@@ -1,0 +1,156 @@
+"""`contract` against servers it must not damage, and servers that are slow, old or subtly wrong."""
+
+import json
+import re
+from dataclasses import replace
+
+import pytest
+from support.cluster_stand_in import KEY, OPERATOR, Response, envelope, gateway, mock, older_server, rows, run
+
+DESTRUCTIVE = re.compile(r"rotate-secret|^/cluster/(?!list-nodes)")
+
+
+@pytest.fixture
+def cluster():
+    with mock(no_admin=True) as url:
+        yield url
+
+
+def contract(respond, *options):
+    with gateway(respond) as front:
+        return run("contract", "--base-url", front.url, *options), front.requests
+
+
+def test_no_project_is_left_in_the_system_account(cluster):
+    result, requests = contract(lambda r: r.send(cluster), *OPERATOR, "--account-id", "1", "--only", "projects,jobs")
+    assert result.returncode == 0, result.stdout + result.stderr
+    assert [r.path for r in requests if (r.method, r.path) == ("POST", "/projects")] == []
+
+
+@pytest.mark.parametrize("route", ["catch-all", "another mock", "mirror", "cluster only", "the mock itself"])
+def test_destructive_checks_need_proof_of_a_mock(cluster, route):
+    with mock() as other:
+
+        def respond(request):
+            if not request.target.startswith("/api/"):
+                return Response(200, b'{"status":"ok"}') if route == "catch-all" else request.send(other)
+            if route == "mirror":
+                request.send(other)
+            is_mocked = route == "the mock itself" or (route == "cluster only" and "/cluster" not in request.path)
+            return request.send(other if is_mocked else cluster)
+
+        result, requests = contract(respond, *OPERATOR, "--only", "cluster,rotation", "--except", "cluster-states")
+    assert result.returncode == 0, result.stdout
+    destructive = [r.path for r in requests if r.method == "POST" and DESTRUCTIVE.search(r.path)]
+    assert bool(destructive) == (route == "the mock itself")
+    assert all(r.headers["User-Agent"].startswith("scheduler0-mock/") for r in requests)
+
+
+@pytest.mark.parametrize("fault", ["wrong types", "no JSON", "500", "accepts anything"])
+def test_rows_are_deleted_whatever_the_response(cluster, fault):
+    def respond(request):
+        if fault == "accepts anything" and (request.method, request.path) == ("POST", "/credentials"):
+            request.body = b'{"createdBy":"anyone"}'
+        response = request.send(cluster)
+        if response.status != 201:
+            return response
+        return {
+            "wrong types": envelope(201, {**response.data, "id": str(response.data["id"]), "scopes": 7}),
+            "no JSON": Response(201, b"created"),
+            "500": envelope(500, "timed out"),
+        }.get(fault, response)
+
+    before = rows(cluster)
+    result, _ = contract(respond, *KEY, "--only", "credentials,projects,executors")
+    assert result.returncode == 1
+    assert rows(cluster) == before
+    assert "left on the server" not in result.stdout + result.stderr
+
+
+@pytest.mark.parametrize("status", [400, 404, 500])
+def test_rows_that_cannot_be_deleted_are_listed(cluster, status):
+    before = rows(cluster)["credentials"]
+    result, _ = contract(
+        lambda r: envelope(status, "no") if r.method == "DELETE" else r.send(cluster), *KEY, "--only", "credentials")
+    left = sorted(row["id"] for row in rows(cluster)["credentials"] if row not in before)
+    listed = re.search(r"left on the server: credentials ([\d, ]+) in account 123", result.stderr)[1]
+    assert left and set(left) <= set(map(int, listed.split(",")))
+
+
+@pytest.mark.parametrize("command", ["contract", "calibrate"])
+@pytest.mark.parametrize("login", ["http://me:hunter2", "http://me:hunter2/#?", "me:hunter2", "ftp://me:a@hunter2"])
+def test_a_password_in_the_base_url_is_not_printed(cluster, command, login):
+    result = run(command, "--base-url", f"{login}@{cluster[7:]}", "--username", "me", "--password", "wrong")
+    assert result.returncode == 2
+    assert "hunter2" not in result.stdout + result.stderr
+
+
+@pytest.mark.parametrize("retry_after", ["0", "Fri, 01 Jan 2021 00:00:00 GMT"])
+def test_retry_after_in_the_envelope_is_respected(cluster, retry_after):
+    numbers = iter(range(10_000))
+    limited = envelope(429, "slow down", {"Retry-After": retry_after})
+    result, _ = contract(lambda r: r.send(cluster) if next(numbers) % 7 else limited, *KEY, "--only", "projects")
+    assert result.returncode == 0, result.stdout
+    assert "0 failed, 0 skipped" in result.stdout
+
+
+@pytest.mark.parametrize("headers", [{"Retry-After": "1"}, {"Retry-After": "9" * 30}, {}])
+@pytest.mark.parametrize("allowed, code", [(0, 2), (30, 1)])
+def test_a_lasting_429_ends_the_run(cluster, headers, allowed, code):
+    numbers = iter(range(10_000))
+    result, requests = contract(
+        lambda r: r.send(cluster) if next(numbers) < allowed else envelope(429, "slow down", headers),
+        *KEY, "--max-wait", "1")
+    assert result.returncode == code
+    assert "429" in result.stdout + result.stderr
+    assert len(requests) < allowed + 15
+    assert ("left on the server: credentials" in result.stderr) == bool(allowed)
+
+
+@pytest.mark.parametrize("login", [KEY, OPERATOR], ids=["key", "operator"])
+def test_an_older_server_is_checked_as_far_as_it_goes(cluster, login):
+    before = rows(cluster)
+    result, requests = contract(
+        older_server(cluster), *login, "--only", "paging,projects,jobs,executors,authentication", "--report", "text=-")
+    assert result.returncode == 1
+    for once in ["probably an older version", "missing routes: ", "lists require limit and offset"]:
+        assert sum(once in line and "already reported" not in line for line in result.stdout.splitlines()) == 1
+    assert "/executors" in re.search("missing routes: .*", result.stdout)[0]
+    assert "found 404" not in result.stdout and "header names are read" not in result.stdout
+    assert any(r.method == "POST" and r.path == "/jobs" and b"spec" in r.body for r in requests)
+    assert rows(cluster) == before
+
+
+def test_a_finding_names_the_operation_of_its_request(cluster):
+    result, _ = contract(
+        lambda r: envelope(400, "no") if r.method == "PUT" else r.send(cluster), *KEY, "--only", "freshness")
+    assert "updateProject: PUT /api/v1/projects/" in result.stdout
+
+
+@pytest.mark.parametrize("collection", ["projects", "credentials", "executors", "jobs"])
+@pytest.mark.parametrize("fault", ["POST", "PUT", "DELETE", "clears a field", "another row", "another row, same id"])
+def test_inconsistent_writes_are_found_beside_known_deviations(cluster, collection, fault):
+    """A method as the fault: the list lags behind writes with that method."""
+    lists, writes = {}, []
+
+    def respond(request):
+        response = request.send(cluster)
+        if not request.path.startswith(f"/{collection}") or response.status >= 300:
+            return response
+        if request.method != "GET":
+            writes.append((request.method, request.path))
+        elif request.path == f"/{collection}":
+            if not writes or writes[-1][0] != fault:
+                lists[request.target] = response
+            return lists.setdefault(request.target, response)
+        if fault == "clears a field" and ("PUT", request.path) in writes and response.status == 200:
+            return envelope(200, {**response.data, "createdBy": ""})
+        if fault.startswith("another row") and request.method == "PUT":
+            own = response.data["id"]
+            other = replace(request, method="GET", target=f"/api/v1/{collection}/{own - 1}").send(cluster).data
+            return envelope(200, {**other, "id": own} if "same id" in fault else other)
+        return response
+
+    result, _ = contract(respond, *KEY, "--only", "consistency", "--profile", "server", "--report", "json=-")
+    assert result.returncode == 1
+    assert f"/{collection}" in json.dumps(json.loads(result.stdout)["findings"])

@@ -1,0 +1,122 @@
+"""The report of a failed test: `GET /__admin/test/summary`."""
+
+import json
+from datetime import datetime, timedelta, timezone
+from http.client import HTTPConnection
+from urllib.parse import urlsplit
+
+import pytest
+from support.login import LOGIN
+
+JOB = {"projectId": 123, "executorId": 456, "timezone": "UTC", "createdBy": "test", "spec": "0 0 9 * * *"}
+
+
+def send(world, method, path, body=None):
+    address = urlsplit(world.url)
+    connection = HTTPConnection(address.netloc)
+    connection.request(method, address.path + path, None if body is None else json.dumps(body), LOGIN)
+    response = connection.getresponse()
+    result = response.status, response.read().decode()
+    connection.close()
+    return result
+
+
+def report(world, query=""):
+    return world.call("GET", f"test/summary{query}")["text"]
+
+
+def test_an_unused_world_shows_its_clock_and_url(scheduler0_mock):
+    assert report(scheduler0_mock).splitlines() == [
+        "clock: frozen, 2026-01-01T00:00:00Z; no upcoming run",
+        f"requests: none; a client reaches this world at {scheduler0_mock.url}",
+    ]
+
+
+def test_requests_webhooks_and_faults_are_listed(scheduler0_mock):
+    world = scheduler0_mock
+    world.fault("status", status=503, times=1)
+    for _ in range(2):
+        send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2026-01-01T09:00:00Z"}])
+    send(world, "GET", "/api/v1/jbos")
+    world.sink("quickstart").answer(200, 422)
+    world.advance(days=3)
+    assert report(world).splitlines() == [
+        "clock: frozen, 2026-01-04T00:00:00Z; next run 2026-01-04T09:00:00Z",
+        "requests:",
+        "  503 POST /jobs  (fault status)",
+        "  202 POST /jobs",
+        "  404 GET /jbos",
+        "      404 page not found",
+        '      did you mean GET /api/v1/jobs: "jbos" should be "jobs"?',
+        "webhooks that arrived: 1 at the sink quickstart",
+        "webhooks that failed:",
+        "  2026-01-03T09:00:00Z job 1 to the sink quickstart: answered 422, 2 times",
+        '      {"received":true}',
+        "faults:",
+        "  status: applied once, 0 left",
+    ]
+
+
+def test_users_text_stays_text_and_the_report_stays_short(scheduler0_mock):
+    hostile = "\x1b[2J\r\n::error::x ##[error]y"
+    send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "timezone": hostile, hostile: 1}])
+    scheduler0_mock.fault("::error::x", fault="status", status=503, where={"method": "PUT"})
+    text = report(scheduler0_mock)
+    assert text.count("error") > 2
+    assert not any(part in text for part in ["\x1b", "\r", "##["])
+    assert not any(line.strip().startswith("::") for line in text.splitlines())
+    for number in range(100):
+        send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, f"field{number}": 1}])
+    text = report(scheduler0_mock)
+    assert "requests, the last 8:" in text
+    assert "  and 93 more" in text
+    assert len(text.splitlines()) < 40
+
+
+@pytest.mark.scheduler0_mock(now="2020-01-01")
+def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
+    world = scheduler0_mock
+    send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2020-01-02", "endDate": "2099-01-01"}])
+    assert "clocks differ" not in report(world)
+    assert "clocks differ" not in report(world, "?applicationTime=2020-01-01T00:00:30Z")
+    assert "the application's shows 2020-02-01T00:00:00Z" in report(world, "?applicationTime=2020-02-01T00:00:00Z")
+    soon = (datetime.now(timezone.utc) + timedelta(hours=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
+    send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": soon}])
+    assert f"sent {soon}, which is near the wall clock\n  Do this." in report(world, "?clockAdvice=Do%20this.")
+
+
+@pytest.mark.scheduler0_mock(profile="server")
+def test_the_quirks_that_a_test_met_are_listed(scheduler0_mock):
+    def met():
+        lines = report(scheduler0_mock).partition("that the test met:\n")[2].splitlines()
+        return [line.split(":")[0].strip() for line in lines[::2]]
+
+    assert met() == []
+    send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": "0 9 * * *"}])
+    send(scheduler0_mock, "GET", "/api/v1/jobs/1")
+    assert met() == ["cron-seconds-first", "first-run-at-once", "zero-dates", "last-execution-unset"]
+    scheduler0_mock.reset()
+    assert met() == []
+
+
+def test_an_exhausted_quota_is_named(scheduler0_mock):
+    send(scheduler0_mock, "POST", "/api/v1/jobs", [{**JOB, "spec": "* * * * * *"}])
+    scheduler0_mock.settings(deliveries="simulated")
+    scheduler0_mock.advance(days=2)
+    assert "quota: The execution quota stopped 1 job" in report(scheduler0_mock)
+
+
+def test_it_says_why_a_handler_was_not_called(scheduler0_mock):
+    def behind_login(environ, start_response):
+        start_response("200 OK" if environ["PATH_INFO"] == "/login" else "302 Found", [("Location", "/login")])
+        return []
+
+    scheduler0_mock.deliver_to(behind_login, "/due")
+    scheduler0_mock.call("POST", "jobs", {"startDate": "2026-01-01T09:00:00Z"})
+    with pytest.raises(TypeError, match="days=7"):
+        scheduler0_mock.advance(7)
+    scheduler0_mock.advance(days=7)
+    scheduler0_mock.settings(deliveries="simulated")
+    text = scheduler0_mock.call("GET", "test/summary")["text"]
+    for words in ["job 1, one-time: completed", "/due (redirected, as GET)", "deliveries is simulated"]:
+        assert words in text

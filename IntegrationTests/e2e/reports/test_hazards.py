@@ -1,0 +1,150 @@
+"""When a hazard is reported. Fixtures/test-packages checks that each package prints them and can fail on them."""
+
+import json
+
+import pytest
+import requests
+from support.checkout import ROOT
+from support.login import LOGIN
+from support.raw_world import OPERATOR, RawWorld
+
+DOCUMENT = json.loads((ROOT / "openapi.json").read_text())
+OLD = [
+    (method.upper(), path)
+    for path, item in DOCUMENT["paths"].items()
+    for method in item
+    if "deprecated" in item[method]
+]
+
+
+@pytest.fixture
+def world(scheduler0_mock):
+    scheduler0_mock.call("PUT", "test", {"report": True, "options": {}})
+    return scheduler0_mock
+
+
+def hazards(world):
+    return {each["cause"]: each for each in world.call("GET", "test")["findings"] if each["kind"] == "hazard"}
+
+
+@pytest.mark.parametrize("method, path", [*OLD, ("GET", "/executions-totals"), ("GET", "/accounts/{id}/prompt-count")])
+def test_an_old_path_is_served_and_its_successor_is_named(world, method, path):
+    world.settings(profile="server")
+    assert RawWorld(world.url).send(method, "/api/v1" + path.format(id=123))()[0] != 404
+    finding = hazards(world)[f"old-path {method} {path}"]
+    assert "inferred" in finding["sentence"] and "Its successor is" in finding["advice"]
+    assert ("--api-level" in finding["advice"]) == (path == "/prompt")
+
+
+@pytest.mark.parametrize("fields, count", [(["backupPath"], 1), (["filePath"], 0), (["backupPath", "filePath"], 0)])
+def test_the_old_body_of_a_restore(world, fields, count):
+    RawWorld(world.url).api("POST", "cluster/restore", dict.fromkeys(fields, "none.db"))
+    assert len(hazards(world)) == count
+
+
+@pytest.mark.parametrize("headers", [LOGIN, {**OPERATOR, "X-Account-ID": "123"}], ids=["302", "301"])
+@pytest.mark.parametrize(
+    "steps, lost",
+    [
+        ("", 1),
+        ("leader", 0),
+        ("follower leader", 0),
+        ("follower follower", 1),
+        ("elected follower", 0),
+        ("bystander", 1),
+        ("other-body", 1),
+        ("get", 1),
+        ("no-login", 1),
+        ("revoked leader", 0),
+    ],
+)
+def test_a_redirected_write_is_lost_until_it_is_sent_again(world, scheduler0_mock_worlds, headers, steps, lost):
+    def send(target, name="Tea", method="POST", headers=headers):
+        body = {"name": name, "description": "Leaves", "createdBy": "me"}
+        requests.request(method, f"{target.url}/api/v1/projects", json=body, headers=headers, allow_redirects=False)
+
+    leader = scheduler0_mock_worlds("leader")
+    world.fault("follower", leader=leader.url)
+    actions = {
+        "follower": lambda: send(world),
+        "leader": lambda: send(leader),
+        "elected": world.end_faults,
+        "bystander": lambda: send(scheduler0_mock_worlds("bystander")),
+        "other-body": lambda: send(leader, "Coffee"),
+        "no-login": lambda: send(leader, headers={}),
+        "revoked": lambda: leader.fault("key-revoked"),
+        "get": lambda: send(leader, method="GET"),
+    }
+    for step in ["follower", *steps.split()]:
+        actions[step]()
+    assert [each["count"] for each in hazards(world).values()] == [1] * lost
+
+
+def test_a_write_is_not_called_lost_if_the_leader_is_another_server(world):
+    world.fault("follower", leader="http://127.0.0.1:1")
+    assert RawWorld(world.url).send("DELETE", "/api/v1/projects/123", {"deletedBy": "me"})()[0] == 301
+    assert not hazards(world)
+
+
+@pytest.mark.parametrize(
+    "statuses, expected",
+    [
+        ([404, 404], [404]),
+        ([405], [405]),
+        ([404, 200, 404], []),
+        ([200, 404], []),
+        ([500], []),
+        ([404, 401], []),
+    ],
+)
+def test_a_handler_is_missing_if_every_webhook_of_a_job_says_so(world, statuses, expected):
+    responses = iter(statuses)
+    world.deliver_to(lambda _: next(responses), "/hooks/due?token=hush")
+    RawWorld(world.url).job("0 0 9 * * *")
+    world.advance(days=len(statuses))
+    assert list(hazards(world)) == [f"missing-handler POST /hooks/due {status}" for status in expected]
+
+
+def test_a_missing_handler_behind_a_redirect_names_it(world):
+    def application(environ, start_response):
+        start_response("302 Found" if environ["PATH_INFO"] == "/due" else "405 No", [("Location", "/due/")])
+        return []
+
+    world.deliver_to(application, "/due")
+    RawWorld(world.url).job("0 0 9 * * *")
+    world.advance(days=1)
+    assert "405 from POST /due, after a redirect that was followed with GET" in str(hazards(world))
+
+
+def test_the_sweep_of_a_command_names_the_hazards_of_its_passing_run(cli):
+    script = """curl -s $SCHEDULER0_BASE_URL/api/v1/executions-totals; curl -s $SCHEDULER0_BASE_URL/api/v1/projects \\
+        -H X-API-Key:api-key -H X-Secret-Key:api-secret -H X-Account-ID:123; true"""
+    result = cli("sweep", "--budget=1", "--", "sh", "-c", script)
+    assert (result.returncode, "The passing run has the hazard old-path: " in result.stdout) == (0, True), result.stdout
+
+
+def test_sinks_and_faults_are_not_missing_handlers(world):
+    RawWorld(world.url).job("0 0 9 * * *")
+    world.sink("quickstart").answer(404)
+    world.advance(days=1)
+    world.deliver_to(lambda _: 200, "/hooks/due")
+    world.fault("webhook-status", status=404)
+    world.advance(days=1)
+    assert ([row.status for row in world.deliveries()], hazards(world)) == ([404, 404], {})
+
+
+@pytest.mark.parametrize("unknown_job", [1, 2])
+def test_a_route_exists_if_it_accepts_another_job(world, unknown_job):
+    world.deliver_to(lambda webhook: 404 if webhook["job"]["id"] == unknown_job else 200, "/hooks/due")
+    for hour in (9, 10):
+        RawWorld(world.url).job(f"0 0 {hour} * * *")
+    assert (world.advance(days=2).failed, hazards(world)) == (2, {})
+
+
+def test_a_query_does_not_make_another_route(world):
+    world.deliver_to(lambda webhook: 200 if webhook["job"]["id"] == 1 else 404, "/due")
+    raw, hook = RawWorld(world.url), {"webhookUrl": "http://127.0.0.1:1/due?user=2", "webhookMethod": "POST"}
+    other = raw.api("POST", "executors", {"name": "two", "type": "webhook_url", "createdBy": "me", **hook})
+    for executor in (456, other["id"]):
+        raw.job("0 0 9 * * *", executorId=executor)
+    assert (world.advance(days=1).failed, hazards(world)) == (1, {})

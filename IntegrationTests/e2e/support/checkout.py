@@ -1,0 +1,6 @@
+"""Where the tests find the project's files."""
+
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[3]
+APPLICATIONS = Path(__file__).resolve().parent / "applications"
