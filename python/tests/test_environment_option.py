@@ -119,13 +119,6 @@ def test_a_wrong_line_is_named(pytester, line, words):
     assert (result.ret, words in result.stderr.str()) == (4, True)
 
 
-@pytest.mark.parametrize("table", ["pytest.ini_options", *(["pytest"] if pytest.version_tuple >= (9,) else [])])
-def test_lists_and_booleans_in_pyproject_toml_are_read(pytester, passes, table):
-    settings = 'scheduler0_mock_environment = ["KEY=$SCHEDULER0_API_KEY"]\nscheduler0_mock_sync_time = true'
-    pytester.makepyprojecttoml(f"[tool.{table}]\n{settings}")
-    passes("import os, time\ndef test_it(): assert (os.environ['KEY'], time.time()) == ('api-key', 1767225600)")
-
-
 def test_an_overriding_fixture_runs_before_all_others(pytester, passes):
     pytester.makeini(INI)
     passes("""

@@ -98,7 +98,7 @@ def read_run_settings(config: pytest.Config) -> None:
         fields["environment"]["SCHEDULER0_EXEC"] = json.dumps(config.stash[EXEC])
     if path := option(config, "profile_file"):
         is_given = config.getoption("scheduler0_mock_profile_file")
-        ini = config.inipath if config.getini("scheduler0_mock_profile_file") and not is_given else None
+        ini = config.inipath if ini_text(config, "scheduler0_mock_profile_file") and not is_given else None
         if is_given or ini or not was_read_by_exec(config, "profile_file"):
             path = os.path.join(ini.parent if ini else config.invocation_params.dir, path)
             fields["commandLine" if is_given else "environment"][_PREFIX + "PROFILE_FILE"] = path

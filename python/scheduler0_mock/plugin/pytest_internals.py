@@ -11,12 +11,11 @@ import pytest
 def ini_text(config: pytest.Config, key: str) -> str:
     """Returns an ini option as a string, with one line for each element of a list.
 
-    In `[tool.pytest]`, pytest 9 rejects a list or `true` for a string option, so the raw value is the fallback.
+    The keys are registered as strings, but TOML also has lists, booleans and numbers. For those, `getini` of pytest 9
+    warns or raises, so they are read from the parsed file.
     """
-    try:
-        value = config.getini(key)
-    except (TypeError, pytest.UsageError):
-        value = config._inicfg[key].value
+    written = getattr(getattr(config, "_inicfg", {}).get(key), "value", "")
+    value = config.getini(key) if isinstance(written, str) else written
     return "\n".join(map(str, value)) if isinstance(value, list) else str(value)
 
 
