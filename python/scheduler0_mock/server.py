@@ -205,6 +205,24 @@ class Server:
                 file.close()
 
 
+# The plugin's access to a server. These are not methods, because every public method is promised to users.
+
+
+def is_ours(server: Server) -> bool:
+    """Whether `start` launches the server's process, as opposed to connecting to a URL."""
+    return server._is_ours
+
+
+def default_api_level(server: Server) -> Optional[str]:
+    """The API level of a test that chooses none: the server's own, or else the installed SDK's."""
+    return server._api_level or sdk_level()
+
+
+def unobserved_world(server: Server, name: str) -> World:
+    """A world whose findings the caller collects, so the server's observer is not told of it."""
+    return server._world(name)
+
+
 def _arguments(options: Dict[str, Any]) -> List[str]:
     """`api_level="1.2", empty=True` as `--api-level 1.2 --empty`."""
     arguments = []

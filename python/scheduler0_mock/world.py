@@ -386,6 +386,21 @@ class Sink:
         self._world.call("DELETE", self._path)
 
 
+# The plugin's access to a world. These are not methods, because every public method is promised to users.
+
+
+def start_call(
+    world: World, method: str, path: str, body: Any = None, on_headers: Optional[Callable[["set[str]"], None]] = None,
+) -> Callable[[], Any]:
+    """Sends a control call, and returns the function that waits for its result. It runs no handler of `deliver_to`."""
+    return control.start(f"{world.url}/__admin/{path}", method, body, world._token, on_headers=on_headers)
+
+
+def note_set_up(world: World, login: Dict[str, Any]) -> None:
+    """Notes that a test's set-up has chosen the API level and returned the login, so that `client` needs no call."""
+    world._has_api_level, world._login = True, login
+
+
 def _log(page: Dict[str, Any], name: str, limit: int) -> List[Any]:
     """The rows of a log. Warns if there were more than it returns, unless the caller's limit is the reason."""
     rows: List[Any] = page[name]

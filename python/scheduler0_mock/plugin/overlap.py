@@ -9,9 +9,8 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any, Optional
 
-from .. import control
 from ..errors import MockError
-from ..world import World
+from ..world import World, start_call
 
 
 class Overlap:
@@ -28,7 +27,7 @@ class Overlap:
     def prepare(self, world: World, set_up: dict[str, Any]) -> None:
         self._discard()
         with suppress(MockError):
-            self._prepared = (world, set_up, _start(world, "PUT", set_up))
+            self._prepared = (world, set_up, start_call(world, "PUT", "test", set_up))
 
     def take(self, world: World, set_up: dict[str, Any]) -> Any:
         """Returns the server's response if exactly this set-up was prepared, and otherwise None."""
@@ -57,13 +56,9 @@ class Overlap:
         if prepared:
             with suppress(MockError):
                 prepared[2]()
-                _start(prepared[0], "DELETE")()
+                start_call(prepared[0], "DELETE", "test")()
 
     def _await_deletions(self) -> None:
         while self._deletions:
             with suppress(MockError):
                 self._deletions.pop()()
-
-
-def _start(world: World, method: str, body: Any = None) -> Callable[[], Any]:
-    return control.start(f"{world.url}/__admin/test", method, body, world._token)

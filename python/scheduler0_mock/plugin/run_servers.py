@@ -16,7 +16,7 @@ import pytest
 
 from ..errors import MockError
 from ..files import real_files
-from ..server import Server
+from ..server import Server, is_ours
 from . import run_report
 from .options import EXEC, IS_RERUN, has_gate, marked, option
 from .overlap import Overlap
@@ -107,9 +107,9 @@ class RunServers:
             return
         server._observer = self
         is_of_exec = server.url == self._config.stash[EXEC].get("url")
-        is_shared = "PYTEST_XDIST_WORKER" in os.environ if is_of_exec else not server._is_ours
+        is_shared = "PYTEST_XDIST_WORKER" in os.environ if is_of_exec else not is_ours(server)
         watch = self._watches[server] = _Watch(({"default"} if is_of_exec else set()) if is_shared else None)
-        if server is self.own and server._is_ours:
+        if server is self.own and is_ours(server):
             server._control("PUT", "report")
             watch.has_report = True
         self._take(server, watch)

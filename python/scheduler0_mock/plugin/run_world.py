@@ -3,9 +3,8 @@
 from contextlib import suppress
 from typing import Any, Optional
 
-from .. import control
 from ..errors import MockError
-from ..world import World
+from ..world import World, start_call
 
 #: The lists in an exported state whose rows belong to a job, each with the field that holds the job's ID.
 _OF_JOBS = {"jobs": "id", "schedules": "jobId", "executions": "jobId", "quotaStops": "jobId"}
@@ -81,4 +80,4 @@ def unmute(world: World) -> None:
     This bypasses `World.call`, which would run the handlers of `deliver_to` before the test asks for that.
     """
     with suppress(MockError):
-        control.call(f"{world.url}/__admin/mute", "DELETE", token=world._token)
+        start_call(world, "DELETE", "mute")()

@@ -33,7 +33,7 @@ def pytest_runtest_call(item: pytest.Item) -> None:
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: Optional[pytest.Item]) -> None:
     if WORLDS in item.stash:
-        item.stash[WORLDS].next_item = nextitem
+        item.stash[WORLDS].next_test.item = nextitem
 
 
 @pytest.hookimpl(hookwrapper=True)
@@ -46,9 +46,9 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
     if own and call.when == "setup" and report.passed:
         _after_set_up(item, own.end_set_up)
     if own and call.when == "call" and report.passed:
-        own.has_passed = True
+        own.verdict.has_passed = True
     if own and report.failed:
-        own.failed = True
+        own.verdict.has_failed = True
     # The sweep prints its own findings, not this report.
     if report.failed and IS_RERUN not in item.stash:
         texts = {world.url: _describe(world) for world in (own.worlds.values() if own else ())}

@@ -48,15 +48,15 @@ class WorldTime:
             self._is_current = False
 
     def time_ns(self) -> int:
-        from .. import control
         from ..errors import MockError
         from ..rows import Clock, read
+        from ..world import start_call
 
         with self._lock:
             if not self._is_current and not self._is_reading:
                 self._is_reading = True
                 try:
-                    clock = read(Clock, control.call(f"{self.world.url}/__admin/clock", "GET", token=self.world._token))
+                    clock = read(Clock, start_call(self.world, "GET", "clock")())
                     self.last_reading = round(clock.now.timestamp() * 1000) * 1_000_000
                     self._is_current = clock.mode == "frozen" and not self._calls
                 except MockError:

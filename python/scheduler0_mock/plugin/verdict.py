@@ -1,0 +1,74 @@
+"""Asks the server whether a test's worlds fail it, and passes their reports on to the run's."""
+
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import Any
+
+import pytest
+
+from ..errors import MockError
+from . import run_report
+from .options import fail
+from .own_world import OwnWorld
+from .pytest_internals import expects_failure
+from .strict import fail_on
+
+
+class Verdict:
+    def __init__(self, item: pytest.Item, collects_reports: bool) -> None:
+        #: Whether the test's own code has passed. Only then can a finding fail the test.
+        self.has_passed = False
+        #: Whether pytest has reported a failure in any phase of the test.
+        self.has_failed = False
+        self._item = item
+        self._collects_reports = collects_reports
+        #: The findings in the strict worlds that, according to the server, fail the test.
+        self._forbidden: list[Any] = []
+        #: The causes of the findings that have already failed the test.
+        self._reported: set[str] = set()
+
+    def check(self, worlds: Iterable[OwnWorld]) -> None:
+        """Fails a test that has passed if its worlds have a finding that its options forbid."""
+        self.has_passed = True
+        try:
+            for own in worlds:
+                self.judge(own)
+        except MockError as error:
+            fail(error)
+        self.fail_on_new_findings()
+
+    def judge(self, own: OwnWorld) -> None:
+        """Fetches and keeps a strict world's forbidden findings."""
+        if own.is_strict and own.saved_report is None:
+            facts = {"outcome": "passed", "expectsFailure": expects_failure(self._item)}
+            self._forbidden += own.world.call("POST", "test/verdict", facts)["findings"]
+
+    def fail_on_new_findings(self) -> None:
+        new = [finding for finding in self._forbidden if finding["cause"] not in self._reported]
+        self._reported.update(finding["cause"] for finding in new)
+        if self.has_passed:
+            fail_on(new)
+
+    def save_report(self, own: OwnWorld) -> None:
+        """Fetches a world's findings and report now, because the test is about to stop the server."""
+        if self._has_report(own) and own.saved_report is None:
+            with suppress(MockError):  # The lost report is noted when the test ends.
+                self.judge(own)
+                own.saved_report = own.world.call("GET", "test")
+
+    def add_report(self, report: Any) -> None:
+        if report and self._collects_reports:
+            run_report.add_part(self._item.config, report)
+
+    def note_loss(self, own: OwnWorld) -> None:
+        """Tells the run that a world has ended before its report was read."""
+        if self._has_report(own):
+            run_report.note_loss(self._item.config)
+
+    def note_quota(self, own: OwnWorld, headers: set[str]) -> None:
+        """Tells the run if the headers of a world's last response say that the execution quota stopped jobs."""
+        if "x-mock-quota" in headers and own.is_in_reports:
+            run_report.note_quota(self._item.config, self._item.nodeid)
+
+    def _has_report(self, own: OwnWorld) -> bool:
+        return own.is_strict or (self._collects_reports and own.is_in_reports)
