@@ -23,12 +23,12 @@ package struct HTMLReport: Sendable {
         <meta name="color-scheme" content="light dark">
         <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; \
         script-src 'unsafe-inline'; base-uri 'none'; form-action 'none'">
-        <title>\(MarkupText.escaped("\(verdict.word): \(words.title)"))</title>
+        <title>\(MarkupText.escaped("\(words.verdictWord): \(words.title)"))</title>
         <style>
         \(Self.style)
         </style>
         </head>
-        <body class="\(verdict.kind)">
+        <body class="\(colorClass)">
         \(header)
         <main>
         \(sweep)
@@ -47,18 +47,14 @@ package struct HTMLReport: Sendable {
 
     // MARK: - Header
 
-    private var verdict: (word: Substring, reason: Substring, kind: String) {
-        let parts = words.verdict.split(separator: ": ", maxSplits: 1)
-        let kind = report.hasFailed ? "red" : report.isInterrupted ? "amber" : "green"
-        return (parts[0], parts.count > 1 ? parts[1] : "", kind)
-    }
+    private var colorClass: String { report.hasFailed ? "red" : report.isInterrupted ? "amber" : "green" }
 
     private var header: String {
         let remarks = (words.caveats + words.remarks).map { "<li>\(MarkupText.escaped($0))</li>" }
         let started = report.startedAt.map { "<time>\(MarkupText.escaped($0.rfc3339()))</time>" } ?? ""
         return """
             <header>
-            <h1><span>\(verdict.word)</span> \(MarkupText.escaped(String(verdict.reason)))</h1>
+            <h1><span>\(words.verdictWord)</span> \(MarkupText.escaped(words.verdictReason))</h1>
             <p>\(MarkupText.escaped(words.title)) \(started)</p>
             <ul class="figures">
             \(figures.joined(separator: "\n"))

@@ -11,19 +11,23 @@ struct ReportWords {
             "\(target) against \(PlainText.oneLine(report.documentTitle)) \(PlainText.oneLine(report.documentVersion))"
     }
 
-    /// `GREEN` or `RED`, with the reason. An interrupted run that has not failed is `INTERRUPTED`.
-    var verdict: String {
+    var verdict: String { "\(verdictWord): \(verdictReason)" }
+
+    /// An interrupted run that has failed is `RED`.
+    var verdictWord: String { report.hasFailed ? "RED" : report.isInterrupted ? "INTERRUPTED" : "GREEN" }
+
+    var verdictReason: String {
         let counts = report.counts
         guard report.hasFailed else {
-            if report.isInterrupted { return "INTERRUPTED: no breach so far" }
+            if report.isInterrupted { return "no breach so far" }
             if report.exchangeCount == 0, report.checks.isEmpty, report.findings.isEmpty {
-                return "GREEN: no requests, so nothing was checked"
+                return "no requests, so nothing was checked"
             }
             if report.kind == .tests, counts.warnings > 0 {
-                return "GREEN: passed with " + PlainText.count(counts.warnings, "warning", "warnings")
+                return "passed with " + PlainText.count(counts.warnings, "warning", "warnings")
             }
             let kept = report.uncheckedParts.isEmpty ? "the contract is kept" : "no breach in what could be checked"
-            return "GREEN: " + (known.map { "nothing new; \($0)" } ?? kept)
+            return known.map { "nothing new; \($0)" } ?? kept
         }
         var reasons: [String] = []
         if counts.contractViolations > 0 {
@@ -42,7 +46,7 @@ struct ReportWords {
         }
         if let lowCoverage { reasons.append(lowCoverage) }
         if report.isInterrupted { reasons.append("interrupted") }
-        return "RED: " + reasons.joined(separator: ", ")
+        return reasons.joined(separator: ", ")
     }
 
     /// Says which minimum of statuses or operations the run has missed, or is nil if it has met them.
