@@ -22,24 +22,26 @@ SYSTEM_FLAGS   = -Xlinker -force_load -Xlinker "$$(brew --prefix libyaml)/lib/li
 endif
 
 PRODUCT       := scheduler0-mock
-# The build that a suite tests when it is run on its own. `make test` uses the release build, which is much faster.
+# The build that a suite tests when it is run on its own.
 BUILD         := debug
-PROGRAM       := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
 WHEEL         := $(if $(filter debug,$(BUILD)),.build/)dist/*.whl
 SOURCES       := Package.swift Sources Tests IntegrationTests
 
-# Swift test targets with sockets and time limits. Each runs in a process of its own, one test at a time.
-SOCKET_TESTS  := MockServerTests CommandTests ContractProxyTests Scheduler0ClientTests SocketsTests SampleTests
-SOCKET_SUITES := $(SOCKET_TESTS:%=test-%)
+# Suites start in the order of these lists. The longest come first, so that the cores finish together.
+# `make test` runs these on the debug build.
+SUITES        := test-swift test-samples test-sdk-samples test-flask-samples
+# `make test-all` also runs these, on the release build.
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
-# Suites start in this order. The longest come first, so that the cores finish together.
-SUITES        := test-python $(E2E_SUITES) test-unit test-ContractSuiteTests test-prompts test-sdk $(SOCKET_SUITES)
-EXTRA_SUITES  := test-sweep test-e2e-extra test-python-oldest test-page test-schemathesis test-gateways test-flask \
-	test-disk test-differences test-receivers test-python-versions test-cron test-json-schema test-document
+EXTRA_SUITES  := test-sweep test-e2e-extra test-python $(E2E_SUITES) test-python-oldest test-swift-release test-page \
+	test-schemathesis test-sdk test-flask test-disk test-differences test-receivers test-python-versions test-cron \
+	test-json-schema test-document
+# The black-box files of `make test`.
+SAMPLE_FILES  := IntegrationTests/e2e/releases/test_upgrades.py IntegrationTests/e2e/manual/test_docs.py
+E2E_FILES     := $(filter-out $(SAMPLE_FILES),$(sort $(wildcard IntegrationTests/e2e/*/test_*.py)))
 # One suite per core, because more would make tests with time limits fail.
 JOBS          := $(shell nproc 2>/dev/null || sysctl -n hw.ncpu)
 RESULTS       := .build/results
-RUN_SUITES     = python3 .ci/suites.py --jobs=$(JOBS) --results=$(RESULTS) --set=BUILD=release
+RUN_SUITES     = python3 .ci/suites.py --jobs=$(JOBS) --results=$(RESULTS)
 
 # The ways to run tests. Each writes JUnit files to the suite's folder, where .ci/suites.py counts them.
 JUNIT          = $(CURDIR)/$(RESULTS)/$@
@@ -50,24 +52,32 @@ script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy bench-record bench-search bench-firing bench-sweep
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 
-.PHONY: help run build debug release swift check test test-all test-extra test-wheel test-builds test-sockets test-e2e wheel debug-wheel \
+.PHONY: help run build debug release swift check test test-all test-extra test-e2e wheel debug-wheel environments \
+	logged-debug logged-release logged-environments test-and-go-on \
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(SUITES) $(EXTRA_SUITES) $(BENCHMARKS) $(LINTERS)
+MAKEFLAGS     += --no-print-directory
+
+# Package.swift then adds the programs that only tests and benchmarks use.
+export S0MOCK_TEST_PROGRAMS := 1
+
+# Every suite finds the program under test in this variable.
+$(SUITES) $(EXTRA_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
 
 # Tests start Python hundreds of times, and it would compile the same modules each time.
 unexport PYTHONDONTWRITEBYTECODE
 
 # Scripts start servers with the package of this checkout.
-test-flask test-page test-disk test-schemathesis soak $(BENCHMARKS): export PYTHONPATH := $(CURDIR)/python
+test-flask test-page test-disk test-receivers test-schemathesis soak $(BENCHMARKS): export PYTHONPATH := $(CURDIR)/python
 
 .DEFAULT_GOAL := help
 help:
 	@echo "make run [ARGS=…]   build and run the server"
 	@echo "make build          build the optimised program: .build/release/$(PRODUCT)"
 	@echo "make wheel          build the Python package with that program: dist/scheduler0_mock-….whl"
-	@echo "make check          run the quick tests: no Python, no sockets"
-	@echo "make test           run the tests that need only Swift, Python, curl and patch"
-	@echo "make test-all       also run those that need nginx, HAProxy, Chromium, Go, Node or more Python tools"
+	@echo "make check          run the Swift tests"
+	@echo "make test           run the Swift tests and the samples, on the build of 'make run'"
+	@echo "make test-all       also make the release build, and run all other suites on it (slow)"
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
 	@echo "make sweep-score    count the bugs that the sweep finds in IntegrationTests/sweep (slow)"
@@ -90,7 +100,7 @@ notices: build
 	@bash .ci/notices >.build/release/NOTICES
 
 # The same path as `pip install .`: python/hatch_build.py calls `make notices`.
-BUILD_WHEEL := python=$$(bash .ci/venv build .ci/build-requirements.txt) && $$python -m build --wheel
+BUILD_WHEEL := python=$$(bash .ci/venv build) && $$python -m build --wheel --no-isolation
 
 wheel:
 	@bash .ci/packages python
@@ -100,141 +110,145 @@ wheel:
 debug: packages
 	swift build $(SWIFT_FLAGS) --build-tests
 
-# The wheel, and what is linked with the same objects as its program: the heavy Swift tests and the benchmarks' server.
+# The wheel, and the heavy Swift tests, which are linked with the same objects as its program.
 release: wheel
 	$(BUILD_RELEASE) --product $(PRODUCT)PackageTests
-	$(BUILD_RELEASE) --product bare-server
 
 swift: packages
 	swift $(ARGS) $(SWIFT_FLAGS)
 
 check: debug
-	@$(MAKE) --no-print-directory test-unit
+	@$(MAKE) test-swift
 
-test: test-packages test-builds
-	@$(RUN_SUITES) $(SUITES)
+test: test-packages logged-debug
+	@$(RUN_SUITES) --set=BUILD=debug $(SUITES)
 
-test-all: all-packages test-builds
-	@$(RUN_SUITES) $(EXTRA_SUITES) $(SUITES)
+# The release build and the Python environments use the time in which the debug build and `make test` leave a core idle.
+test-all: all-packages
+	@rm -rf $(RESULTS)
+	@$(MAKE) --jobs=3 logged-environments test-and-go-on logged-release
+	@$(RUN_SUITES) --set=BUILD=release --earlier="$(SUITES)" $(EXTRA_SUITES)
 
-test-extra: all-packages test-builds
-	@$(RUN_SUITES) $(EXTRA_SUITES)
+# The last table of `make test-all` counts the failures of `make test`.
+test-and-go-on: logged-debug
+	-@$(MAKE) --assume-old=logged-debug test
 
-# The part of `make test` that tries the wheel.
-test-wheel: test-packages test-builds
-	@$(RUN_SUITES) test-python $(E2E_SUITES) test-sdk
+test-extra: all-packages logged-release
+	@$(RUN_SUITES) --set=BUILD=release $(EXTRA_SUITES)
 
-test-builds:
+# SwiftPM makes one build at a time.
+logged-release: logged-debug
+logged-debug logged-release logged-environments: logged-%:
 	@mkdir -p $(RESULTS)
-	@for build in debug release; do log=$(RESULTS)/$$build.log start=$$(date +%s); \
-		echo "$$build build: started, with its output in $$log"; \
-		$(MAKE) $$build >$$log 2>&1 || { cat $$log; exit 1; }; \
-		echo "$$build build: finished in $$(($$(date +%s) - start)) s"; done
+	@log=$(RESULTS)/$*.log start=$$(date +%s); \
+		echo "make $*: started, with its output in $$log"; \
+		$(if $(filter-out debug,$*),nice -n 19) $(MAKE) $* >$$log 2>&1 || { cat $$log; exit 1; }; \
+		echo "make $*: finished in $$(($$(date +%s) - start)) s"
 
-# The server's own Swift tests always use the debug build, for its checks of exclusive access.
-test-unit:
-	@$(call swift_test,debug) $(patsubst %,--skip '^%\.',$(SOCKET_TESTS) ContractSuiteTests PromptTests) \
-		--skip JSONSchemaSuiteTests
+# If an environment cannot be made, the suites that need it try again and report the error.
+environments:
+	@for name in $(filter-out bench python-3.9,$(basename $(notdir $(wildcard .ci/requirements/*.txt)))); do \
+		bash .ci/venv $$name || true; done
 
-test-sockets: test-ContractSuiteTests $(SOCKET_SUITES)
+# All Swift tests, on the debug build for its checks of exclusive access. The largest tables are sampled.
+test-swift:
+	@$(call swift_test,debug) --no-parallel $(ARGS)
 
-$(SOCKET_SUITES): test-%:
-	@$(call swift_test,debug) --no-parallel --filter '^$*\.'
+# The Swift tests that Package.swift keeps in the release build, with their whole tables.
+test-swift-release:
+	@$(call swift_test,release) --no-parallel $(ARGS)
 
 test-json-schema:
 	@JSON_SCHEMA_SUITE=$$(sh IntegrationTests/json-schema/fetch.sh) && export JSON_SCHEMA_SUITE && \
 		$(call swift_test,debug) --filter JSONSchemaSuiteTests
 
-# The grammar's tests with thousands of sentences: Fixtures/prompts and generated ones.
-test-prompts:
-	@$(call swift_test,$(BUILD)) --no-parallel --filter '^PromptTests\.'
+# The samples of the README and the guides, and the files of earlier releases.
+test-samples:
+	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' $(SAMPLE_FILES)
 
-test-ContractSuiteTests:
-	@$(call swift_test,$(BUILD)) --no-parallel --filter '^ContractSuiteTests\.' --skip GatewayTests
-
-test-gateways:
-	@$(call swift_test,$(BUILD)) --no-parallel --filter GatewayTests
-
-# Black-box tests of the program. Each part has every third file.
+# The other black-box tests. Each part has every third file.
 test-e2e: $(E2E_SUITES)
 
 $(E2E_SUITES): test-e2e-%:
-	@SCHEDULER0_MOCK_BINARY="$(PROGRAM)" bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' \
-		$$(ls IntegrationTests/e2e/*/test_*.py | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
+	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' \
+		$$(printf '%s\n' $(E2E_FILES) | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')
 
 test-e2e-extra:
-	@SCHEDULER0_MOCK_BINARY="$(PROGRAM)" bash .ci/pytest $(PYTEST_FLAGS) -m extra IntegrationTests/e2e
+	@bash .ci/pytest $(PYTEST_FLAGS) -m extra IntegrationTests/e2e
 
 # The document, by an independent validator and by our own rules.
 test-document:
-	@python=$$(bash .ci/venv document IntegrationTests/document/requirements.txt) && \
+	@python=$$(bash .ci/venv tools) && \
 		$(call script_test,validate) $$python IntegrationTests/document/validate.py && \
 		$$python -m pytest $(PYTEST_FLAGS) IntegrationTests/document
 
 # The next runs of cron specs, compared with another implementation.
 test-cron:
-	@python=$$(bash .ci/venv cron-croniter IntegrationTests/cron/requirements.txt) && \
-		$(call script_test,compare) $$python IntegrationTests/cron/compare.py --command "'$(PROGRAM)' cron next"
+	@python=$$(bash .ci/venv tools) && \
+		$(call script_test,compare) $$python IntegrationTests/cron/compare.py
 
 # The second API, and the runs of its triggers, compared with Flask-APScheduler and APScheduler themselves.
 test-flask:
-	@python=$$(bash .ci/venv flask-apscheduler IntegrationTests/flask/requirements.txt) && \
+	@python=$$(bash .ci/venv tools) && \
 		$(call script_test,triggers) $$python IntegrationTests/flask/triggers.py --command .build/debug/trigger-runs && \
-		$(call script_test,samples) $$python IntegrationTests/flask/samples.py --command "$(PROGRAM)" && \
 		$(call script_test,real) $$python IntegrationTests/flask/cases.py --real 2>/dev/null && \
-		$(call script_test,mock) $$python IntegrationTests/flask/cases.py --command "$(PROGRAM)"
+		$(call script_test,mock) $$python IntegrationTests/flask/cases.py
+
+# The samples of Flask-APScheduler's documentation.
+test-flask-samples:
+	@$(call script_test,samples) python3 IntegrationTests/flask/samples.py
 
 # What a green run says of the real server, tried with a small service and both SDKs.
 test-differences:
 	@for release in 1.0.0/1.0 1.2.0/1.2; do version=$${release%/*}; \
-		python=$$(bash .ci/venv sdk-$$version IntegrationTests/sdk/requirements-$$version.txt) && \
+		python=$$(bash .ci/venv sdk-$$version) && \
 		$(call script_test,$$version) $$python IntegrationTests/differences/foretold.py \
-			--command "$(PROGRAM)" --api-level $${release#*/} || exit 1; done
+			--api-level $${release#*/} || exit 1; done
 
 # The sweep, on applications with real frameworks and beside other pytest plugins.
 # The applications mostly sleep between their retries, so two of them share this suite's core.
 test-sweep:
-	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 \
-		SCHEDULER0_MOCK_BINARY="$(PROGRAM)" $$python -m pytest -p xdist.plugin -n 2 --dist worksteal $(PYTEST_FLAGS) \
+	@python=$$(bash .ci/venv sweep) && PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 \
+		$$python -m pytest -p xdist.plugin -n 2 --dist worksteal $(PYTEST_FLAGS) \
 		IntegrationTests/sweep
 
 # What depends on the interpreter, under the oldest and the newest supported Python from conda-forge (needs micromamba).
 test-python-versions:
-	@for version in 3.9 3.15; do base=.venv/python-$$version; \
+	@for pair in 3.9/python-3.9 3.15/sdk-1.2.0; do version=$${pair%/*}; base=.venv/python-$$version; \
 		{ [ -x $$base/bin/python ] || \
 			micromamba create --quiet --yes --prefix "$(CURDIR)/$$base" --channel=conda-forge python=$$version; } && \
-		python=$$(PYTHON=$$base/bin/python bash .ci/venv sweep-$$version IntegrationTests/sweep/requirements-versions.txt) && \
-		SCHEDULER0_MOCK_BINARY="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) "--junitxml=$(JUNIT)/$$version.xml" \
+		python=$$(PYTHON=$$base/bin/python bash .ci/venv sweep-$$version .ci/requirements/$${pair#*/}.txt) && \
+		$$python -m pytest $(PYTEST_FLAGS) "--junitxml=$(JUNIT)/$$version.xml" \
 			IntegrationTests/sweep/test_interpreter.py || exit 1; done
 
 # `deliver_to` with each supported framework, middleware and event loop.
 test-receivers:
-	@python=$$(bash .ci/venv receivers IntegrationTests/receivers/requirements.txt) && \
-		PYTHONPATH="$(CURDIR)/python" SCHEDULER0_MOCK_BINARY="$(PROGRAM)" \
+	@python=$$(bash .ci/venv receivers) && \
 		$$python -m pytest $(PYTEST_FLAGS) -p scheduler0_mock.pytest_plugin IntegrationTests/receivers
 
 sweep-score: test-packages build
-	@python=$$(bash .ci/venv sweep IntegrationTests/sweep/requirements.txt) && \
+	@python=$$(bash .ci/venv sweep) && \
 		SCHEDULER0_MOCK_BINARY="$(CURDIR)/.build/release/$(PRODUCT)" $$python IntegrationTests/sweep/score.py $(ARGS)
 
 # The released SDKs against the program. pytest expands the variable, which run.sh sets.
-test-sdk:
-	@SCHEDULER0_MOCK="$(PROGRAM)" bash IntegrationTests/sdk/run.sh $(PYTEST_FLAGS) "--junitxml=$(JUNIT)/\$$SDK_VERSION.xml"
+test-sdk-samples: SDK_FILES := test_readme_samples.py
+test-sdk test-sdk-samples:
+	@bash IntegrationTests/sdk/run.sh $(PYTEST_FLAGS) "--junitxml=$(JUNIT)/\$$SDK_VERSION.xml" $(SDK_FILES)
 
 # The web UI, in a real browser.
 test-page:
-	@python=$$(bash .ci/venv page IntegrationTests/page/requirements.txt) && \
-		SCHEDULER0_MOCK="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) IntegrationTests/page
+	@python=$$(bash .ci/venv tools) && \
+		$$python -m pytest $(PYTEST_FLAGS) IntegrationTests/page
 
 # A disk that is small or full, a file that is locked.
 test-disk:
-	@python=$$(bash .ci/venv e2e IntegrationTests/e2e/requirements.txt) && \
-		PROGRAM="$(PROGRAM)" $$python -m pytest $(PYTEST_FLAGS) IntegrationTests/disk
+	@python=$$(bash .ci/venv e2e) && \
+		$$python -m pytest $(PYTEST_FLAGS) IntegrationTests/disk
 
 # Requests made up from the document.
 test-schemathesis:
-	@python=$$(bash .ci/venv schemathesis IntegrationTests/schemathesis/requirements.txt) && \
-		$(call script_test,run) $$python IntegrationTests/schemathesis/run.py "$(PROGRAM)"
+	@python=$$(bash .ci/venv tools) && \
+		$(call script_test,run) $$python IntegrationTests/schemathesis/run.py
 
 # The wheel as its users have it, installed offline.
 test-python test-python-oldest: $(filter debug-wheel,$(BUILD)-wheel)
@@ -256,10 +270,10 @@ fuzz: packages
 	@bash IntegrationTests/fuzz/run.sh $(ARGS)
 
 bench:
-	@$(MAKE) --no-print-directory --keep-going --jobs=1 $(BENCHMARKS)
+	@$(MAKE) --keep-going --jobs=1 $(BENCHMARKS)
 
 $(BENCHMARKS): bench-tools
-	@python=$$(bash .ci/venv bench Benchmarks/requirements.txt) && $$python Benchmarks/$(@:bench-%=%).py $(ARGS)
+	@python=$$(bash .ci/venv bench) && $$python Benchmarks/$(@:bench-%=%).py $(ARGS)
 
 bench-tools: build
 	@bash .ci/packages python wrk java

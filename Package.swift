@@ -131,12 +131,6 @@ let package = Package(
                 "SweepPlanner", "UserInput", "WireJSON", argumentParser, logging,
             ],
             swiftSettings: strict),
-        .executableTarget(
-            name: "bare-server", dependencies: ["MockCore", "MockServer", logging, nioCore, nioHTTP1, nioPosix],
-            path: "Benchmarks/BareServer", swiftSettings: strict),
-        .executableTarget(
-            name: "trigger-runs", dependencies: ["APSchedulerTriggers", "CivilTime", "WireJSON"],
-            path: "IntegrationTests/flask/TriggerRuns", swiftSettings: strict),
 
         .target(name: "SeededTesting", path: "Tests/SeededTesting", swiftSettings: strict),
         tests("TidyTests", []),
@@ -188,6 +182,18 @@ let package = Package(
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),
     ]
 )
+
+// The Makefile sets this. Without it the package has one executable, so that a bare `swift run` starts the server.
+if Context.environment["S0MOCK_TEST_PROGRAMS"] != nil {
+    package.targets += [
+        .executableTarget(
+            name: "bare-server", dependencies: ["MockCore", "MockServer", logging, nioCore, nioHTTP1, nioPosix],
+            path: "Benchmarks/BareServer", swiftSettings: strict),
+        .executableTarget(
+            name: "trigger-runs", dependencies: ["APSchedulerTriggers", "CivilTime", "WireJSON"],
+            path: "IntegrationTests/flask/TriggerRuns", swiftSettings: strict),
+    ]
+}
 
 // The Makefile sets this for the build that users install.
 if Context.environment["S0MOCK_RELEASE"] != nil {

@@ -5,6 +5,7 @@ printed only if the suite fails.
 """
 
 import argparse
+import json
 import os
 import shutil
 import subprocess
@@ -56,7 +57,9 @@ def run(name: str, results: Path, variables: list[str]) -> Result:
     log, start = folder / "output.log", time.monotonic()
     with log.open("wb") as output:
         command = ["make", "--no-print-directory", name, *variables]
-        code = subprocess.run(command, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT).returncode
+        # The options of the make that started this script, such as its number of jobs, are not meant for a suite.
+        environment = {**os.environ, "MAKEFLAGS": ""}
+        code = subprocess.call(command, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
     result = Result(name, count_cases(folder), time.monotonic() - start)
     if result.counts["failed"]:
         problem = f"{result.counts['failed']} of its tests failed"
@@ -68,6 +71,21 @@ def run(name: str, results: Path, variables: list[str]) -> Result:
         return result
     say(f"{log.read_text(errors='replace')}\n{name}: FAILED, because {problem}. The output above is in {log}.")
     return result
+
+
+def run_and_save(name: str, results: Path, variables: list[str]) -> Result:
+    result = run(name, results, variables)
+    (results / name / "result.json").write_text(json.dumps([result.counts, result.seconds]))
+    return result
+
+
+def load(name: str, results: Path) -> Result:
+    try:
+        counts, seconds = json.loads((results / name / "result.json").read_text())
+    except FileNotFoundError:
+        say(f"{name}: FAILED, because it did not run.")
+        return Result(name, Counter(failed=1), 0)
+    return Result(name, Counter(counts), seconds)
 
 
 def table(results: list[Result]) -> str:
@@ -82,11 +100,13 @@ def main() -> int:
     parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="how many suites run at once")
     parser.add_argument("--results", type=Path, required=True, help="the folder of the JUnit files and logs")
     parser.add_argument("--set", action="append", default=[], metavar="NAME=VALUE", help="a variable for make")
+    parser.add_argument("--earlier", default="", metavar="NAMES", help="suites whose last results count too")
     parser.add_argument("suites", nargs="+")
     options = parser.parse_args()
     start = time.monotonic()
+    results = [load(name, options.results) for name in options.earlier.split()]
     with ThreadPoolExecutor(options.jobs) as pool:
-        results = list(pool.map(lambda name: run(name, options.results, options.set), options.suites))
+        results += pool.map(lambda name: run_and_save(name, options.results, options.set), options.suites)
     total: Counter[str] = sum((each.counts for each in results), Counter())
     say(f"\n{table(results)}\n\nThe suites took {time.monotonic() - start:.0f} s. Their logs are in {options.results}.")
     say(describe(total))

@@ -61,11 +61,10 @@ def work(kind, url: str, executor: int, end: float, latencies):
 def main() -> int:
     parser = argparse.ArgumentParser()
     parser.add_argument("--seconds", type=float, default=180)
-    parser.add_argument("--program", default=PROGRAM)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         database = pathlib.Path(folder) / "soak.db"
-        with serve(options.program, database=database) as server:
+        with serve(PROGRAM, database=database) as server:
             return soak(server, database, options.seconds)
 
 

@@ -1,19 +1,19 @@
 #!/usr/bin/env python3
 """Compares `cron next` with croniter on random specs, zones and instants; fails on any unexplained difference.
 
-Usage: python3 compare.py --command "PATH/scheduler0-mock cron next" [--runs N] [--seed N] [--verbose]
+Usage: SCHEDULER0_MOCK_BINARY=PROGRAM python3 compare.py [--runs N] [--seed N] [--verbose]
 
 The command is asked once, with `-` as SPEC: one question a line (spec, timezone, from, count; separated by tabs) on
-standard input, answers separated by empty lines. Needs the packages of requirements.txt.
+standard input, answers separated by empty lines. Needs the packages of .ci/requirements/tools.txt.
 The rules that explain differences are those of the table in README.md, by the same names; each of them must occur.
 """
 
 import argparse
 import collections
+import os
 import pathlib
 import random
 import re
-import shlex
 import subprocess
 import sys
 
@@ -22,11 +22,12 @@ import questions
 from reference import RefusedByCroniter, reference_runs
 
 
-def ask_command(command, asked, *flags):
+def ask_command(asked, *flags):
     """The command's answer to each question: a list of lines."""
     lines = "".join(f"{q.asked_spec}\t{q.zone}\t{q.start_text}\t{q.count}\n" for q in asked)
     finished = subprocess.run(
-        shlex.split(command) + ["-", *flags], input=lines, capture_output=True, text=True, timeout=300, check=False
+        [os.environ["SCHEDULER0_MOCK_BINARY"], "cron", "next", "-", *flags],
+        input=lines, capture_output=True, text=True, timeout=300, check=False
     )
     if finished.returncode != 0:
         sys.exit(f"the command ended with {finished.returncode}: {finished.stderr}")
@@ -57,7 +58,6 @@ def documented_rules():
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--command", required=True, help="the command up to SPEC")
     parser.add_argument("--runs", type=int, default=6000, help="how many questions of each kind")
     parser.add_argument("--seed", type=int, default=20261121)
     parser.add_argument("--verbose", action="store_true", help="print an example of each explained difference")
@@ -66,8 +66,8 @@ def main():
     asked = list(questions.all_questions(random.Random(options.seed), options.runs))
     asked.sort(key=lambda question: question.seconds_first)
     others = sum(not question.seconds_first for question in asked)
-    answers = ask_command(options.command, asked[:others])
-    answers += ask_command(options.command, asked[others:], "--seconds-first")
+    answers = ask_command(asked[:others])
+    answers += ask_command(asked[others:], "--seconds-first")
     counts, examples, unexplained = collections.Counter(), {}, []
     compared = runs = same = 0
     for question, answer in zip(asked, answers):

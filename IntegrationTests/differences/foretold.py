@@ -4,7 +4,7 @@ The tests of a small service run against the documented profile, then against `-
 again with those quirks alone that it was told of: it must end as it did under the whole profile, so the list was complete.
 And once with each of them alone: something must come out otherwise, so none was told for nothing.
 
-Usage: foretold.py --command PROGRAM [--api-level LEVEL]; the Python that runs it has the client and pytest.
+Usage: SCHEDULER0_MOCK_BINARY=PROGRAM foretold.py [--api-level LEVEL]; the Python that runs it has the client and pytest.
 """
 
 import argparse
@@ -15,6 +15,7 @@ import subprocess
 import sys
 import tempfile
 
+PROGRAM = os.environ["SCHEDULER0_MOCK_BINARY"]
 FOLDER = pathlib.Path(__file__).parent
 # How many quirks one test can be told of, at most, before this is a fault of its own.
 MOST = 12
@@ -27,7 +28,7 @@ def run(arguments, options, quirks=None):
         environment = os.environ | {
             "REMINDERS_OUTCOMES": str(file), "REMINDERS_QUIRKS": json.dumps(quirks or {}), "PYTHONDONTWRITEBYTECODE": "1",
         }  # fmt: skip
-        command = [arguments.command, "exec", "--log-level", "error", "--api-level", arguments.api_level, *options, "--"]
+        command = [PROGRAM, "exec", "--log-level", "error", "--api-level", arguments.api_level, *options, "--"]
         tests = [sys.executable, "-m", "pytest", "-q", "-p", "no:cacheprovider", str(FOLDER)]
         end = subprocess.run(command + tests, env=environment, capture_output=True, text=True, timeout=300)
         if not file.exists():
@@ -67,7 +68,6 @@ def check(arguments):
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--command", required=True)
     parser.add_argument("--api-level", default="1.2")
     faults = check(parser.parse_args())
     for fault in faults:

@@ -18,7 +18,7 @@ import unittest
 
 from scheduler0_mock import Server
 
-PROGRAM = os.environ.get("PROGRAM", ".build/debug/scheduler0-mock")
+PROGRAM = os.environ.get("SCHEDULER0_MOCK_BINARY", ".build/debug/scheduler0-mock")
 KEY = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 #: Takes a folder and a command, for which alone that folder is a disk of 4 MB.
 ON_SMALL_DISK = ["unshare", "--map-root-user", "--mount", "sh", "-c", 'mount -t tmpfs -o size=4m none "$0" && exec "$@"']

@@ -1,6 +1,6 @@
 """Checks our documents: by an independent validator, by our own rules, by their examples and their layout.
 
-    pip install -r IntegrationTests/document/requirements.txt
+    pip install -r .ci/requirements/tools.txt -c .ci/constraints.txt
     python3 IntegrationTests/document/validate.py [FILE…]
 
 Prints one line a finding; ends with 0 when there is none, 1 when there are some, 2 when the file cannot be read.

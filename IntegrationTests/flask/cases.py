@@ -11,7 +11,7 @@ on the wire but that text, as `text/html`. The other lines:
 
 Usage, with PYTHONPATH=python:
     cases.py --real [--record]  asks the real thing (app.py); --record writes its answers into the files
-    cases.py --command FILE     asks the mock; FILE is its executable
+    cases.py                    asks the mock that SCHEDULER0_MOCK_BINARY names
 """
 
 import argparse
@@ -80,9 +80,9 @@ class Mock(Server):
         "tasks:slow": {"result": "success", "delay": "PT90S"},
     }
 
-    def __init__(self, command):
+    def __init__(self):
         self.server = scheduler0_mock.Server(
-            binary=command, profile="server", clock="frozen", now="2031-01-01T00:00:00Z", log_level="error")
+            profile="server", clock="frozen", now="2031-01-01T00:00:00Z", log_level="error")
         super().__init__(self.server.start().url)
 
     def stop(self):
@@ -158,10 +158,9 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--real", action="store_true")
     parser.add_argument("--record", action="store_true")
-    parser.add_argument("--command")
     parser.add_argument("--only", default="", help="cases whose title has this text")
     options = parser.parse_args()
-    server = Real() if options.real else Mock(options.command)
+    server = Real() if options.real else Mock()
     asked = failed = known = 0
     try:
         for file in sorted(HERE.glob("cases/*.txt")):

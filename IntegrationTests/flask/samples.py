@@ -3,10 +3,10 @@
 They call http://localhost:5000; a shell function named `curl` takes them to the server under test. Their order is such
 that each speaks of something that is there.
 
-Usage: samples.py --command PROGRAM
+Usage: SCHEDULER0_MOCK_BINARY=PROGRAM samples.py
 """
 
-import argparse
+import os
 import pathlib
 import re
 import subprocess
@@ -21,9 +21,7 @@ curl() { command curl --silent --show-error --max-time 20 --connect-to "localhos
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--command", required=True)
-    program = parser.parse_args().command
+    program = os.environ["SCHEDULER0_MOCK_BINARY"]
     failed = 0
     for block in (HERE / "samples.sh").read_text(encoding="utf-8").split("\n## ")[1:]:
         title, script = block.split("\n", 1)

@@ -28,7 +28,7 @@ for way in "$@"; do
         folder) run_readme_test "$clone" ;;
         git) run_readme_test "git+file://$clone" ;;
         sdist)
-            python=$(bash "$root/.ci/venv" build .ci/build-requirements.txt)
+            python=$(bash "$root/.ci/venv" build)
             "$root/$python" -m build --outdir dist "$clone"
             run_readme_test dist/*.whl
             ;;

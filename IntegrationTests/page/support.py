@@ -13,7 +13,7 @@ import scheduler0_mock
 from playwright.sync_api import sync_playwright
 
 ROOT = Path(__file__).resolve().parents[2]
-PROGRAM = os.environ.get("SCHEDULER0_MOCK", str(ROOT / ".build/debug/scheduler0-mock"))
+PROGRAM = os.environ.get("SCHEDULER0_MOCK_BINARY", str(ROOT / ".build/debug/scheduler0-mock"))
 CHROMIUM = os.environ.get("CHROMIUM", "/usr/bin/chromium")
 
 

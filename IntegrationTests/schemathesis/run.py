@@ -1,6 +1,7 @@
 """Sends generated requests, valid and invalid, to the mock. No response may be a server error or violate the document.
 
-Usage: run.py PROGRAM. The seed is fixed. SCHEMATHESIS_EXAMPLES sets the number of examples per operation and phase.
+The program is SCHEDULER0_MOCK_BINARY. The seed is fixed.
+SCHEMATHESIS_EXAMPLES sets the number of examples per operation and phase.
 """
 
 import json
@@ -45,12 +46,9 @@ def control_document(folder):
     return path
 
 
-def main(program, folder):
+def main(folder):
     (folder / "backups").mkdir()
-    server = Server(
-        binary=program, backup_dir=folder / "backups", now="2026-01-01T00:00:00Z", clock="frozen",
-        deliveries="simulated",
-    )
+    server = Server(backup_dir=folder / "backups", now="2026-01-01T00:00:00Z", clock="frozen", deliveries="simulated")
     with server:
         # After any of these three, the node would reject every write.
         excluded = ["resetRaft", "removeSelf", "transferLeadership"]
@@ -70,6 +68,6 @@ def main(program, folder):
 
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as scratch:
-        passed = main(sys.argv[1], Path(scratch))
+        passed = main(Path(scratch))
     print("schemathesis: passed" if passed else "schemathesis: FAILED")
     sys.exit(0 if passed else 1)

@@ -16,7 +16,7 @@ watch.install()
 
 def pytest_configure(config):
     if not os.access(binary(), os.X_OK):
-        pytest.exit(f"no server to test: {binary()} is missing; build it, or name one in SCHEDULER0_MOCK", returncode=2)
+        pytest.exit(f"no server to test: {binary()} is missing; build it, or set SCHEDULER0_MOCK_BINARY", returncode=2)
 
 
 def pytest_collection_modifyitems(items):

@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
 # Runs the tests of this folder with every released SDK, side by side, each in a virtual environment of its own that is
-# made once and kept in .venv/ at the top of the repository. Arguments go to pytest. SCHEDULER0_MOCK names the server.
+# made once and kept in .venv/ at the top of the repository. Arguments go to pytest.
+# The program under test is SCHEDULER0_MOCK_BINARY, by default the debug build.
 set -euo pipefail
 folder="$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)"
 repository="$(cd "$folder/../.." && pwd)"
 versions=(1.0.0 1.2.0)
-export SCHEDULER0_MOCK="${SCHEDULER0_MOCK:-$repository/.build/debug/scheduler0-mock}"
+export SCHEDULER0_MOCK_BINARY="${SCHEDULER0_MOCK_BINARY:-$repository/.build/debug/scheduler0-mock}"
 export PYTHONPATH="$repository/python"
 
 for version in "${versions[@]}"; do
-    bash "$repository/.ci/venv" "sdk-$version" "$folder/requirements-$version.txt" >/dev/null
+    bash "$repository/.ci/venv" "sdk-$version" >/dev/null
 done
 
 scratch="$(mktemp -d)"

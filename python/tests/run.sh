@@ -8,8 +8,9 @@ wheel=$(realpath "$1")
 shift
 cd "$(dirname "$0")/../.."
 export PIP_DISABLE_PIP_VERSION_CHECK=1
+unset SCHEDULER0_MOCK_BINARY # The program under test is the wheel's.
 
-python=$(bash .ci/venv "python$oldest" "python/tests/requirements$oldest.txt")
+python=$(bash .ci/venv "wheel$oldest")
 "$python" -m pip install --quiet --no-index --no-deps --force-reinstall "$wheel"
 export SDKS=$PWD/.venv/sdks
 for version in 1.0.0 1.2.0; do

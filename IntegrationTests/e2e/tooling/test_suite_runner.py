@@ -27,3 +27,6 @@ def test_the_run_ends_with_counts_and_shows_only_the_details_of_failures(tmp_pat
     assert (code, output.splitlines()[-1]) == (1, "4 passed, 3 failed, 2 skipped")
     assert "empty: FAILED, because it ran no test" in output
     assert "loud details" in output and "quiet details" not in output
+    code, output = suites("--earlier=crashed never", "good")
+    assert (code, output.splitlines()[-1]) == (1, "4 passed, 2 failed, 2 skipped")
+    assert "never: FAILED, because it did not run" in output

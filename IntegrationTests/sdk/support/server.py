@@ -10,8 +10,8 @@ REPOSITORY = pathlib.Path(__file__).resolve().parents[3]
 
 
 def binary():
-    """The server under test: SCHEDULER0_MOCK, or the debug build of this repository."""
-    path = os.environ.get("SCHEDULER0_MOCK") or str(REPOSITORY / ".build" / "debug" / "scheduler0-mock")
+    """The server under test: SCHEDULER0_MOCK_BINARY, or the debug build of this repository."""
+    path = os.environ.get("SCHEDULER0_MOCK_BINARY") or str(REPOSITORY / ".build" / "debug" / "scheduler0-mock")
     return str(pathlib.Path(path).resolve())
 
 
