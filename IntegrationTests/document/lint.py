@@ -6,6 +6,7 @@ Each rule is a generator of findings: (JSON pointer, what is wrong).
 import re
 from collections import Counter
 
+import generator_rules
 from walk import operations, parameters_of, pointer, references, resolve, schemas, seen_through, subschemas
 
 SCOPES = ("none", "read", "write", "execute", "admin")
@@ -46,6 +47,10 @@ SCHEMA_KEYWORDS = {
     "description",
     "default",
     "examples",
+    # For generators of clients: see generator_rules.py.
+    "if",
+    "then",
+    "x-enum-varnames",
     # Durations of the control API: texts, and the longest that is taken.
     "x-duration",
     "x-longest",
@@ -262,6 +267,7 @@ GENERAL_RULES = [
     keywords_are_known,
     answers_are_closed,
     parameters_are_described,
+    *generator_rules.RULES,
 ]
 
 # Rules for openapi.json.

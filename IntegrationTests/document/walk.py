@@ -61,19 +61,19 @@ def schemas(value, place=()):
             yield from schemas(member, (*place, index))
 
 
-def subschemas(schema, place: str):
-    """(pointer, schema) of a schema and all schemas inside it."""
+def subschemas(schema, place: str, without=()):
+    """(pointer, schema) of a schema and all schemas inside it, apart from those under the keywords in `without`."""
     yield place, schema
     if not isinstance(schema, dict):
         return
-    for key in ("items", "additionalProperties", "propertyNames"):
-        if isinstance(schema.get(key), dict):
-            yield from subschemas(schema[key], f"{place}/{key}")
+    for key in ("items", "additionalProperties", "propertyNames", "then"):
+        if key not in without and isinstance(schema.get(key), dict):
+            yield from subschemas(schema[key], f"{place}/{key}", without)
     for key in ("allOf", "anyOf", "oneOf"):
         for index, member in enumerate(schema.get(key, [])):
-            yield from subschemas(member, f"{place}/{key}/{index}")
+            yield from subschemas(member, f"{place}/{key}/{index}", without)
     for name, member in schema.get("properties", {}).items():
-        yield from subschemas(member, f"{place}/properties/{name}")
+        yield from subschemas(member, f"{place}/properties/{name}", without)
 
 
 def parameters_of(document: dict, operation: dict) -> list:

@@ -64,7 +64,7 @@ def variants(schema, value, document, name=""):
     if not isinstance(schema, dict):
         return
     schema = resolve(schema, document)
-    for part in schema.get("oneOf", []) + schema.get("anyOf", []) + schema.get("allOf", []):
+    for part in schema.get("oneOf", []) + schema.get("anyOf", []) + schema.get("allOf", []) + [schema.get("then")]:
         yield from variants(part, value, document, name)
     fields = value if isinstance(value, dict) else {}
     for key, part in schema.get("properties", {}).items():

@@ -152,11 +152,13 @@ struct ValueReader: Sendable {
 
     // MARK: Schemas
 
-    /// Resolves a `$ref`. Keywords beside the reference override those of its target.
+    /// Adds the keywords of a `$ref`'s target, or those under `then`, to the schema's own, which override them. In our
+    /// documents `then` always applies: it has the rules that generators of clients would misread.
     private func resolved(_ schema: JSON) -> JSON {
-        guard let reference = schema["$ref"]?.stringValue, let own = schema.objectValue else { return schema }
-        var members = resolved(named[reference] ?? part(at: reference)).objectValue ?? JSONObject()
-        for member in own where member.key != "$ref" { members[member.key] = member.value }
+        let target = schema["$ref"]?.stringValue.map { named[$0] ?? part(at: $0) } ?? schema["then"]
+        guard let target, let own = schema.objectValue else { return schema }
+        var members = resolved(target).objectValue ?? JSONObject()
+        for member in own where !["$ref", "if", "then"].contains(member.key) { members[member.key] = member.value }
         return .object(members)
     }
 

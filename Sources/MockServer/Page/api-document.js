@@ -25,7 +25,7 @@ function resolved({ $ref, ...rest }) {
 
 /** Such as "integer, 0 to 15" or "list of string". */
 function typeWords(reference) {
-  const schema = resolved(reference), { minimum, maximum } = schema;
+  const own = resolved(reference), schema = { ...own, ...own.then }, { minimum, maximum } = schema;
   if ("const" in schema) return JSON.stringify(schema.const);
   if (schema.enum) return schema.enum.filter(value => value !== null && value !== "").join(" | ");
   if (schema.items) return `list of ${typeWords(schema.items)}`;
@@ -42,7 +42,7 @@ function fieldsOf(reference, prefix = "") {
     const object = (schema.anyOf ?? schema.oneOf ?? []).map(resolved).find(option => option.properties || option.items);
     return object ? fieldsOf(object, prefix) : [];
   }
-  return Object.entries(schema.properties).flatMap(([key, field]) => {
+  return Object.entries({ ...schema.properties, ...schema.then?.properties }).flatMap(([key, field]) => {
     const name = prefix ? `${prefix}.${key}` : key;
     return [{ name, type: typeWords(field), required: schema.required?.includes(key), description: resolved(field).description }, ...fieldsOf(field, name)];
   });
