@@ -109,6 +109,8 @@ def _unwrapped(value: Any) -> Any:
         return _unwrapped(value.value)
     if getattr(type(value), "__pydantic_root_model__", False):
         return _unwrapped(value.root)
+    if "actual_instance" in getattr(value, "__dict__", ()):  # openapi-generator keeps the value of a union here.
+        return _unwrapped(value.actual_instance)
     if hasattr(type(value), "get_secret_value"):
         return _unwrapped(value.get_secret_value())
     if isinstance(value, (date, time)):

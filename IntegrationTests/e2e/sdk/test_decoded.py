@@ -63,6 +63,7 @@ STYLES = {
     "alias-path": lambda row: with_aliases(row, pydantic.AliasPath),
     "getattr": lambda row: type("Job", (), {"__getattr__": lambda _, name: typed(row)[name]})(),
     "generated": lambda row: SimpleNamespace(additional_properties=row),
+    "union": lambda row: SimpleNamespace(anyof_schema_1_validator=None, actual_instance=Model(**row)),
     "msgspec": lambda row: msgspec.convert(
         row, msgspec.defstruct("Job", [f"my_{name}" for name in row], rename=lambda name: name[3:])
     ),

@@ -1,4 +1,5 @@
 import CivilTime
+import HTTPSyntax
 import WireJSON
 
 /// The differences between a response and an SDK's value that lose no information.
@@ -34,6 +35,7 @@ extension JSON {
             if sent.split(separator: "-").map(\.count) == Self.groupsOfUUID {
                 return sent.lowercased() == own.lowercased()
             }
+            if let url = Self.normalisedURL(sent) { return url == Self.normalisedURL(own) }
             guard let instant = Instant(text: sent, in: .utc) else { return false }
             return instant == Instant(text: own, in: .utc)
         // An SDK may parse a string that has a number or a Boolean in it, and may keep a number as a string.
@@ -41,6 +43,16 @@ extension JSON {
         case (_, .string(let text)): return (try? JSON.parse(text))?.isEqual(to: self) ?? false
         default: return isEqual(to: decoded)
         }
+    }
+
+    /// The parts of an HTTP URL as URL types normalise them (RFC 3986, 6.2.3), or nil for any other string.
+    private static func normalisedURL(_ text: String) -> [String?]? {
+        let url = URLParts(text), scheme = url.scheme?.lowercased() ?? ""
+        guard let defaultPort = ["http": ":80", "https": ":443"][scheme], var host = url.hostAndPort?.lowercased(),
+            !text.contains(where: \.isWhitespace)
+        else { return nil }
+        if host.hasSuffix(defaultPort) { host.removeLast(defaultPort.count) }
+        return [scheme, url.userInfo, host, url.path.isEmpty ? "/" : url.path, url.query, url.fragment]
     }
 
     /// `2.0` equals `2`, but an integer that a float has rounded equals nothing.
