@@ -20,6 +20,11 @@ extension Headers {
         removeAll { header in names.contains { $0.isSame(ignoringCaseOf: header.name) } }
     }
 
+    /// Whether a request with these headers is a browser's CORS preflight.
+    package func isPreflight(method: String) -> Bool {
+        method == "OPTIONS" && self["Access-Control-Request-Method"] != nil
+    }
+
     /// About how much memory they hold: their text, and 100 bytes for each.
     package var memoryBytes: Int { reduce(0) { $0 + 100 + $1.name.utf8.count + $1.value.utf8.count } }
 }

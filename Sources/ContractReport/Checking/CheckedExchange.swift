@@ -20,6 +20,11 @@ package struct CheckedExchange: Sendable {
 
     package init(operation: Operation?) { self.operation = operation }
 
+    package init(operation: Operation? = nil, unchecked reason: String) {
+        self.operation = operation
+        unchecked = [reason]
+    }
+
     /// The raw value is the prefix of an entry in `unchecked`.
     package enum Body: String {
         case request = "request body"
@@ -34,6 +39,8 @@ package struct CheckedExchange: Sendable {
 
     /// The number of violations in the request and the response. An undocumented route counts as one.
     package var faultCount: Int { request.count + response.count + (undocumented == nil ? 0 : 1) }
+
+    package var hasFindings: Bool { faultCount > 0 || !input.ignored.isEmpty }
 
     /// Returns one finding for each cause. An invalid response fails the run, but an invalid request is only a warning
     /// unless `strictRequests` is set.
@@ -59,7 +66,7 @@ package struct CheckedExchange: Sendable {
     package func findings(
         _ exchange: RecordedExchange, strictRequests: Bool = false, source: String? = nil, bodyLimitBytes: Int
     ) -> [Finding] {
-        guard faultCount > 0 || !input.ignored.isEmpty else { return [] }
+        guard hasFindings else { return [] }
         var evidence = exchange
         evidence.requestBody = exchange.requestBody.shortened(to: bodyLimitBytes)
         evidence.responseBody = exchange.responseBody.shortened(to: bodyLimitBytes)
@@ -111,9 +118,14 @@ extension Report {
 
     /// Adds an exchange to the counts and the coverage, without its findings.
     package mutating func count(_ checked: CheckedExchange, of exchange: RecordedExchange) {
+        count(checked, status: exchange.status)
+    }
+
+    /// - Parameter status: This is nil if no response came.
+    package mutating func count(_ checked: CheckedExchange, status: Int?) {
         exchangeCount += 1
         addUnchecked(in: checked)
-        if let operation = checked.operation, let status = exchange.status {
+        if let operation = checked.operation, let status {
             coverage.record(operationID: operation.id, status: status, body: checked.responseJSON)
             coverage.record(checked.input, operationID: operation.id)
         }

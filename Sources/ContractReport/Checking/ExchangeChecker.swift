@@ -19,64 +19,57 @@ package struct ExchangeChecker: Sendable {
         return checked
     }
 
-    /// Checks the request only. The mock has already validated its response before sending it.
-    package func checkRequest(_ exchange: RecordedExchange) -> CheckedExchange {
-        var checked = route(exchange)
-        if checked.undocumented != nil, exchange.isPreflight {
-            (checked.undocumented, checked.unchecked) = (nil, ["CORS preflight"])
+    private func checkRequest(_ recorded: RecordedExchange) -> CheckedExchange {
+        let url = URLParts(requestTarget: recorded.url), bytes = recorded.requestBody.bytes
+        let declaredJSON = Self.json(recorded.requestBody, recorded.requestHeaders)
+        var request = Exchange(
+            method: recorded.method, path: url.path, query: url.queryItems,
+            requestHeaders: recorded.requestHeaders.map { ($0.name, $0.value) },
+            requestBody: Self.body(recorded.requestBody, declaredJSON), status: 0)
+        guard let path = APIPath(of: url.path, in: document).text else { return checkOutsideAPI(request) }
+        request.path = path
+        // The server reads JSON whatever the Content-Type says.
+        let json = declaredJSON != nil || bytes.isEmpty ? declaredJSON : try? JSON.parse(bytes)
+        var checked = checkRequest(request, match: document.match(method: request.method, path: path), json: json)
+        if checked.operation != nil, let reason = recorded.requestBody.obstacle {
+            checked.skip(.request, because: reason)
+            checked.request.removeAll { $0.location == .requestBody }
         }
         return checked
     }
 
-    private func route(_ exchange: RecordedExchange) -> CheckedExchange {
-        let url = URLParts(requestTarget: exchange.url)
-        guard let path = APIPath(of: url.path, in: document).text else {
-            var checked = CheckedExchange(operation: nil)
-            if APIPath.isControl(url.path) {
-                checked.unchecked = ["outside the API"]
-            } else {
-                checked.undocumented = .init(
-                    expected: "a path of the document, under \(prefixes)", found: "\(exchange.method) \(url.path)")
+    /// Checks a request whose route has been matched and whose body has been parsed. The response is not checked.
+    package func checkRequest(_ request: Exchange, match: Match, json: JSON?) -> CheckedExchange {
+        switch match {
+        case .unknownPath:
+            return undocumented(request, expected: "a path of the document", found: "\(request.method) \(request.path)")
+        case .methodNotAllowed(let allowed):
+            let expected = "a documented method of \(request.path): \(allowed.joined(separator: ", "))"
+            return undocumented(request, expected: expected, found: request.method)
+        case .operation(let operation, let pathValues):
+            var checked = CheckedExchange(operation: operation)
+            checked.request = document.requestViolations(of: request, for: operation, pathValues: pathValues)
+            if !request.query.isEmpty || json != nil {
+                let query = request.query.map { RecordedExchange.Field($0.0, $0.1) }
+                checked.input = inputs.of(operation, in: document).sort(query: query, body: json)
             }
             return checked
         }
-        switch document.match(method: exchange.method, path: path) {
-        case .unknownPath:
-            var checked = CheckedExchange(operation: nil)
-            checked.undocumented = .init(expected: "a path of the document", found: "\(exchange.method) \(path)")
-            return checked
-        case .methodNotAllowed(let allowed):
-            var checked = CheckedExchange(operation: nil)
-            checked.undocumented = .init(
-                expected: "a documented method of \(path): \(allowed.joined(separator: ", "))", found: exchange.method)
-            return checked
-        case .operation(let operation, pathParameters: _):
-            return checkRequest(exchange, path, url.queryItems.map { .init($0.name, $0.value) }, operation)
-        }
     }
 
-    private var prefixes: String { document.serverPrefixes.map { $0.isEmpty ? "/" : $0 }.joined(separator: ", ") }
+    /// Checks a request whose path lacks the API's prefix.
+    package func checkOutsideAPI(_ request: Exchange) -> CheckedExchange {
+        if APIPath.isControl(request.path) { return CheckedExchange(unchecked: "outside the API") }
+        let prefixes = document.serverPrefixes.map { $0.isEmpty ? "/" : $0 }.joined(separator: ", ")
+        return undocumented(
+            request, expected: "a path of the document, under \(prefixes)", found: "\(request.method) \(request.path)")
+    }
 
-    private func checkRequest(
-        _ recorded: RecordedExchange, _ path: String, _ query: [RecordedExchange.Field], _ operation: Operation
-    ) -> CheckedExchange {
-        var checked = CheckedExchange(operation: operation)
-        let json = Self.json(recorded.requestBody, recorded.requestHeaders)
-        let exchange = Exchange(
-            method: recorded.method, path: path, query: query.map { ($0.name, $0.value) },
-            requestHeaders: recorded.requestHeaders.map { ($0.name, $0.value) },
-            requestBody: Self.body(recorded.requestBody, json), status: 0)
-        checked.request = document.requestViolations(of: exchange, for: operation)
-        if let reason = recorded.requestBody.obstacle {
-            checked.skip(.request, because: reason)
-            checked.request.removeAll { $0.location == .requestBody }
-        }
-        let bytes = recorded.requestBody.bytes
-        if !query.isEmpty || !bytes.isEmpty {
-            // The server reads JSON whatever the Content-Type says.
-            let sent = json != nil || bytes.isEmpty ? json : try? JSON.parse(bytes)
-            checked.input = inputs.of(operation, in: document).sort(query: query, body: sent)
-        }
+    private func undocumented(_ request: Exchange, expected: String, found: String) -> CheckedExchange {
+        let headers: Headers = request.requestHeaders
+        if headers.isPreflight(method: request.method) { return CheckedExchange(unchecked: "CORS preflight") }
+        var checked = CheckedExchange(operation: nil)
+        checked.undocumented = .init(expected: expected, found: found)
         return checked
     }
 

@@ -54,7 +54,7 @@ package struct RecordedExchange: Sendable, Hashable {
     package var query: [Field] { URLParts(requestTarget: url).queryItems.map { Field($0.name, $0.value) } }
 
     /// Whether it is a browser's CORS preflight.
-    var isPreflight: Bool { method == "OPTIONS" && requestHeaders["Access-Control-Request-Method"] != nil }
+    var isPreflight: Bool { requestHeaders.map { ($0.name, $0.value) as Header }.isPreflight(method: method) }
 }
 
 extension RecordedExchange.Field: NamedField {}

@@ -4,12 +4,24 @@ import WireJSON
 
 /// An API that a world serves. The world and the control API treat all of them alike through this protocol.
 protocol MockedAPI: AnyObject {
+    // MARK: What holds in every world
+
+    /// Its name in messages.
+    static var title: String { get }
+    /// The path that all of its routes start with.
+    static var pathPrefix: String { get }
+    static var contract: OpenAPIDocument { get throws }
+    /// The text of its OpenAPI document.
+    static var documentBytes: [UInt8] { get }
+    /// Whether a response has its result in the field `data`.
+    static var wrapsResults: Bool { get }
+    /// Parses a request's body as its real server does.
+    static func parse(_ body: [UInt8]) throws(JSONError) -> JSON
+
     // MARK: Requests
 
-    /// The path that all of its routes start with.
-    var pathPrefix: String { get }
-    var contract: OpenAPIDocument { get throws }
-    func serve(_ call: HTTPRequest) -> HandlerResult
+    var name: APIName { get }
+    func serve(_ request: APIRequest) -> HandlerResult
     /// An error response in this API's format, for injected faults.
     func errorResponse(_ message: String, status: Int) -> HTTPResponse
 

@@ -39,16 +39,13 @@ extension HTTPRequest {
 extension Engine {
     /// Handles a request by calling `ask`, unless a fault replaces the response, and applies the matching faults.
     func applyFaults(
-        to call: HTTPRequest, of document: OpenAPIDocument, refuse: ReplacedResponseFault.ErrorResponse,
-        _ ask: () -> HandlerResult
+        to request: APIRequest, refuse: ReplacedResponseFault.ErrorResponse, _ ask: () -> HandlerResult
     ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }
         let before = faults
         faults.forgetMet()
-        let namesOperation = faults.active.contains { $0.rule.place[.operation] != nil }
-        let subject = call.faultSubject(namesOperation ? document.operation(of: call) : nil)
+        let operation = request.operation, subject = request.call.faultSubject(operation)
         if let met = triggerFault(ReplacedResponseFault.self, subject) {
-            let operation = document.operation(of: call)
             var response = met.effect.response(refuse, operation)
             response.operation = operation
             response.notes.isBeyondTheDocument = true
@@ -58,7 +55,7 @@ extension Engine {
         case .response(let response): return .response(changed(response, subject, met: faults.met))
         case .webhook(let webhook):
             // These values are captured now, because the faults may change while the webhook is in flight.
-            let met = faults.met, began = generation, subject = call.faultSubject(document.operation(of: call))
+            let met = faults.met, began = generation
             return .webhook(
                 PendingWebhook(delivery: webhook.delivery) { engine, result in
                     let response = try webhook.finish(engine, result)

@@ -3,10 +3,15 @@ import OpenAPIContract
 import WireJSON
 
 extension FlaskAPScheduler: MockedAPI {
+    static let title = "Flask-APScheduler"
     static let pathPrefix = "/scheduler"
+    static let wrapsResults = false
+    static var contract: OpenAPIDocument { get throws { try document.get() } }
+    static var documentBytes: [UInt8] { Embedded.flask }
 
-    var pathPrefix: String { Self.pathPrefix }
-    var contract: OpenAPIDocument { get throws { try Self.document.get() } }
+    static func parse(_ body: [UInt8]) throws(JSONError) -> JSON { try PythonJSON.parse(body) }
+
+    var name: APIName { .flaskAPScheduler }
 
     func errorResponse(_ message: String, status: Int) -> HTTPResponse {
         .flask(["error_message": .string(message)], status: status)
@@ -48,7 +53,7 @@ extension FlaskAPScheduler: MockedAPI {
                 "only the status of \(FlaskRuns.prefix)\(id) can be changed here",
                 hint: "use PATCH /scheduler/jobs/{id}")
         }
-        let request = FlaskRequest(api: self, db: db, id: id, body: [])
+        let request = FlaskRequest(api: self, db: db, id: id, body: .none)
         _ = try status == "active" ? FlaskJobs.resume(request) : FlaskJobs.pause(request)
         return try FlaskJob.find(id, db).map { try summary($0, db) }
     }

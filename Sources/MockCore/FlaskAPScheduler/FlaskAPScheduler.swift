@@ -1,5 +1,4 @@
 import APSchedulerTriggers
-import CScheduler0Document
 import CivilTime
 import OpenAPIContract
 import WireJSON
@@ -85,8 +84,7 @@ final class FlaskAPScheduler {
 
     /// This API's OpenAPI document. Loading it fails if an operation has no handler.
     static let document = Result {
-        let bytes = UnsafeBufferPointer(start: flask_document(), count: flask_document_length())
-        let document = try OpenAPIDocument(try JSON.parse(Array(bytes)))
+        let document = try OpenAPIDocument(try JSON.parse(Embedded.flask))
         for operation in document.operations where handlers[operation.id] == nil {
             throw WorldError.noHandler(operation: operation.id)
         }
@@ -99,11 +97,13 @@ final class FlaskAPScheduler {
         .merging(FlaskJobs.handlers) { first, _ in first }
 
     /// Handles a request whose path begins with `/scheduler`. If a handler throws, its writes are rolled back.
-    func serve(_ call: HTTPRequest) -> HandlerResult {
+    func serve(_ request: APIRequest) -> HandlerResult {
         do {
-            return .response(try route(call))
+            return .response(try route(request))
         } catch let problem as FlaskProblem {
-            return .response(problem.response)
+            var response = problem.response
+            response.operation = request.operation
+            return .response(response)
         } catch {
             // The transaction was rolled back, so the scheduler's state in memory has to follow.
             try? engine.store.access(reload)
@@ -112,9 +112,9 @@ final class FlaskAPScheduler {
         }
     }
 
-    private func route(_ call: HTTPRequest) throws -> HTTPResponse {
-        let method = call.method == "HEAD" ? "GET" : call.method
-        switch try Self.document.get().match(method: method, path: call.path) {
+    private func route(_ request: APIRequest) throws -> HTTPResponse {
+        let call = request.call
+        switch request.match {
         case .unknownPath: return FlaskProblem.unknownPath.response
         case .methodNotAllowed(let allowed): return Self.refuse(call, allowed: allowed)
         case .operation(let operation, let parameters):
@@ -128,7 +128,7 @@ final class FlaskAPScheduler {
             }
             var response = try engine.store.access { db in
                 try engine.transaction(db) {
-                    try handler(FlaskRequest(api: self, db: db, id: id, body: call.body))
+                    try handler(FlaskRequest(api: self, db: db, id: id, body: request.json))
                 }
             }
             response.operation = operation
@@ -151,7 +151,8 @@ struct FlaskRequest {
     let db: Database
     /// The job ID in the path, or an empty string if the path has none.
     let id: String
-    let body: [UInt8]
+    /// This is nil if the body is missing or is not JSON.
+    let body: JSON?
 
     var now: Instant { api.engine.clock.now }
     /// Microseconds since the epoch.
@@ -159,7 +160,7 @@ struct FlaskRequest {
 
     /// The body as the arguments of one of the library's functions.
     func arguments(of function: String) throws(FlaskProblem) -> JSONObject {
-        guard let json = PythonJSON.read(body) else { throw .noJSON }
+        guard let json = body else { throw .noJSON }
         guard let object = json.objectValue else { throw .noMapping(function: function, type: json.pythonType) }
         return object
     }

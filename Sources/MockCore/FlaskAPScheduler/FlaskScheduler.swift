@@ -40,7 +40,7 @@ enum FlaskScheduler {
 
     /// Stops the scheduler and deletes all jobs. `wait` is ignored, because stubbed functions take no real time.
     private static func shutdown(_ request: FlaskRequest) throws -> HTTPResponse {
-        let body = PythonJSON.read(request.body) ?? .null
+        let body = request.body ?? .null
         if body.isTruthy, body.objectValue == nil { throw FlaskProblem.shutdownBody(type: body.pythonType) }
         guard request.api.state != .stopped else { throw FlaskProblem.notRunning(status: 400) }
         try request.api.enter(.stopped, request.db)

@@ -2,14 +2,14 @@ import WireJSON
 
 /// JSON as Python's `json` reads and writes it.
 enum PythonJSON {
-    /// Returns nil for invalid JSON. A leading byte order mark is allowed.
-    static func read(_ bytes: [UInt8]) -> JSON? {
+    /// A leading byte order mark is allowed.
+    static func parse(_ bytes: [UInt8]) throws(JSONError) -> JSON {
         let mark: [UInt8] = [0xEF, 0xBB, 0xBF]
-        let text = bytes.starts(with: mark) ? Array(bytes.dropFirst(mark.count)) : bytes
-        return try? JSON.parse(text)
+        return try JSON.parse(bytes.starts(with: mark) ? Array(bytes.dropFirst(mark.count)) : bytes)
     }
 
-    static func read(_ text: String) -> JSON? { read(Array(text.utf8)) }
+    /// Returns nil for invalid JSON.
+    static func read(_ text: String) -> JSON? { try? parse(Array(text.utf8)) }
 
     /// Writes one line of ASCII with sorted keys, using `": "` and `", "` as separators.
     static func text(_ json: JSON) -> String {

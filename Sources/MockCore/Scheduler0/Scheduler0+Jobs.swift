@@ -50,7 +50,7 @@ extension Scheduler0 {
             """, [project.account, body.number("executorId")]
         ) { $0[0] as Int64 }
         if executor == nil, let wanted = body.number("executorId") { throw Self.missing("executor", wanted) }
-        var job = try JobBody(body.json, goType: "models.Job")
+        var job = try JobBody(body.json)
         job.projectID = project.id
         job.executorID = executor
         job.createdBy = job.createdBy ?? "page"
@@ -78,12 +78,13 @@ extension Scheduler0 {
         body["modifiedBy"] = body["modifiedBy"] ?? "page"
         // The API requires it; here an omitted field keeps its value.
         body["projectId"] = body["projectId"] ?? .int(job.projectID)
-        let call = HTTPRequest(method: "PUT", path: "/api/v1/jobs/\(id)", body: JSON.object(body).serialized())
+        let call = HTTPRequest(method: "PUT", path: "/api/v1/jobs/\(id)")
         _ = try route.handler(
             Request(
                 call: call, operation: route.operation, parameters: ["id": "\(id)"], caller: .operator,
                 account: AccountContext(id: job.accountID, apiLevel: options.apiLevel), now: engine.clock.now,
-                db: db, api: self, isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults)))
+                db: db, api: self, body: .success(.object(body)),
+                isSubjectToFaults: options.usesOldRule(.controlMeetsJobFaults)))
         try countWrite(db)
         try pastRuns.readNews(db, options)
         return try StoredJob.find(id, in: db).map { try summary($0, db) }

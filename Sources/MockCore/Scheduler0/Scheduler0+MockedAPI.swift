@@ -3,8 +3,15 @@ import OpenAPIContract
 import WireJSON
 
 extension Scheduler0: MockedAPI {
-    var pathPrefix: String { document.routes.prefix }
-    var contract: OpenAPIDocument { document.contract }
+    static let title = "Scheduler0"
+    static let pathPrefix = "/api/v1"
+    static let wrapsResults = true
+    static var contract: OpenAPIDocument { get throws { try APIDocument.builtIn.get().contract } }
+    static var documentBytes: [UInt8] { Embedded.openapi }
+
+    static func parse(_ body: [UInt8]) throws(JSONError) -> JSON { try JSON.parse(body) }
+
+    var name: APIName { .scheduler0 }
 
     func errorResponse(_ message: String, status: Int) -> HTTPResponse { .failure(.string(message), status: status) }
 

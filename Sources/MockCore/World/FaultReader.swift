@@ -166,7 +166,7 @@ struct FaultReader {
     /// Whether this is a legacy path, which the mock serves although the OpenAPI document lacks it.
     private func isOld(_ path: String?) -> Bool {
         guard let path else { return false }
-        let prefix = world.document.routes.prefix
+        let prefix = Scheduler0.pathPrefix
         let current = OldPaths.current(prefix + path, prefix: prefix)
         return current.handlers != nil || current.path != prefix + path
     }

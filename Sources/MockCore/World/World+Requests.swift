@@ -3,18 +3,22 @@ package import OpenAPIContract
 
 extension World {
     /// Handles one request to any of the mocked APIs, chosen by its path.
-    public func handle(_ call: HTTPRequest, wall: Instant) -> HandlerResult {
+    public func handle(_ call: HTTPRequest, wall: Instant) -> HandlerResult { handle(APIRequest(call), wall: wall) }
+
+    package func handle(_ request: APIRequest, wall: Instant) -> HandlerResult {
         tick(wall: wall)
         defer { engine.catchUp() }
-        return withFaults(call) { api in notingDifferences { api.serve(call) } }
+        return withFaults(request) { api in notingDifferences { api.serve(request) } }
     }
 
     /// The response to a request whose wait has timed out.
     public func giveUp(_ call: HTTPRequest, after wait: Wait, wall: Instant) -> HTTPResponse {
         engine.clock.observe(wall)
         var meanwhile = wait.meanwhile
-        meanwhile.operation = document.contract(serving: call.path).operation(of: call)
-        guard case .response(let response) = withFaults(call, { _ in .response(meanwhile) }) else { return meanwhile }
+        let request = APIRequest(call)
+        meanwhile.operation = request.operation
+        let result = withFaults(request) { _ in .response(meanwhile) }
+        guard case .response(let response) = result else { return meanwhile }
         return response
     }
 
@@ -30,10 +34,9 @@ extension World {
         return .response(shared.differences.mark(response))
     }
 
-    private func withFaults(_ call: HTTPRequest, _ respond: (any MockedAPI) -> HandlerResult) -> HandlerResult {
-        let api = apis.first { call.path.hasPrefix($0.pathPrefix) } ?? scheduler0
-        guard let contract = try? api.contract else { return respond(api) }
-        let answer = engine.applyFaults(to: call, of: contract, refuse: api.errorResponse) { respond(api) }
+    private func withFaults(_ request: APIRequest, _ respond: (any MockedAPI) -> HandlerResult) -> HandlerResult {
+        let api = apis.first { $0.name == request.api } ?? scheduler0
+        let answer = engine.applyFaults(to: request, refuse: api.errorResponse) { respond(api) }
         guard case .response(var response) = answer else { return answer }
         response.notes.at = engine.clock.latest
         return .response(response)
@@ -43,6 +46,6 @@ extension World {
 extension APIDocument {
     /// The OpenAPI document of the API that serves `path`.
     package func contract(serving path: String) -> OpenAPIDocument {
-        path.hasPrefix(FlaskAPScheduler.pathPrefix) ? (try? FlaskAPScheduler.document.get()) ?? contract : contract
+        (try? APIName(serving: path).contract) ?? contract
     }
 }

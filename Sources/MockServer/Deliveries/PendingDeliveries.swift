@@ -15,6 +15,23 @@ final class PendingDeliveries: WorldObserver {
         let notice: Task<Void, any Error>?
     }
 
+    /// A pending webhook as it is shown.
+    struct Row: Sendable {
+        let delivery: Delivery
+        let waited: Duration
+
+        var maskedURL: String { SecretMask.shown(url: delivery.url) }
+
+        var json: JSON {
+            let cause = delivery.cause
+            return [
+                "at": .string(cause.at.rfc3339()), "jobIds": .array(cause.jobs),
+                "executorId": cause.executorID.map(JSON.int) ?? .null, "attempt": .int(cause.attempt),
+                "url": .string(maskedURL), "milliseconds": .int(Int64(waited / .milliseconds(1))),
+            ]
+        }
+    }
+
     /// The key is the ID of the webhook's `WorldInput`.
     private let entries = Mutex<[Int: Entry]>([:])
     private let clock: WallClock
@@ -25,12 +42,12 @@ final class PendingDeliveries: WorldObserver {
         self.events = events
     }
 
-    /// The pending webhooks as the control API lists them, oldest first.
-    var rows: [JSON] { entries.withLock { $0 }.sorted { $0.key < $1.key }.map { row($0.value) } }
+    /// The pending webhooks, oldest first.
+    var rows: [Row] { entries.withLock { $0 }.sorted { $0.key < $1.key }.map { row($0.value) } }
 
     /// `GET /__admin/deliveries/pending`.
     static func list(_ context: WorldCall, _ turn: WorldTurn) -> HandlerResult {
-        var lists: JSONObject = ["pending": .array(context.world.pending.rows)]
+        var lists: JSONObject = ["pending": .array(context.world.pending.rows.map(\.json))]
         let held = turn.world.heldOutcomes
         if !held.isEmpty { lists["held"] = .array(held) }
         return .response(ControlResponse.json(.object(lists)))
@@ -49,16 +66,8 @@ final class PendingDeliveries: WorldObserver {
     private func announceLater(_ id: Int) async throws {
         try await Task.sleep(for: Self.noticeDelay)
         // The lock keeps this event from following the one for the webhook's outcome.
-        entries.withLock { if let entry = $0[id] { events.publish(pending: row(entry)) } }
+        entries.withLock { if let entry = $0[id] { events.publish(pending: row(entry).json) } }
     }
 
-    private func row(_ entry: Entry) -> JSON {
-        let cause = entry.delivery.cause
-        return [
-            "at": .string(cause.at.rfc3339()), "jobIds": .array(cause.jobs),
-            "executorId": cause.executorID.map(JSON.int) ?? .null, "attempt": .int(cause.attempt),
-            "url": .string(SecretMask.shown(url: entry.delivery.url)),
-            "milliseconds": .int(Int64((clock.uptime - entry.start) / .milliseconds(1))),
-        ]
-    }
+    private func row(_ entry: Entry) -> Row { Row(delivery: entry.delivery, waited: clock.uptime - entry.start) }
 }

@@ -21,6 +21,11 @@ extension CompletedDelivery: LogRow {
 
     // MARK: As the control API shows it
 
+    var maskedURL: String { SecretMask.shown(url: delivery.url) }
+
+    /// The names of the faults that affected the webhook, separated by commas.
+    var faultNames: String? { delivery.cause.faults.isEmpty ? nil : delivery.cause.faults.joined(separator: ", ") }
+
     var summary: JSONObject {
         let cause = delivery.cause
         var status = JSON.null
@@ -28,9 +33,9 @@ extension CompletedDelivery: LogRow {
         var row: JSONObject = [
             "id": .int(id), "at": .string(cause.at.rfc3339()), "jobIds": .array(cause.jobs),
             "executorId": cause.executorID.map(JSON.int) ?? .null, "attempt": .int(cause.attempt),
-            "url": .string(SecretMask.shown(url: delivery.url)), "status": status, "outcome": .string(outcome.word),
+            "url": .string(maskedURL), "status": status, "outcome": .string(outcome.word),
             "reason": outcome.succeeded ? .null : .string(outcome.description),
-            "fault": cause.faults.isEmpty ? .null : .string(cause.faults.joined(separator: ", ")),
+            "fault": faultNames.map(JSON.string) ?? .null,
             "milliseconds": .double((took / .microseconds(10)).rounded() / 100),
         ]
         if delivery.fault?.end != nil { row["injected"] = true }

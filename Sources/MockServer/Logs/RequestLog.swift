@@ -32,7 +32,7 @@ struct RequestLog: WorldObserver {
 
     static func find(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
         let row = try context.world.requests.rows.row(context.parameters, kind: "request", path: "requests")
-        return .response(ControlResponse.json(row.whole(turn.world.document.contract)))
+        return .response(ControlResponse.json(row.whole))
     }
 
     /// Exports the log as HAR. Masking a whole log is slow, so it runs outside the world's actor.

@@ -9,6 +9,9 @@ struct RequestRow: LogRow {
     var id: Int64 = 0
     /// The request as the API sees it: its path has no `/worlds/<name>` prefix.
     let call: HTTPRequest
+    let api: APIName
+    /// This is false if the request was meant for `api`, but its path is outside it.
+    let isInAPI: Bool
     /// The status that was sent, or 0 if no response was.
     let status: Int
     /// The status of the response, whether or not it was sent.
@@ -23,8 +26,10 @@ struct RequestRow: LogRow {
     let took: Duration
 
     /// Encode `response` first, or the row will have no response body.
-    init(_ call: HTTPRequest, _ response: HTTPResponse, took: Duration) {
-        self.call = call
+    init(_ request: APIRequest, _ response: HTTPResponse, took: Duration, isInAPI: Bool = true) {
+        call = request.call
+        api = request.api
+        self.isInAPI = isInAPI
         responseHeaders = response.headers
         if case .bytes(let bytes) = response.encoded { responseBody = bytes } else { responseBody = [] }
         let isCutWhole = if case .cut = response.wireFault { responseBody.isEmpty } else { false }
@@ -39,6 +44,9 @@ struct RequestRow: LogRow {
 
     var bytes: Int { 500 + call.memoryBytes + responseHeaders.memoryBytes + responseBody.count }
 
+    /// Reads the request again, for a row that is shown. The log does not keep the parsed body.
+    var request: APIRequest { isInAPI ? APIRequest(call) : APIRequest(call, outside: api) }
+
     private var milliseconds: JSON { .double((took / .microseconds(10)).rounded() / 100) }
 
     /// Whether a filter names this path: whole, without `/api/v1`, or up to a `*` at its end.
@@ -50,36 +58,31 @@ struct RequestRow: LogRow {
 
     // MARK: As the control API shows it
 
-    /// The mask for a row of a list, which would be slow if it read every body.
-    private var maskOfHead: ExchangeMask {
-        ExchangeMask(url: call.target, headers: call.headers.map { ($0.name, $0.value) }, bodies: [])
-    }
-
     var summary: JSONObject {
-        let checked = checked
-        let faults = checked.request + violations
-        let mask = faults.isEmpty && notes.hint == nil ? maskOfHead : ExchangeMask(recorded)
-        let query = URLParts(requestTarget: call.target).query ?? ""
+        let shown = MaskedRequest(self)
         return [
-            "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(call.sentMethod),
-            "path": .string(mask.shown(call.path)), "query": .string(String(mask.shown("?\(query)").dropFirst())),
+            "id": .int(id), "at": .string(notes.at.rfc3339()), "method": .string(shown.method),
+            "path": .string(shown.path), "query": .string(shown.query),
             "operation": operation.map(JSON.string) ?? .null, "status": status == 0 ? .null : .int(Int64(status)),
             "milliseconds": milliseconds, "fault": notes.fault.map(JSON.string) ?? .null,
-            "differences": .array(differences.map(\.json)),
-            "violations": .array(faults.map { $0.note(mask) }),
-            "ignored": .array(checked.input.ignored.map(\.json)),
-            "hint": notes.hint.map { JSON.string(mask.withoutRepetitions($0)) } ?? .null,
+            "differences": .array(differences.map(\.json)), "violations": .array(shown.violations.map(\.json)),
+            "ignored": .array(shown.ignored.map(\.json)), "hint": shown.hint.map(JSON.string) ?? .null,
         ]
     }
 
-    func whole(_ document: OpenAPIDocument) -> JSON {
+    /// The operations that a request to an unknown path or with a wrong method resembles.
+    var nearest: [String] {
+        guard operation == nil, request.operation == nil else { return [] }
+        return (try? api.contract)?.lookalikes(method: call.method, path: call.path) ?? []
+    }
+
+    var whole: JSON {
         var object = summary
-        let mask = ExchangeMask(recorded)
-        let nearest = operation == nil ? document.lookalikes(method: call.method, path: call.path) : []
+        let exchange = recorded, mask = ExchangeMask(exchange)
         object.append("nearest", .array(nearest.map(JSON.string)))
         object.append("request", .message(call.headers, call.body, mask))
         object.append("answer", .message(responseHeaders, responseBody, mask))
-        object.append("curl", .string(CurlLine(mask.withoutRepetitions(recorded)).text))
+        object.append("curl", .string(CurlLine(mask.withoutRepetitions(exchange)).text))
         return .object(object)
     }
 
@@ -100,23 +103,6 @@ extension Difference {
         [
             "name": .string(name), "in": "request", "pointer": .string(pointer),
             "sentence": .string(sentence),
-        ]
-    }
-}
-
-extension Violation {
-    fileprivate func note(_ mask: ExchangeMask) -> JSON {
-        let isInResponse =
-            switch location {
-            case .status, .responseBody, .responseHeader: true
-            case .value, .requestBody, .pathParameter, .queryParameter, .requestHeader, .cookie: false
-            }
-        let isBody = location == .requestBody || location == .responseBody
-        let shown = SecretMask.shown(found: mask.withoutRepetitions(found), at: pointer)
-        let sentence = "expected \(expected), found \(shown)"
-        return [
-            "in": isInResponse ? "answer" : "request", "pointer": .string(pointer),
-            "sentence": .string(isBody ? sentence : "\(location): \(sentence)"),
         ]
     }
 }

@@ -45,9 +45,7 @@ package final class LiveReport: Sendable {
         }
     }
 
-    func count(_ checked: CheckedExchange, of exchange: RecordedExchange) {
-        state.withLock { $0?.count(checked, of: exchange) }
-    }
+    func count(_ checked: CheckedExchange, status: Int?) { state.withLock { $0?.count(checked, status: status) } }
 
     func add(_ finding: Finding) { state.withLock { $0?.add(finding) } }
 

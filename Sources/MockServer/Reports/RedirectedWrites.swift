@@ -22,13 +22,14 @@ final class RedirectedWrites: Sendable {
     private static let limit = 1_000
     private let missing = Mutex<[Write]>([])
 
-    func note(_ row: RequestRow, _ operation: Operation?, in world: WorldName, report: (Finding) -> ReportedFinding) {
+    func note(_ row: RequestRow, _ request: APIRequest, in world: WorldName, report: (Finding) -> ReportedFinding) {
         // Many clients drop their credentials at a redirect, and such a request does not count as the write.
-        guard let operation, operation.method != "GET", row.status != 401 || row.notes.fault != nil else { return }
+        guard row.status != 401 || row.notes.fault != nil else { return }
+        guard row.call.method != "GET", let operation = request.operation else { return }
         let leader = row.visibleLeader
         guard leader != nil || missing.withLock({ !$0.isEmpty }) else { return }
         let path = URLParts(requestTarget: row.call.target).path
-        let bodyHash = (try? JSON.parse(row.call.body))?.hashValue ?? row.call.body.hashValue
+        let bodyHash = request.json?.hashValue ?? row.call.body.hashValue
         missing.withLock { missing in
             let earlier = missing.firstIndex {
                 $0.method == operation.method && $0.bodyHash == bodyHash && $0.paths.contains(path)

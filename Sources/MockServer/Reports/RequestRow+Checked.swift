@@ -5,32 +5,35 @@ import OpenAPIContract
 import WireJSON
 
 extension RequestRow {
-    private static let checker = try? ExchangeChecker(document: APIDocument.builtIn.get().contract)
+    private static let checkers = PerAPI { ExchangeChecker(document: try $0.contract) }
 
     /// What is wrong with this exchange, by the checker that `proxy` and `contract` use.
-    var checked: CheckedExchange {
-        var checked = CheckedExchange(operation: nil)
-        if call.path == "/scheduler" || call.path.hasPrefix("/scheduler/") {
-            checked.unchecked = ["requests to the Flask-APScheduler API (its responses are validated)"]
-        } else if let checker = Self.checker {
-            var exchange = recorded
-            // Like the real server, the mock reads a body as JSON whatever its Content-Type.
-            exchange.requestHeaders.remove("Content-Type")
-            exchange.requestHeaders.append(.init("Content-Type", "application/json"))
-            checked = checker.checkRequest(exchange)
-            // The checker allows any base path. Here the API is at /api/v1 and nowhere else.
-            if checked.operation != nil, !call.path.hasPrefix("/api/v1/") || operation == nil && status == 404 {
-                checked = CheckedExchange(operation: nil)
-                checked.undocumented = .init(expected: "a path of the document", found: "\(call.method) \(call.path)")
-            }
-        }
-        if isFromContractSuite, checked.faultCount > 0 || !checked.input.ignored.isEmpty {
-            checked = CheckedExchange(operation: checked.operation)
-            checked.unchecked = ["requests that the contract suite made invalid on purpose"]
+    func checked(_ request: APIRequest) -> CheckedExchange {
+        var checked = checkedRequest(request)
+        if checked.hasFindings, isFromContractSuite {
+            checked = CheckedExchange(
+                operation: checked.operation, unchecked: "requests that the contract suite made invalid on purpose")
         }
         checked.response = violations
         if notes.isBeyondTheDocument { checked.skip(.response, because: "set by a fault, a quirk or a script") }
         return checked
+    }
+
+    private func checkedRequest(_ request: APIRequest) -> CheckedExchange {
+        guard api == .standard, let checker = try? Self.checkers[api] else {
+            return CheckedExchange(unchecked: "requests to the \(api.title) API (its responses are validated)")
+        }
+        let json = request.json
+        var exchange = Exchange(
+            method: call.sentMethod, path: call.path, query: call.query, requestHeaders: call.headers,
+            requestBody: json.map { .json($0) } ?? .bytes(call.body), status: status)
+        // Like the real servers, the mock reads a body as JSON whatever its Content-Type.
+        if !call.body.isEmpty { exchange.requestHeaders.append(("Content-Type", "application/json")) }
+        guard isInAPI || call.path.contains(api.pathPrefix) else {
+            exchange.path = URLParts(requestTarget: call.target).path
+            return checker.checkOutsideAPI(exchange)
+        }
+        return checker.checkRequest(exchange, match: request.match, json: json)
     }
 
     var isFromContractSuite: Bool {

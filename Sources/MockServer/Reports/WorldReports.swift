@@ -44,16 +44,19 @@ final class WorldReports: WorldObserver {
         }
     }
 
-    func add(_ row: RequestRow) {
+    func add(_ row: RequestRow, _ request: APIRequest) {
         let test = test.withLock { $0 }, reports = reports(of: test)
         guard !reports.isEmpty else { return }
-        let checked = row.checked
-        var exchange = row.recorded
-        if row.status == 0 { exchange.status = nil }
-        for report in reports { report.count(checked, of: exchange) }
-        for finding in checked.findings(exchange, bodyLimitBytes: 16 << 10) { add(finding) }
-        if let finding = row.oldPathFinding(checked.operation) { add(finding) }
-        if !row.isFromContractSuite { server.redirectedWrites.note(row, checked.operation, in: world, report: add) }
+        let checked = row.checked(request), status = row.status == 0 ? nil : row.status
+        for report in reports { report.count(checked, status: status) }
+        if checked.hasFindings {
+            var exchange = row.recorded
+            exchange.status = status
+            for finding in checked.findings(exchange, bodyLimitBytes: 16 << 10) { add(finding) }
+        }
+        guard !row.isFromContractSuite else { return }
+        if let finding = request.oldPathFinding { add(finding) }
+        server.redirectedWrites.note(row, request, in: world, report: add)
     }
 
     func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {

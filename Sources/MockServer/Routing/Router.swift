@@ -62,19 +62,20 @@ struct Router: Sendable {
     /// Has a world handle a request to one of its APIs, and validates the response.
     func callAPI(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
         let check = ContractCheck(document.contract(serving: call.path), isStrict: isStrict)
-        let start = clock.uptime
+        let start = clock.uptime, request = APIRequest(call)
         let world: ServedWorld
         do { world = try await worlds.open(name) } catch { return error.envelope }
         // A thread that serves other connections may run only what cannot take long.
         var response: HTTPResponse =
             if let lane = world.actor.lane {
-                await LongWork.run(on: lane) { check(await world.actor.handle(call), to: call) }
+                await LongWork.run(on: lane) { check(await world.actor.handle(request), to: call) }
             } else {
-                check(await world.actor.handle(call), to: call)
+                check(await world.actor.handle(request), to: call)
             }
         logProblems(of: response, to: call, world: name)
         response.encode()
-        await world.log(RequestRow(call, response, took: clock.uptime - start + response.delay.duration))
+        let took = clock.uptime - start + response.delay.duration
+        await world.log(RequestRow(request, response, took: took), request)
         return response
     }
 
@@ -98,7 +99,8 @@ struct Router: Sendable {
         response.notes = Notes(at: await world.withTurn { $0.now }, hint: hint)
         logProblems(of: response, to: call, world: name)
         response.encode()
-        await world.log(RequestRow(call, response, took: .zero))
+        let request = APIRequest(call, outside: .standard)
+        await world.log(RequestRow(request, response, took: .zero, isInAPI: false), request)
         return response
     }
 

@@ -21,8 +21,8 @@ enum TestSummary {
         await LongWork.run {
             let facts = await world.withTurn { WorldFacts($0) }
             let report = FailureReport(
-                facts: facts, requests: world.requests.rows.all, deliveries: world.deliveries.rows.all,
-                pending: world.pending.rows,
+                facts: facts, requests: world.requests.rows.all.map(MaskedRequest.init),
+                deliveries: world.deliveries.rows.all, pending: world.pending.rows,
                 applicationTime: runner.instant("applicationTime"), clockAdvice: runner.text("clockAdvice"))
             return report.lines
         }
@@ -33,41 +33,6 @@ enum TestSummary {
     /// Escapes the lines, so that users' text can neither start a line nor give a command to a terminal or a CI system.
     static func printable(_ lines: [String]) -> String {
         PlainText.printable(lines.map { $0.replacing("\n", with: " ") }.joined(separator: "\n"))
-    }
-}
-
-/// What the failure report needs from the core, read in one turn.
-struct WorldFacts: Sendable {
-    let url: String
-    let now: Instant
-    let wall: Instant
-    let clock: JSON
-    let jobs: [JSON]
-    let faults: [JSON]
-    let differences: [JSON]
-    let quotaNotice: String?
-    let unsentWebhookNotices: [String]
-    let workerNotices: [String]
-    let metQuirks: [Quirk]
-    /// The active quirks about unset dates. They affect nearly every response, so `metQuirks` does not track them.
-    let dateQuirks: [Quirk]
-
-    init(_ turn: WorldTurn) {
-        func list(_ name: String, query: [(name: String, value: String)] = []) -> [JSON] {
-            turn.control(HTTPRequest(method: "GET", path: "/\(name)", query: query))?[name]?.arrayValue ?? []
-        }
-        jobs = list("jobs", query: [("limit", "\(FailureReport.shortList)")])
-        faults = list("faults")
-        differences = list("differences")
-        url = turn.world.baseURL
-        now = turn.now
-        wall = turn.wall
-        clock = turn.world.clockOverview
-        quotaNotice = turn.world.quotaNotice
-        unsentWebhookNotices = turn.world.unsentWebhookNotices
-        workerNotices = turn.world.workerNotices
-        metQuirks = turn.world.metQuirks
-        dateQuirks = [Quirk.zeroDates, .lastExecutionUnset].filter { turn.world.isOn($0) }
     }
 }
 

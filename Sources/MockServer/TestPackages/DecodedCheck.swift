@@ -27,7 +27,7 @@ enum DecodedCheck {
                 lines += MismatchText(row.recorded, response: response).lines(mismatches).map { "  \($0)" }
             }
             return ControlResponse.json([
-                "request": .int(row.id), "operation": row.checked.operation.map { .string($0.id) } ?? .null,
+                "request": .int(row.id), "operation": row.request.operation.map { .string($0.id) } ?? .null,
                 "lost": .array(mismatches.filter(\.isLost).map { .string($0.pointer) }),
                 "changed": .array(mismatches.filter { !$0.isLost }.map { .string($0.pointer) }),
                 "failure": .string(TestSummary.printable(lines)),

@@ -51,13 +51,13 @@ actor WorldActor {
     // MARK: Requests
 
     /// Handles a request to a mocked API.
-    func handle(_ request: HTTPRequest) async -> HTTPResponse {
+    func handle(_ request: APIRequest) async -> HTTPResponse {
         await moves.gate.pass()
-        let input = begin(.api(request))
-        let response = await resolve(writes: request.method != "GET") {
+        let input = begin(.api(request.call))
+        let response = await resolve(writes: request.call.method != "GET") {
             $0.world.handle(request, wall: $0.wall)
         } afterTimeout: {
-            world.giveUp(request, after: $0, wall: wall)
+            world.giveUp(request.call, after: $0, wall: wall)
         }
         if let early = world.earlyWebhook(before: response) { await earlyWebhooks.send(early, through: self) }
         return hooks.finish(input, response, in: turn)

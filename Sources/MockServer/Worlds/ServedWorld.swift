@@ -53,8 +53,8 @@ final class ServedWorld: Sendable {
     }
 
     /// Reports and logs a request whose response is ready. This rarely needs a turn of the actor.
-    func log(_ row: RequestRow) async {
-        reports.add(row)
+    func log(_ row: RequestRow, _ request: APIRequest) async {
+        reports.add(row, request)
         let (id, isAwaited) = requests.rows.append(row)
         events.didLog(row, id: id)
         guard isAwaited || !row.differences.isEmpty else { return }

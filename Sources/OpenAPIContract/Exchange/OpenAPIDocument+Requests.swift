@@ -9,8 +9,14 @@ extension OpenAPIDocument {
     public func requestViolations(
         of exchange: Exchange, for operation: Operation, form: PathForm = .withServerPrefix
     ) -> [Violation] {
+        requestViolations(of: exchange, for: operation, pathValues: pathParameters(of: exchange, operation, form))
+    }
+
+    /// The same for a caller that has matched the route, and so has the values of the path parameters.
+    package func requestViolations(
+        of exchange: Exchange, for operation: Operation, pathValues: [String: String]
+    ) -> [Violation] {
         var violations: [Violation] = []
-        let pathValues = pathParameters(of: exchange, operation, form)
         for parameter in operation.parameters {
             switch parameter.location {
             case .path:

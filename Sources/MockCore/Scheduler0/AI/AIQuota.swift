@@ -48,8 +48,8 @@ struct AIQuota {
     /// The quota as a read shows it: used up while `ai-quota-used` rejects its requests. The fault counts no match.
     func shown(to request: Request) -> AIQuota {
         let subjects = kind.paths.map { path in
-            let call = HTTPRequest(method: "POST", path: request.api.pathPrefix + path)
-            return call.faultSubject(request.api.contract.operation(of: call))
+            let call = HTTPRequest(method: "POST", path: Scheduler0.pathPrefix + path)
+            return call.faultSubject(request.api.document.contract.operation(of: call))
         }
         let isUsedUp = request.api.engine.faults.active.contains { fault in
             (fault.effect as? AIFault)?.place == .quota && fault.isInEffect(at: request.now)

@@ -148,7 +148,7 @@ struct PlatformCredits {
     }
 
     private static func read<Value>(_ request: Request, _ body: (Fields) throws -> Value) throws -> Value {
-        do { return try body(Fields(JSON.parse(request.call.body), structName: "Credit")) } catch {
+        do { return try body(Fields(request.json(), structName: "Credit")) } catch {
             throw Problem.invalidRequestBody
         }
     }

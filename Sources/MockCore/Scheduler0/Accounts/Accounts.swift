@@ -198,8 +198,8 @@ enum Accounts {
     /// Invalid bodies of `/accounts` are refused with 400, not 422. Read in source: server-behaviour 9.1.
     static func accountFields(_ request: Request) throws -> Fields {
         do {
-            guard !request.call.body.isEmpty else { throw Problem.accountBodyRequired }
-            return try Fields(try JSON.parse(request.call.body), structName: "Account", refusesAsAccount: true)
+            guard let sent = request.body else { throw Problem.accountBodyRequired }
+            return try Fields(try sent.get(), structName: "Account", refusesAsAccount: true)
         } catch let error as JSONError {
             throw Problem.accountSyntax(error)
         }

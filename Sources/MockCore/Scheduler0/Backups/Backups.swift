@@ -29,8 +29,8 @@ enum Backups {
     }
 
     private static func path(_ request: Request, _ names: [String]) throws -> String {
-        guard !request.call.body.isEmpty else { throw Problem.bodyRequired(second: "invalid request body") }
-        guard let json = try? JSON.parse(request.call.body), let fields = try? Fields(json, structName: "Backup")
+        guard let sent = request.body else { throw Problem.bodyRequired(second: "invalid request body") }
+        guard let json = try? sent.get(), let fields = try? Fields(json, structName: "Backup")
         else { throw Problem.invalidRequestBody }
         let values: [String?] = try names.map { name in
             do { return try fields.text(name) } catch { throw Problem.invalidRequestBody }

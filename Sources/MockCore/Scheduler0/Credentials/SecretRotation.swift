@@ -12,8 +12,8 @@ enum SecretRotation {
 
     /// The mock has no configuration to read a new key from: it makes the next one itself.
     private static func rotate(_ request: Request) throws -> HTTPResponse {
-        guard !request.call.body.isEmpty else { throw Problem.bodyRequired(second: nil) }
-        guard let json = try? JSON.parse(request.call.body), let fields = try? Fields(json, structName: "Rotate"),
+        guard let sent = request.body else { throw Problem.bodyRequired(second: nil) }
+        guard let json = try? sent.get(), let fields = try? Fields(json, structName: "Rotate"),
             let old = try? fields.string("oldSecretKey") ?? ""
         else { throw Problem.invalidRequestBody }
         if old.isEmpty { throw Problem.oldSecretKeyRequired }

@@ -92,8 +92,8 @@ enum Executions {
 
     /// Read in source: server-behaviour 7.4.
     private static func cleanup(_ request: Request) throws -> HTTPResponse {
-        guard !request.call.body.isEmpty else { throw Problem.bodyRequired(second: "request body is required") }
-        guard let json = try? JSON.parse(request.call.body), let fields = try? Fields(json, structName: "Cleanup"),
+        guard let sent = request.body else { throw Problem.bodyRequired(second: "request body is required") }
+        guard let json = try? sent.get(), let fields = try? Fields(json, structName: "Cleanup"),
             let named = try? fields.string("accountId") ?? "", let months = try? fields.int("retentionMonths") ?? 0
         else { throw Problem.invalidRequestBody }
         if named.isEmpty { throw Problem.fieldRequired("accountId") }

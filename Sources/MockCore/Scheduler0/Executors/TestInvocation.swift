@@ -64,7 +64,7 @@ enum TestInvocation {
     private static func job(_ fields: Fields, _ request: Request, executor: Int64) throws -> StoredJob {
         let json = fields.value("job") ?? [:]
         let given = try Fields(json, structName: "Job")
-        let body = try JobBody(json, goType: "models.Job")
+        let body = try JobBody(fields: given)
         let zone = Zone(identifier: body.timezone ?? "UTC") ?? .utc
         var values = JobValues(unchecked: body)
         values.executorID = body.executorID ?? executor

@@ -20,8 +20,9 @@ struct JobBody: Hashable {
 
     init() {}
 
-    init(_ json: JSON, goType: String) throws {
-        let fields = try Fields(json, structName: "Job", goType: goType)
+    init(_ json: JSON) throws { try self.init(fields: Fields(json, structName: "Job")) }
+
+    init(fields: Fields) throws {
         projectID = try fields.uint("projectId").flatMap { $0 == 0 ? nil : $0 }
         executorID = try fields.uint("executorId").flatMap { $0 == 0 ? nil : $0 }
         spec = try fields.text("spec")

@@ -22,7 +22,7 @@ struct JobDecoding {
         } catch let problem as Problem {
             try api.refuse(.strictJobDecoding, problem, at: place)
         }
-        return try JobBody(json, goType: "models.Job")
+        return try JobBody(fields: fields)
     }
 
     private func check(date value: JSON, _ name: String, at pointer: String) throws {

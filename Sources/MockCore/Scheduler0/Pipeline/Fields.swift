@@ -12,15 +12,14 @@ struct Fields {
     /// Whether to use the error format of `/accounts`, which differs from that of the other endpoints.
     private let refusesAsAccount: Bool
 
-    init(_ json: JSON, structName: String, goType: String? = nil, refusesAsAccount: Bool = false) throws {
+    init(_ json: JSON, structName: String, refusesAsAccount: Bool = false) throws {
         self.structName = structName
         self.refusesAsAccount = refusesAsAccount
         switch json {
         case .object(let object): self.object = object
         case .null: object = JSONObject()
         default:
-            let goType = goType ?? "models.\(structName)"
-            throw Self.wrongType(json.goKind, goType, field: "", asAccount: refusesAsAccount)
+            throw Self.wrongType(json.goKind, "models.\(structName)", field: "", asAccount: refusesAsAccount)
         }
     }
 

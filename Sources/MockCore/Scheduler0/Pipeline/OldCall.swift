@@ -1,4 +1,4 @@
-package import OpenAPIContract
+import OpenAPIContract
 import WireJSON
 
 /// A request in a form that older clients send, and that the mock still serves.
@@ -9,15 +9,15 @@ package struct OldCall {
     /// Names the successor.
     package private(set) var advice: String
 
-    /// - Parameter operation: The operation of the OpenAPI document that has the request's method and path.
-    package init?(_ call: HTTPRequest, _ operation: OpenAPIContract.Operation?) {
-        guard let operation else {
+    package init?(_ request: APIRequest) {
+        guard let operation = request.operation else {
+            let call = request.call
             guard let (old, new) = OldPaths.successor(of: call.apiPath) else { return nil }
             (form, advice) = ("\(call.method) \(old)", "Its successor is \(new).")
             return
         }
         if operation.id == "restoreDatabase" {
-            let names = (try? JSON.parse(call.body))?.objectValue?.keys.map { $0.lowercased() } ?? []
+            let names = request.json?.objectValue?.keys.map { $0.lowercased() } ?? []
             guard names.contains("backuppath"), !names.contains("filepath") else { return nil }
             (form, advice) = ("the field backupPath of POST /cluster/restore", "Its successor is filePath.")
             return

@@ -7,20 +7,20 @@ extension Scheduler0 {
     /// the handler with its rules. `ContractCheck` validates the response afterwards.
     ///
     /// Read in source: server-behaviour 2.2; an unknown path is a 404 before anything is asked of the caller.
-    func serve(_ call: HTTPRequest) -> HandlerResult {
+    func serve(_ request: APIRequest) -> HandlerResult {
         headers = []
-        let result = route(call)
+        let result = route(request)
         guard case .response(var response) = result else { return result }
         response.headers += headers
         return .response(response)
     }
 
-    private func route(_ call: HTTPRequest) -> HandlerResult {
-        let method = call.method == "HEAD" ? "GET" : call.method
-        var match = document.contract.match(method: method, path: call.path)
+    private func route(_ request: APIRequest) -> HandlerResult {
+        let call = request.call, method = call.method == "HEAD" ? "GET" : call.method
+        var match = request.match
         var handlers: [String: Handler]?
         if case .unknownPath = match {
-            let current = OldPaths.current(call.path, prefix: document.routes.prefix)
+            let current = OldPaths.current(call.path, prefix: Self.pathPrefix)
             handlers = current.handlers
             // A legacy path with its own handlers borrows the access rules of a documented GET, or of a PUT for any
             // other method.
@@ -43,25 +43,26 @@ extension Scheduler0 {
                 }
                 route.handler = handler
             }
-            let answer = runHandler(call, route: route, parameters: parameters)
+            let answer = runHandler(request, route: route, parameters: parameters)
             guard case .response(var response) = answer else { return answer }
             if handlers == nil { response.operation = operation }
             return .response(response)
         }
     }
 
-    private func runHandler(_ call: HTTPRequest, route: Route, parameters: [String: String]) -> HandlerResult {
+    private func runHandler(_ sent: APIRequest, route: Route, parameters: [String: String]) -> HandlerResult {
         do {
             return try engine.store.access { db in
                 let request: Request
-                switch try admit(call, route: route, parameters: parameters, db: db) {
+                switch try admit(sent, route: route, parameters: parameters, db: db) {
                 case .refused(let response): return .response(response)
                 case .admitted(let admitted): request = admitted
                 }
                 do {
                     return try route.writes ? write(route, request) : route.handler(request).result
                 } catch let problem as Problem {
-                    confirmDifferences(of: request, route, refusedWith: problem.response(under: quirks).status)
+                    let status = problem.response(under: quirks).status
+                    confirmDifferences(of: sent, route, parameters, refusedWith: status, db)
                     throw problem
                 }
             }
@@ -71,7 +72,7 @@ extension Scheduler0 {
                 _ = isOnElseReport(there.quirk, when: .status(there.status), words)
             }
             var response = self.response(to: problem)
-            response.notes.hint = problem.advice.flatMap { hint($0, call) }
+            response.notes.hint = problem.advice.flatMap { hint($0, sent.call) }
             return .response(response)
         } catch {
             let message = "internal error: \(Self.summary(of: error))"
@@ -81,10 +82,12 @@ extension Scheduler0 {
 
     /// Drops the predicted statuses if the real server would reject the request with the same status. A different
     /// message alone is not a difference.
-    private func confirmDifferences(of request: Request, _ route: Route, refusedWith status: Int) {
+    private func confirmDifferences(
+        of sent: APIRequest, _ route: Route, _ parameters: [String: String], refusedWith status: Int, _ db: Database
+    ) {
         guard differences.predictsStatus(otherThan: status) else { return }
-        let isSame = isRefusedByRealServer(with: status, request.db) {
-            let admission = try admit(request.call, route: route, parameters: request.parameters, db: request.db)
+        let isSame = isRefusedByRealServer(with: status, db) {
+            let admission = try admit(sent, route: route, parameters: parameters, db: db)
             if case .admitted(let request) = admission { _ = try route.handler(request) }
         }
         if isSame { differences.dropPredictedStatuses() }
@@ -97,9 +100,9 @@ extension Scheduler0 {
 
     /// Authenticates the caller, checks the scope, applies any `AdmissionFault` and finds the account.
     private func admit(
-        _ call: HTTPRequest, route: Route, parameters: [String: String], db: Database
+        _ sent: APIRequest, route: Route, parameters: [String: String], db: Database
     ) throws -> Admission {
-        let now = engine.clock.now
+        let call = sent.call, now = engine.clock.now
         var caller = Caller.anonymous
         if !route.isOpen {
             caller = try Authentication(api: self, db: db, call: call, operation: route.operation, now: now).caller()
@@ -110,7 +113,7 @@ extension Scheduler0 {
         return .admitted(
             Request(
                 call: call, operation: route.operation, parameters: parameters, caller: caller, account: account,
-                now: now, db: db, api: self))
+                now: now, db: db, api: self, body: sent.body))
     }
 
     /// The account named by the header.

@@ -13,6 +13,8 @@ struct Request {
     let now: Instant
     let db: Database
     let api: Scheduler0
+    /// This is nil if the request has no body.
+    let body: Result<JSON, JSONError>?
     /// This is false if a control operation has made the request. Faults are meant for the application only.
     var isSubjectToFaults = true
 
@@ -40,8 +42,8 @@ struct AccountContext: Hashable {
 extension Request {
     /// The body as JSON. Read in source: server-behaviour 4 (empty 400, syntax 422).
     func json(emptySecond: String? = nil) throws -> JSON {
-        guard !call.body.isEmpty else { throw Problem.bodyRequired(second: emptySecond) }
-        do { return try JSON.parse(call.body) } catch { throw Problem.syntax(error) }
+        guard let body else { throw Problem.bodyRequired(second: emptySecond) }
+        do { return try body.get() } catch { throw Problem.syntax(error) }
     }
 
     func fields(_ structName: String, emptySecond: String? = nil) throws -> Fields {
@@ -51,8 +53,8 @@ extension Request {
     /// Reads a body that only names its author, such as `{"deletedBy": "…"}`.
     /// Read in source: server-behaviour 0.4 (bad JSON is a 400 here, not a 422; the message for an empty body varies).
     func signature(_ field: String, empty: Problem = .bodyRequired(second: nil)) throws -> String {
-        guard !call.body.isEmpty else { throw empty }
-        guard let json = try? JSON.parse(call.body), let fields = try? Fields(json, structName: "Signature"),
+        guard let body else { throw empty }
+        guard let json = try? body.get(), let fields = try? Fields(json, structName: "Signature"),
             let name = try? fields.text(field) ?? ""
         else { throw Problem.invalidDeleteBody }
         guard !name.isEmpty else { throw Problem.fieldRequired(field) }

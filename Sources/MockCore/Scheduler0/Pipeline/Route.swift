@@ -25,8 +25,6 @@ struct Route {
 /// All routes of the document, by operationId.
 struct Routes {
     let byID: [String: Route]
-    /// The path prefix of all routes, `/api/v1`.
-    let prefix: String
 
     /// Binds each operation to its handler; `x-alias-of` names the operation whose handler serves.
     init(_ document: OpenAPIDocument, handlers: [String: Handler]) throws {
@@ -46,6 +44,5 @@ struct Routes {
                 handler: handler)
         }
         self.byID = byID
-        prefix = document.serverPrefixes.first ?? ""
     }
 }

@@ -98,7 +98,7 @@ struct TaskQueue {
 
     private func bodies(_ task: StoredTask) throws -> [JobBody] {
         guard let elements = (try? JSON.parse(task.input))?.arrayValue else { return [] }
-        return try elements.map { try JobBody($0, goType: "models.Job") }
+        return try elements.map { try JobBody($0) }
     }
 
     /// Validates the jobs again, because their project or account may have changed since the request.

@@ -1,0 +1,45 @@
+package import OpenAPIContract
+import WireJSON
+
+/// What the server and the command can ask about an API without a world.
+extension APIName {
+    /// The API that a command checks unless the user chooses another.
+    package static let standard = APIName.scheduler0
+
+    private var implementation: any MockedAPI.Type {
+        switch self {
+        case .scheduler0: Scheduler0.self
+        case .flaskAPScheduler: FlaskAPScheduler.self
+        }
+    }
+
+    /// The API that a world passes this path to.
+    package init(serving path: String) {
+        self = Self.allCases.first { path.utf8.starts(with: $0.pathPrefix.utf8) } ?? .standard
+    }
+
+    package var title: String { implementation.title }
+    package var pathPrefix: String { implementation.pathPrefix }
+    package var contract: OpenAPIDocument { get throws { try implementation.contract } }
+    package var documentBytes: [UInt8] { implementation.documentBytes }
+    package var wrapsResults: Bool { implementation.wrapsResults }
+
+    fileprivate func parse(_ body: [UInt8]) -> Result<JSON, JSONError>? {
+        if body.isEmpty { return nil }
+        do { return .success(try implementation.parse(body)) } catch { return .failure(error) }
+    }
+}
+
+extension APIRequest {
+    /// Reads a request to the API that serves its path.
+    package init(_ call: HTTPRequest) {
+        let api = APIName(serving: call.path)
+        let match = (try? api.contract)?.match(method: call.method, path: call.path) ?? .unknownPath
+        self.init(call: call, api: api, match: match, body: api.parse(call.body))
+    }
+
+    /// A request that was meant for `api`, but whose path is outside it.
+    package init(_ call: HTTPRequest, outside api: APIName) {
+        self.init(call: call, api: api, match: .unknownPath, body: nil)
+    }
+}

@@ -1,0 +1,63 @@
+import CivilTime
+import MockCore
+import WireJSON
+
+/// The lines about webhooks that arrived, failed, are still being handled or were never sent.
+extension FailureReport {
+    /// Webhooks that failed in the same way share one line, which shows the last response.
+    var webhooks: [String] {
+        var arrived = Groups(), failed = Groups()
+        for delivery in deliveries {
+            var place = delivery.maskedURL.replacing("\(facts.url)/__sink/", with: "the sink ")
+            if let redirect = delivery.delivered.redirects.last { place += " (redirected, as \(redirect.method))" }
+            let outcome = delivery.delivered.outcome
+            if outcome.succeeded {
+                arrived.add(delivery, to: place)
+            } else {
+                let jobs = delivery.delivery.cause.jobs.map(\.shown).joined(separator: ", ")
+                let reason = outcome.description + suffix(forFaults: delivery.faultNames)
+                failed.add(delivery, to: "job \(jobs) to \(place): \(reason)")
+            }
+        }
+        var places = arrived.all.prefix(Self.shortList).map { "\($0.count) at \($0.name)" }
+        if arrived.all.count > places.count { places.append("and at \(arrived.all.count - places.count) more") }
+        let failures = failed.all.suffix(Self.shortList).map { group in
+            let last = group.last, times = group.count > 1 ? ", \(group.count) times" : ""
+            let line = "  \(last.delivery.cause.at.rfc3339()) \(group.name)\(times)"
+            guard case .answered = last.delivered.outcome else { return [line] }
+            return [line] + details([excerpt(of: last.delivered.body, last.mask)])
+        }
+        let part = failed.all.count > failures.count ? ", the last \(failures.count) of \(failed.all.count) kinds" : ""
+        return (places.isEmpty ? [] : ["webhooks that arrived: \(places.joined(separator: ", "))"])
+            + section("webhooks that failed\(part):", failures)
+    }
+
+    var pendingWebhooks: [String] {
+        let items = pending.map { row in
+            let cause = row.delivery.cause, seconds = row.waited.components.seconds
+            let jobs = cause.jobs.map(\.shown).joined(separator: ", ")
+            let subject = jobs.isEmpty ? "a test invocation" : "job \(jobs)"
+            return ["  \(cause.at.rfc3339()) \(subject) to \(row.maskedURL): no response after \(seconds) s"]
+        }
+        return section("webhooks that are still being handled:", items)
+    }
+
+    var unsentWebhooks: [String] {
+        section("runs without a webhook:", facts.unsentWebhookNotices.map { ["  \($0)"] })
+    }
+}
+
+/// Deliveries by a description that they share, in the order of their first appearance.
+private struct Groups {
+    private(set) var all: [(name: String, count: Int, last: CompletedDelivery)] = []
+    private var places: [String: Int] = [:]
+
+    mutating func add(_ delivery: CompletedDelivery, to name: String) {
+        if let place = places[name] {
+            all[place] = (name, all[place].count + 1, delivery)
+        } else {
+            places[name] = all.count
+            all.append((name, 1, delivery))
+        }
+    }
+}

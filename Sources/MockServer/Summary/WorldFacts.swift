@@ -1,0 +1,39 @@
+import CivilTime
+import MockCore
+
+/// What the failure report needs from the core, read in one turn.
+struct WorldFacts: Sendable {
+    let url: String
+    let now: Instant
+    let wall: Instant
+    let clockMode: String
+    let nextRun: Instant?
+    let idleJobs: [IdleJob]
+    let faults: [ActiveFault]
+    let differences: [Difference]
+    let quotaNotice: String?
+    let unsentWebhookNotices: [String]
+    let workerNotices: [String]
+    let metQuirks: [Quirk]
+    /// The active quirks about unset dates. They affect nearly every response, so `metQuirks` does not track them.
+    let dateQuirks: [Quirk]
+
+    init(_ turn: WorldTurn) {
+        let world = turn.world
+        // This loads a seed that is still awaited, and runs what has fallen due.
+        world.tick(wall: turn.wall)
+        url = world.baseURL
+        now = turn.now
+        wall = turn.wall
+        clockMode = world.clockMode
+        nextRun = world.nextRun
+        idleJobs = world.idleJobs(amongFirst: FailureReport.shortList)
+        faults = world.activeFaults
+        differences = world.differences
+        quotaNotice = world.quotaNotice
+        unsentWebhookNotices = world.unsentWebhookNotices
+        workerNotices = world.workerNotices
+        metQuirks = world.metQuirks
+        dateQuirks = [Quirk.zeroDates, .lastExecutionUnset].filter { world.isOn($0) }
+    }
+}
