@@ -28,9 +28,9 @@ struct ResponseSendingFault: FaultEffect {
 
 extension HTTPRequest {
     /// The values that a fault's `where` filter is matched against. The path is without `/api/v1`.
-    func faultSubject(_ operation: OpenAPIContract.Operation?) -> FaultSubject {
+    func faultSubject(_ operation: OpenAPIContract.Operation?, isSpared: Bool = false) -> FaultSubject {
         [
-            .method: [.string(method)], .path: [.string(apiPath)],
+            .method: [.string(method)] + (isSpared ? [FaultRule.namedOnly] : []), .path: [.string(apiPath)],
             .operation: operation.map { [.string($0.id)] } ?? [],
         ]
     }
@@ -38,13 +38,15 @@ extension HTTPRequest {
 
 extension Engine {
     /// Handles a request by calling `ask`, unless a fault replaces the response, and applies the matching faults.
+    ///
+    /// - Parameter isSpared: Only the faults whose `where` names the request's method may apply.
     func applyFaults(
-        to request: APIRequest, refuse: ReplacedResponseFault.ErrorResponse, _ ask: () -> HandlerResult
+        to request: APIRequest, isSpared: Bool, refuse: ReplacedResponseFault.ErrorResponse, _ ask: () -> HandlerResult
     ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }
         let before = faults
         faults.forgetMet()
-        let operation = request.operation, subject = request.call.faultSubject(operation)
+        let operation = request.operation, subject = request.call.faultSubject(operation, isSpared: isSpared)
         if let met = triggerFault(ReplacedResponseFault.self, subject) {
             var response = met.effect.response(refuse, operation)
             response.operation = operation

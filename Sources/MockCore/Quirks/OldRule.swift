@@ -1,6 +1,8 @@
 /// A rule that a release has corrected, and on which any later response can depend. The replay of an older recording
 /// still follows it, so that the whole recording is compared and `--serve` shows the world as it was.
 enum OldRule {
+    /// A fault applied to a CORS preflight as to any other request.
+    case faultsApplyToPreflights
     /// `job-gone` and `other-jobs` applied to `PUT /__admin/jobs/{id}`.
     case controlMeetsJobFaults
     /// All accounts had the same rows of `other-jobs`.
@@ -21,6 +23,7 @@ enum OldRule {
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
         switch self {
+        case .faultsApplyToPreflights: 3
         case .controlMeetsJobFaults, .accountsShareOtherJobs, .earlyWebhooksLeaveNoTrace: 2
         case .reportsAreOnlyAdded, .reportsChangeAnyJob, .ownNodeStays: 2
         case .restoresForgetBackups, .noReportOrBackupQuirks: 2

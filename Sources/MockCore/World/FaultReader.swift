@@ -141,7 +141,7 @@ struct FaultReader {
         let fitting = all.filter { Self.fits($0, method, path.map(PathPattern.init), place[.operation]?.stringValue) }
         if let fault, let effect, !fitting.isEmpty {
             let canMeet = fitting.contains { world.document.routes.byID[$0.id].map(effect.canMeet) ?? false }
-            guard !canMeet else { return }
+            guard !canMeet || method == "OPTIONS" else { return }
             throw .body("where matches nothing: \(fault.name) never applies to such a request", hint: fault.sees)
         }
         guard fitting.isEmpty, !isOld(path) else { return }
@@ -159,6 +159,8 @@ struct FaultReader {
         _ operation: OpenAPIContract.Operation, _ method: String?, _ path: PathPattern?, _ name: String?
     ) -> Bool {
         if let name, name != operation.id { return false }
+        // A browser may send a preflight to any path, but that request has no operation.
+        if method == "OPTIONS" { return name == nil && path?.overlaps(operation.pathTemplate) ?? true }
         if let method, method != operation.method, method != "HEAD" || operation.method != "GET" { return false }
         return path?.overlaps(operation.pathTemplate) ?? true
     }

@@ -36,7 +36,11 @@ extension World {
 
     private func withFaults(_ request: APIRequest, _ respond: (any MockedAPI) -> HandlerResult) -> HandlerResult {
         let api = apis.first { $0.name == request.api } ?? scheduler0
-        let answer = engine.applyFaults(to: request, refuse: api.errorResponse) { respond(api) }
+        // A page never sees the response to its preflight, so a fault there would hide the one that the test is about.
+        let isSpared =
+            request.call.headers.isPreflight(method: request.call.method)
+            && !options.usesOldRule(.faultsApplyToPreflights)
+        let answer = engine.applyFaults(to: request, isSpared: isSpared, refuse: api.errorResponse) { respond(api) }
         guard case .response(var response) = answer else { return answer }
         response.notes.at = engine.clock.latest
         return .response(response)

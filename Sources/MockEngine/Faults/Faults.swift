@@ -29,10 +29,14 @@ package struct FaultRule: Sendable {
     package var lasts: Span?
     package var place: [FaultCondition: JSON] = [:]
 
+    /// A subject with this among its methods matches only the rules that name its method.
+    package static let namedOnly = JSON.null
+
     package init() {}
 
     package func matches(_ subject: FaultSubject) -> Bool {
-        place.allSatisfy { condition, wanted in
+        if subject[.method]?.contains(Self.namedOnly) == true, place[.method] == .none { return false }
+        return place.allSatisfy { condition, wanted in
             (subject[condition] ?? []).contains { found in
                 guard condition == .path, let pattern = wanted.stringValue, let path = found.stringValue else {
                     return found == wanted

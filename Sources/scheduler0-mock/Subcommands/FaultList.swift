@@ -63,7 +63,8 @@ struct FaultList: ParsableCommand {
         | `every` | then apply to every n-th match |
         | `chance` | a probability from 0 to 1, drawn from the world's random seed, so runs are repeatable |
         | `for` | a duration on the world's clock, such as `PT10M`. While the clock is frozen, advance it to end the fault; this also applies to the 15 s of `leader-change` |
-        | `where` | a filter such as `{"method":"POST","path":"/jobs"}`; `{id}` matches any ID, a trailing `*` any suffix |
+        | `where` | a filter such as `{"method":"POST","path":"/jobs"}`; `{id}` matches any ID, a trailing `*` any suffix. \
+        Only `"method":"OPTIONS"` matches a CORS preflight |
         | `fault` | the catalogue name, if the URL has a name of your own; use it to set the same fault twice with different parameters |
 
         `GET $W/__admin/faults` shows how often each fault matched and was applied. `DELETE $W/__admin/faults` or a reset
