@@ -15,7 +15,7 @@ struct ProxyServices: Sendable {
         self.options = options
         dialer = options.dialer ?? Dialer(trusting: options.caFile)
         addedHeaders = AddedHeaders(dialer.headers)
-        checker = ExchangeChecker(document: options.document)
+        checker = ExchangeChecker(document: options.document, location: options.location)
         report = ProxyReport(options)
     }
 

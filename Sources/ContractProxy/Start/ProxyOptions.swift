@@ -14,6 +14,7 @@ package struct ProxyOptions: Sendable {
     package var document: OpenAPIDocument
     /// The document's JSON, for the coverage of response fields.
     package var documentSource: JSON?
+    package var location = APILocation()
     /// The time allowed from the end of a request to the response's headers, or to its end if the body is buffered.
     package var timeout = Duration.seconds(60)
     /// JSON bodies up to this size are buffered and validated. Longer ones are streamed without validation.

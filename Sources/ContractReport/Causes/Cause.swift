@@ -16,6 +16,12 @@ extension Finding {
     /// The cause of this finding alone, without those of the findings that are grouped with it.
     var cause: Cause {
         if let summary { return Cause(id: summary.cause, place: operationID) }
+        if let uncheckedAPI {
+            // This keeps a finding that can fail the run from being grouped under one that cannot.
+            var plain = self
+            plain.uncheckedAPI = nil
+            return Cause(id: "\(uncheckedAPI): \(plain.cause.id)", place: operationID)
+        }
         if let fault { return Cause(id: fault.id, place: fault.isEverywhere ? nil : operationID) }
         if let violation = violations.first { return Cause(id: violation.causeID, place: operationID) }
         return expectation.map { Self.cause($0, checkName) } ?? Cause(id: "finding", place: checkName)

@@ -6,9 +6,13 @@ package import WireJSON
 /// Validates exchanges from any source against an OpenAPI document.
 package struct ExchangeChecker: Sendable {
     package let document: OpenAPIDocument
+    let location: APILocation
     private let inputs = ExpectedInputs()
 
-    package init(document: OpenAPIDocument) { self.document = document }
+    package init(document: OpenAPIDocument, location: APILocation = APILocation()) {
+        self.document = document
+        self.location = location
+    }
 
     /// Validates the request and the response.
     ///
@@ -26,7 +30,7 @@ package struct ExchangeChecker: Sendable {
             method: recorded.method, path: url.path, query: url.queryItems,
             requestHeaders: recorded.requestHeaders.map { ($0.name, $0.value) },
             requestBody: Self.body(recorded.requestBody, declaredJSON), status: 0)
-        guard let path = APIPath(of: url.path, in: document).text else { return checkOutsideAPI(request) }
+        guard let path = location.path(of: recorded, in: document) else { return checkOutsideAPI(request) }
         request.path = path
         // The server reads JSON whatever the Content-Type says.
         let json = declaredJSON != nil || bytes.isEmpty ? declaredJSON : try? JSON.parse(bytes)
@@ -59,7 +63,9 @@ package struct ExchangeChecker: Sendable {
 
     /// Checks a request whose path lacks the API's prefix.
     package func checkOutsideAPI(_ request: Exchange) -> CheckedExchange {
-        if APIPath.isControl(request.path) { return CheckedExchange(unchecked: "outside the API") }
+        if location.movablePrefix != nil || location.isBesideAPI(request.path) {
+            return CheckedExchange(unchecked: "outside the API")
+        }
         let prefixes = document.serverPrefixes.map { $0.isEmpty ? "/" : $0 }.joined(separator: ", ")
         return undocumented(
             request, expected: "a path of the document, under \(prefixes)", found: "\(request.method) \(request.path)")
@@ -134,7 +140,7 @@ extension RecordedBody {
 extension ExchangeChecker {
     /// The operation an exchange is for, when the document has one.
     package func operationID(of exchange: RecordedExchange) -> String? {
-        guard let path = APIPath(of: exchange.path, in: document).text,
+        guard let path = location.path(of: exchange, in: document),
             case .operation(let operation, pathParameters: _) = document.match(method: exchange.method, path: path)
         else { return nil }
         return operation.id

@@ -1,6 +1,6 @@
 package import WireJSON
 
-/// Compares a response of the Scheduler0 API with the value that an SDK has decoded from it.
+/// Compares a response with the value that an SDK has decoded from it.
 package struct DecodedComparison: Sendable {
     /// A place where the value differs from the response.
     package struct Mismatch: Sendable {
@@ -24,8 +24,11 @@ package struct DecodedComparison: Sendable {
     private var ignored: [FieldPattern]
 
     /// An SDK may return the whole response or a part of it, so this compares the part that the value matches best.
-    package init(response: JSON, value: JSON, ignoring patterns: [String] = []) {
-        let ignored = patterns.map(FieldPattern.init), parts = ResponsePart.all(of: response, for: value)
+    ///
+    /// - Parameter isWrapped: Whether the result is in the response's field `data`, and not the response itself.
+    package init(response: JSON, value: JSON, ignoring patterns: [String] = [], isWrapped: Bool = true) {
+        let ignored = patterns.map(FieldPattern.init)
+        let parts = isWrapped ? ResponsePart.all(of: response, for: value) : [ResponsePart(path: [], sent: response)]
         self = Self(parts[0], value, ignored)
         for part in parts.dropFirst() {
             let other = Self(part, value, ignored)

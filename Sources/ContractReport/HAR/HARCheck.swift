@@ -17,6 +17,7 @@ package struct HARCheck: Sendable {
         package var baseline: Baseline?
         /// Only entries at or under this path are checked. It has no trailing slash.
         package var basePath = ""
+        package var location = APILocation()
         /// Known deviations that are listed and do not fail the run.
         package var knownDeviations: [KnownDeviation] = []
 
@@ -33,7 +34,7 @@ package struct HARCheck: Sendable {
 
     /// - Parameter source: The document's JSON, for the coverage of response fields.
     package init(document: OpenAPIDocument, source: JSON? = nil, options: Options = Options()) {
-        checker = ExchangeChecker(document: document)
+        checker = ExchangeChecker(document: document, location: options.location)
         self.source = source
         self.options = options
     }
@@ -89,7 +90,7 @@ package struct HARCheck: Sendable {
             checked.request.removeAll(where: Self.isCausedByMask)
             checked.response.removeAll(where: Self.isCausedByMask)
             // The mock served this request from another API, such as Flask-APScheduler's under a custom prefix.
-            if entry.exchange.status != 404, APIPath(of: entry.exchange.path, in: checker.document).text == nil {
+            if entry.exchange.status != 404, checker.location.path(of: entry.exchange, in: checker.document) == nil {
                 return report.addUnchecked("outside the API")
             }
         }

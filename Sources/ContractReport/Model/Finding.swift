@@ -44,6 +44,8 @@ package struct Finding: Sendable, Hashable {
     /// The exchange's violations of the OpenAPI document, all with the same cause.
     package var violations: [Violation]
     package var expectation: Expectation?
+    /// The name of the request's API, if the run checks another one. Such a finding is never more than a warning.
+    package var uncheckedAPI: String?
     /// The known deviation that explains it.
     package internal(set) var deviation: KnownDeviation?
 

@@ -12,6 +12,12 @@ extension Report {
         guard json["kind"]?.stringValue == Kind.tests.rawValue, let findings = json["findings"]?.arrayValue else {
             throw MergeError(description: "expected a JSON report written by exec or by the pytest plugin")
         }
+        // The two APIs have operations of the same name. A part without requests fits any report.
+        if json["api"]?.stringValue != api, try Self.count(json["counts"]?["exchanges"]) > 0 {
+            func option(_ name: String?) -> String { name.map { "--api \($0)" } ?? "the default API" }
+            let found = option(json["api"]?.stringValue)
+            throw MergeError(description: "expected a run with \(option(api)), found one with \(found)")
+        }
         minimumCoverage = try Self.higher(minimumCoverage, json["coverage"]?["minimum"])
         let operations = json["coverage"]?["operations"] ?? [:]
         operationGate.minimum = try Self.higher(operationGate.minimum, operations["minimum"])
@@ -78,6 +84,7 @@ extension Report {
             kind, cause: json.string("cause"), message: json.string("sentence"), advice: json["advice"]?.stringValue,
             severity: severity, source: json["source"]?.stringValue, count: max(1, try count(json["count"])))
         finding.operationID = json["operationId"]?.stringValue
+        finding.uncheckedAPI = json["uncheckedApi"]?.stringValue
         finding.violations = (json["violations"]?.arrayValue ?? []).map(violation)
         finding.occurrences = (json["occurrences"]?.arrayValue ?? []).map { row in
             Finding.Occurrence(

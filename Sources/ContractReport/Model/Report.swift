@@ -12,6 +12,8 @@ package struct Report: Sendable {
     package var kind: Kind
     /// The base URL, or the file, that was checked.
     package var target: String
+    /// The name of the API that a test run has checked, or nil for the default one.
+    package var api: String?
     package var documentTitle: String
     package var documentVersion: String
     package var startedAt: Instant?
@@ -150,7 +152,8 @@ package struct Report: Sendable {
     private func judged(_ finding: Finding) -> Finding {
         var finding = finding.settled
         let isAccepted = finding.severity == .accepted || finding.name.map(acceptedDifferences.contains) == true
-        finding.severity = isAccepted ? .accepted : severities[finding.kind] ?? finding.severity
+        let chosen = finding.uncheckedAPI == nil ? severities[finding.kind] : nil
+        finding.severity = isAccepted ? .accepted : chosen ?? finding.severity
         guard finding.severity == .violation else { return finding }
         if let deviation = knownDeviations.first(where: { $0.explains(finding) }) {
             finding.deviation = deviation

@@ -12,7 +12,7 @@ package struct JSONReport: Sendable {
 
     package var json: JSON {
         let counts = report.counts
-        return [
+        let fields: JSONObject = [
             "kind": .string(report.kind.rawValue),
             "target": .string(SecretMask.shown(url: report.target)),
             "document": ["title": .string(report.documentTitle), "version": .string(report.documentVersion)],
@@ -40,6 +40,7 @@ package struct JSONReport: Sendable {
             "uncheckedParts": .array(report.uncheckedParts.map(JSON.string)),
             "notes": .array(report.notes.map { .string($0) }), "sweep": .array(report.sweepRows.map(\.json)),
         ]
+        return Self.object(fields, adding: "api", report.api)
     }
 
     /// A report with only the fields that merging needs, which is small enough to fetch after every test.
@@ -50,11 +51,18 @@ package struct JSONReport: Sendable {
                 "parameters": Self.names(row.parameters), "requestFields": Self.names(row.requestFields),
             ]
         }
-        return [
+        let fields: JSONObject = [
             "kind": .string(report.kind.rawValue), "counts": ["exchanges": .int(Int64(report.exchangeCount))],
             "findings": .array(report.findings.map(finding)), "coverage": ["rows": .array(rows)],
             "unchecked": unchecked, "omitted": omitted, "strictFailures": .array(report.strictFailures.map(\.json)),
         ]
+        return Self.object(fields, adding: "api", report.api)
+    }
+
+    private static func object(_ fields: JSONObject, adding name: String, _ value: String?) -> JSON {
+        var fields = fields
+        if let value { fields.append(name, .string(value)) }
+        return .object(fields)
     }
 
     private var unchecked: JSON {
@@ -110,7 +118,7 @@ package struct JSONReport: Sendable {
 
     private func finding(_ finding: Finding) -> JSON {
         let text = FindingText(finding, in: report.coverage)
-        return [
+        let fields: JSONObject = [
             "severity": .string(finding.severity.rawValue), "cause": .string(finding.cause.id),
             "kind": .string(finding.kind.rawValue),
             "sentence": .string(text.sentence), "advice": Self.optional(text.advice),
@@ -126,6 +134,7 @@ package struct JSONReport: Sendable {
             "exchange": finding.exchange.map(Self.exchange) ?? .null,
             "occurrences": .array(finding.occurrences.map(Self.occurrence)),
         ]
+        return Self.object(fields, adding: "uncheckedApi", finding.uncheckedAPI)
     }
 
     private static func violation(_ violation: Violation) -> JSON {

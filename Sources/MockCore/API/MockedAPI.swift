@@ -10,9 +10,13 @@ protocol MockedAPI: AnyObject {
     static var title: String { get }
     /// The path that all of its routes start with.
     static var pathPrefix: String { get }
+    /// Whether it is part of an application, which has routes of its own and may choose another prefix for it.
+    static var hasMovablePrefix: Bool { get }
     static var contract: OpenAPIDocument { get throws }
     /// The text of its OpenAPI document.
     static var documentBytes: [UInt8] { get }
+    /// What the control API puts before the IDs of its jobs.
+    static var jobIDPrefix: String { get }
     /// Whether a response has its result in the field `data`.
     static var wrapsResults: Bool { get }
     /// Parses a request's body as its real server does.

@@ -5,6 +5,8 @@ import WireJSON
 extension FlaskAPScheduler: MockedAPI {
     static let title = "Flask-APScheduler"
     static let pathPrefix = "/scheduler"
+    static let hasMovablePrefix = true
+    static let jobIDPrefix = FlaskRuns.prefix
     static let wrapsResults = false
     static var contract: OpenAPIDocument { get throws { try document.get() } }
     static var documentBytes: [UInt8] { Embedded.flask }

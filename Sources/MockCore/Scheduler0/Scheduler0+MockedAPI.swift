@@ -5,6 +5,8 @@ import WireJSON
 extension Scheduler0: MockedAPI {
     static let title = "Scheduler0"
     static let pathPrefix = "/api/v1"
+    static let hasMovablePrefix = false
+    static let jobIDPrefix = ""
     static let wrapsResults = true
     static var contract: OpenAPIDocument { get throws { try APIDocument.builtIn.get().contract } }
     static var documentBytes: [UInt8] { Embedded.openapi }

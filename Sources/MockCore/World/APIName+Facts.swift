@@ -18,11 +18,25 @@ extension APIName {
         self = Self.allCases.first { path.utf8.starts(with: $0.pathPrefix.utf8) } ?? .standard
     }
 
+    /// The API of the job that has this ID in the control API.
+    package init(ofJob id: String) {
+        self = Self.allCases.first { !$0.jobIDPrefix.isEmpty && id.hasPrefix($0.jobIDPrefix) } ?? .standard
+    }
+
+    package var jobIDPrefix: String { implementation.jobIDPrefix }
     package var title: String { implementation.title }
     package var pathPrefix: String { implementation.pathPrefix }
     package var contract: OpenAPIDocument { get throws { try implementation.contract } }
     package var documentBytes: [UInt8] { implementation.documentBytes }
     package var wrapsResults: Bool { implementation.wrapsResults }
+
+    package var hasMovablePrefix: Bool { implementation.hasMovablePrefix }
+
+    /// The prefix that a request to this API seems to have been sent under.
+    func movedPrefix(of call: HTTPRequest) -> String? {
+        if call.path.hasSuffix(pathPrefix) { return call.path }
+        return (try? contract)?.prefix(replacing: pathPrefix, in: call.path, method: call.method)
+    }
 
     fileprivate func parse(_ body: [UInt8]) -> Result<JSON, JSONError>? {
         if body.isEmpty { return nil }

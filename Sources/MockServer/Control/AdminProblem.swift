@@ -20,6 +20,9 @@ enum AdminProblem {
             status: status, headers: [("Content-Type", "application/json")] + extraHeaders, body: .json(body))
     }
 
+    /// The error and its hint, for a log.
+    var sentence: String { "\(words.error); \(words.hint)" }
+
     private static let tokenHint =
         "send Authorization: Bearer <the value of --admin-token>; in tests, set SCHEDULER0_MOCK_TOKEN to that value"
 

@@ -12,7 +12,8 @@ enum SharedWorldControl {
         }
         let options = context.call.body.json["options"] ?? [:], environment = try TestEnvironment(context.call.body)
         let strictMode = try StrictMode(options: options, environment)
-        var reports = try context.worlds.statistics.unclaimed.take(context.call.body.has("worlds") ? worlds : [nil])
+        var reports = try context.worlds.statistics.unclaimed.take(
+            context.call.body.has("worlds") ? worlds : [nil], checking: environment.api)
         let failures = reports.flatMap { strictMode.failures(in: $0) }
         if !failures.isEmpty, !context.call.body.flag("expectsFailure") {
             context.worlds.statistics.liveReport.add(failures: failures)

@@ -72,7 +72,8 @@ struct RequestRow: LogRow {
 
     /// The operations that a request to an unknown path or with a wrong method resembles.
     var nearest: [String] {
-        guard operation == nil, request.operation == nil else { return [] }
+        // Under a prefix that can be chosen, the path may be right and the world's setting wrong. The hint says so.
+        guard operation == nil, request.operation == nil, isInAPI || !api.hasMovablePrefix else { return [] }
         return (try? api.contract)?.lookalikes(method: call.method, path: call.path) ?? []
     }
 

@@ -40,12 +40,11 @@ extension RequestRow: SearchableRow {
             labels: [operation, notes.fault], bodies: [call.body, responseBody], mask: ExchangeMask(recorded))
     }
 
-    /// Whether the path or the query names a job. The ID of a Flask-APScheduler job begins with `flask:`.
+    /// Whether the path or the query names a job.
     func names(job id: String) -> Bool {
-        let isFlask = id.hasPrefix("flask:")
-        guard call.path.hasPrefix("/api/v1/") != isFlask else { return false }
+        guard isInAPI, api == APIName(ofJob: id) else { return false }
         let segments = call.path.split(separator: "/").drop { $0 != "jobs" }
-        if segments.dropFirst().first?.percentDecoded() == String(id.trimmingPrefix("flask:")) { return true }
+        if segments.dropFirst().first?.percentDecoded() == String(id.trimmingPrefix(api.jobIDPrefix)) { return true }
         return call.query.contains { $0.name == "jobId" && $0.value == id }
     }
 }

@@ -9,10 +9,12 @@ import Synchronization
 package final class LiveReport: Sendable {
     private let state = Mutex<Report?>(nil)
 
-    private static let prepared = APIDocument.builtIn.map { document in
+    private static let prepared = PerAPI<Report> { api in
+        let document = try api.contract
         var report = Report(
-            kind: .tests, target: "the test run", document: document.contract,
-            coverage: Coverage(of: document.contract), findingLimit: 1_000)
+            kind: .tests, target: "the test run", document: document, coverage: Coverage(of: document),
+            findingLimit: 1_000)
+        report.checkedAPI = api
         // Tests call unknown paths on purpose, and a wrong response is the mock's fault, not theirs.
         report.severities = [.route: .warning, .response: .warning]
         return report
@@ -25,12 +27,15 @@ package final class LiveReport: Sendable {
         + Hazard.allCases.map(\.rawValue).joined(separator: ", ")
 
     /// An empty report of a test run, in which every finding is a warning.
-    package static func emptyReport() throws(ControlError) -> Report {
-        do { return try prepared.get() } catch { throw .ours(error) }
+    package static func emptyReport(of api: APIName) throws(ControlError) -> Report {
+        do { return try prepared[api] } catch { throw .ours(error) }
     }
 
     /// The report so far, or nil if it has not been started.
     package var report: Report? { state.withLock { $0 } }
+
+    /// The API that it checks, or nil if it has not been started.
+    var api: APIName? { state.withLock { $0?.checkedAPI } }
 
     var isStarted: Bool { state.withLock { $0 != nil } }
 
@@ -68,6 +73,13 @@ package final class LiveReport: Sendable {
                 for _ in 0..<max(0, -entry.count) { report?.withdraw(finding) }
             }
         }
+    }
+}
+
+extension Report {
+    package var checkedAPI: APIName {
+        get { api.flatMap(APIName.init(rawValue:)) ?? .standard }
+        set { api = newValue == .standard ? nil : newValue.rawValue }
     }
 }
 

@@ -5,36 +5,62 @@ import OpenAPIContract
 import WireJSON
 
 extension RequestRow {
-    private static let checkers = PerAPI { ExchangeChecker(document: try $0.contract) }
+    private static let checkers = PerAPI { ExchangeChecker(document: try $0.contract, location: APILocation(of: $0)) }
 
-    /// What is wrong with this exchange, by the checker that `proxy` and `contract` use.
-    func checked(_ request: APIRequest) -> CheckedExchange {
-        var checked = checkedRequest(request)
-        if checked.hasFindings, isFromContractSuite {
-            checked = CheckedExchange(
-                operation: checked.operation, unchecked: "requests that the contract suite made invalid on purpose")
+    /// What is wrong with this exchange by the OpenAPI document of its own API.
+    func checked(_ request: APIRequest) -> CheckedExchange { addingResponse(to: checkedRequest(request, of: api)) }
+
+    /// What a report that checks `reported` counts of this exchange, and the findings that it gets.
+    func audit(_ request: APIRequest, for reported: APIName) -> (counted: CheckedExchange, findings: [Finding]) {
+        // A path outside every API is taken for the default API's unless it shows otherwise. The run knows better.
+        if api == reported || !isInAPI && api == .standard {
+            let checked = addingResponse(to: checkedRequest(request, of: reported))
+            return (checked, findings(checked))
         }
+        let reason = "requests to the \(api.title) API (its responses are validated)"
+        let counted = addingResponse(to: CheckedExchange(unchecked: reason))
+        var warnings = findings(checkedRequest(request, of: api)).filter { $0.kind != .ignored }
+        for index in warnings.indices {
+            (warnings[index].uncheckedAPI, warnings[index].severity) = (api.rawValue, .warning)
+        }
+        return (counted, findings(counted) + warnings)
+    }
+
+    private func findings(_ checked: CheckedExchange) -> [Finding] {
+        guard checked.hasFindings else { return [] }
+        var exchange = recorded
+        exchange.status = sentStatus
+        return checked.findings(exchange, bodyLimitBytes: 16 << 10)
+    }
+
+    /// The router has validated the response already.
+    private func addingResponse(to request: CheckedExchange) -> CheckedExchange {
+        var checked = request
         checked.response = violations
         if notes.isBeyondTheDocument { checked.skip(.response, because: "set by a fault, a quirk or a script") }
         return checked
     }
 
-    private func checkedRequest(_ request: APIRequest) -> CheckedExchange {
-        guard api == .standard, let checker = try? Self.checkers[api] else {
-            return CheckedExchange(unchecked: "requests to the \(api.title) API (its responses are validated)")
-        }
+    private func checkedRequest(_ request: APIRequest, of api: APIName) -> CheckedExchange {
+        guard let checker = try? Self.checkers[api] else { return CheckedExchange(unchecked: "no OpenAPI document") }
         let json = request.json
         var exchange = Exchange(
             method: call.sentMethod, path: call.path, query: call.query, requestHeaders: call.headers,
             requestBody: json.map { .json($0) } ?? .bytes(call.body), status: status)
         // Like the real servers, the mock reads a body as JSON whatever its Content-Type.
         if !call.body.isEmpty { exchange.requestHeaders.append(("Content-Type", "application/json")) }
-        guard isInAPI || call.path.contains(api.pathPrefix) else {
-            exchange.path = URLParts(requestTarget: call.target).path
-            return checker.checkOutsideAPI(exchange)
-        }
-        return checker.checkRequest(exchange, match: request.match, json: json)
+        let lacksPrefix = !isInAPI && !api.hasMovablePrefix && !call.path.contains(api.pathPrefix)
+        if lacksPrefix { exchange.path = URLParts(requestTarget: call.target).path }
+        let checked =
+            lacksPrefix
+            ? checker.checkOutsideAPI(exchange) : checker.checkRequest(exchange, match: request.match, json: json)
+        guard checked.hasFindings, isFromContractSuite else { return checked }
+        return CheckedExchange(
+            operation: checked.operation, unchecked: "requests that the contract suite made invalid on purpose")
     }
+
+    /// This is nil if no response was sent.
+    var sentStatus: Int? { status == 0 ? nil : status }
 
     var isFromContractSuite: Bool {
         call.headers["User-Agent"] == "scheduler0-mock/\(mockServerVersion)"

@@ -11,8 +11,8 @@ final class UnclaimedReports: Sendable {
     func report(of world: WorldName) -> LiveReport? { reports.withLock { $0[world] ?? $0[nil] } }
 
     /// What has been found since the last call for these worlds, if anything. The first call starts to collect it.
-    func take(_ worlds: [WorldName?]) throws(ControlError) -> [Report] {
-        let empty = try LiveReport.emptyReport()
+    func take(_ worlds: [WorldName?], checking api: APIName) throws(ControlError) -> [Report] {
+        let empty = try LiveReport.emptyReport(of: api)
         return worlds.compactMap { world in
             let live = reports.withLock { reports in
                 let live = reports[world] ?? LiveReport()

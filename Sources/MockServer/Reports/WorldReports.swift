@@ -47,12 +47,13 @@ final class WorldReports: WorldObserver {
     func add(_ row: RequestRow, _ request: APIRequest) {
         let test = test.withLock { $0 }, reports = reports(of: test)
         guard !reports.isEmpty else { return }
-        let checked = row.checked(request), status = row.status == 0 ? nil : row.status
-        for report in reports { report.count(checked, status: status) }
-        if checked.hasFindings {
-            var exchange = row.recorded
-            exchange.status = status
-            for finding in checked.findings(exchange, bodyLimitBytes: 16 << 10) { add(finding) }
+        // A test may check another API than the `exec` around it.
+        for api in APIName.allCases {
+            let reports = reports.filter { $0.api == api }
+            guard !reports.isEmpty else { continue }
+            let (counted, findings) = row.audit(request, for: api)
+            for report in reports { report.count(counted, status: row.sentStatus) }
+            for finding in findings { add(finding, to: reports, of: test) }
         }
         guard !row.isFromContractSuite else { return }
         if let finding = request.oldPathFinding { add(finding) }
@@ -71,8 +72,13 @@ final class WorldReports: WorldObserver {
     func willStop(isDeleted: Bool, in turn: WorldTurn) { server.redirectedWrites.stopWaiting(in: world) }
 
     @discardableResult
-    private func add(_ found: Finding) -> ReportedFinding {
-        let test = test.withLock { $0 }, reports = reports(of: test)
+    private func add(_ finding: Finding) -> ReportedFinding {
+        let test = test.withLock { $0 }
+        return add(finding, to: reports(of: test), of: test)
+    }
+
+    @discardableResult
+    private func add(_ found: Finding, to reports: [LiveReport], of test: Test) -> ReportedFinding {
         var finding = found
         finding.source = test.name
         let isAllowed = test.allowsInvalidRequests && [.request, .route].contains(finding.kind)

@@ -40,7 +40,7 @@ struct Router: Sendable {
             let cors = admin.pages.corsHeaders(for: request)
             let origin = cors.isEmpty ? request.header("Origin") : nil
             if let problem = admin.pages.problem(host: request.header("Host"), origin: origin) {
-                return problem.response
+                return await refuse(request.routed(to: path), because: problem, world: name)
             }
             var response = await callAPI(request.routed(to: path), world: name)
             response.headers += cors
@@ -85,28 +85,42 @@ struct Router: Sendable {
             return await logged(ClientLogin.response, hint: ClientLogin.advice, to: call, world: name)
         }
         let response = slashInName(call.path, world: name) ?? .pageNotFound
-        guard let nearest = document.contract.lookalikes(method: call.method, path: call.path).first else {
-            return response
-        }
-        return await logged(response, hint: "the API is at /api/v1: did you mean \(nearest)", to: call, world: name)
+        guard let meant = MisdirectedRequest(call, flaskPrefix: flaskPrefix) else { return response }
+        return await logged(response, hint: meant.hint, to: call, meantFor: meant.api, world: name)
+    }
+
+    /// A browser hides this response from the page, so only the logs can tell the user. The request has reached no
+    /// API: it is in no report, and it makes no world.
+    private func refuse(_ call: HTTPRequest, because problem: AdminProblem, world name: WorldName) async -> HTTPResponse
+    {
+        var response = problem.response
+        say(problem.sentence, response.status, call, world: name)
+        guard let world = worlds.find(name) else { return response }
+        response.notes = Notes(at: await world.withTurn { $0.now }, hint: problem.sentence)
+        response.encode()
+        await world.log(unreported: RequestRow(APIRequest(call), response, took: .zero))
+        return response
     }
 
     private func logged(
-        _ response: HTTPResponse, hint: String, to call: HTTPRequest, world name: WorldName
+        _ response: HTTPResponse, hint: String, to call: HTTPRequest, meantFor api: APIName = .standard,
+        world name: WorldName
     ) async -> HTTPResponse {
         guard let world = try? await worlds.open(name) else { return response }
         var response = response
         response.notes = Notes(at: await world.withTurn { $0.now }, hint: hint)
         logProblems(of: response, to: call, world: name)
         response.encode()
-        let request = APIRequest(call, outside: .standard)
+        let request = APIRequest(call, outside: api)
         await world.log(RequestRow(request, response, took: .zero, isInAPI: false), request)
         return response
     }
 
     /// `/worlds/TestA/sub/__admin/reset` comes from a test name with a slash, as Go's subtests have.
     private func slashInName(_ path: String, world name: WorldName) -> HTTPResponse? {
-        let prefixes = ["/__admin", "/__sink/", "/api/v1"].compactMap { path.firstRange(of: $0)?.lowerBound }
+        let prefixes = ["/__admin", "/__sink/", APIName.standard.pathPrefix].compactMap {
+            path.firstRange(of: $0)?.lowerBound
+        }
         guard name != .default, let end = prefixes.min(), end > path.startIndex else { return nil }
         return AdminProblem.badWorldName(name.text + PercentEncoding.decoded(path[..<end])).response
     }

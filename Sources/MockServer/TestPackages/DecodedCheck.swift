@@ -9,17 +9,21 @@ import WireJSON
 enum DecodedCheck {
     static func respond(_ context: ServerCall) async throws -> HTTPResponse {
         let body = context.call.body
-        let row = try row(body.number("request"), in: context.worlds.find(context.name)?.requests.rows)
+        let world = context.worlds.find(context.name)
+        let api = (try? world?.test.setUp())?.environment.api ?? context.worlds.statistics.liveReport.api ?? .standard
+        let row = try row(body.number("request"), preferring: api, in: world?.requests.rows)
         let call = "\(row.call.sentMethod) \(SecretMask.shown(url: row.call.path)) (request \(row.id))"
-        guard row.isScheduler0Success, let response = try? JSON.parse(row.responseBody), response["data"] != .none
+        guard row.isSuccess, let response = try? JSON.parse(row.responseBody),
+            !row.api.wrapsResults || response["data"] != .none
         else {
             throw ControlError(
                 status: 409, error: "nothing to compare: \(call) has no result, with status \(row.intendedStatus)",
-                hint: "check only Scheduler0 calls that have succeeded and return a value")
+                hint: "check only calls that have succeeded and return a value")
         }
         return await LongWork.run {
             let comparison = DecodedComparison(
-                response: response, value: body.json["value"] ?? .null, ignoring: body.json.strings("ignore"))
+                response: response, value: body.json["value"] ?? .null, ignoring: body.json.strings("ignore"),
+                isWrapped: row.api.wrapsResults)
             let mismatches = comparison.mismatches
             var lines: [String] = []
             if !mismatches.isEmpty {
@@ -36,10 +40,14 @@ enum DecodedCheck {
         }
     }
 
-    private static func row(_ id: Int64?, in log: BoundedLog<RequestRow>?) throws(ControlError) -> RequestRow {
-        let found = if let id { log?.find(id) } else { log?.all.last(where: \.isScheduler0Success) }
+    /// Without an ID this is the latest success of `api`, or of another API if `api` has had none.
+    private static func row(
+        _ id: Int64?, preferring api: APIName, in log: BoundedLog<RequestRow>?
+    ) throws(ControlError) -> RequestRow {
+        let successes = id == nil ? log?.all.filter(\.isSuccess) ?? [] : []
+        let found = if let id { log?.find(id) } else { successes.last(where: { $0.api == api }) ?? successes.last }
         guard let found else {
-            let missing = id.map { "request \($0)" } ?? "successful Scheduler0 response"
+            let missing = id.map { "request \($0)" } ?? "successful \(api.title) response"
             throw ControlError(
                 status: 409, error: "nothing to compare: this world's request log has no \(missing)",
                 hint: "give the SDK this world's URL, and make its call first; GET /__admin/requests shows the log")
@@ -49,5 +57,6 @@ enum DecodedCheck {
 }
 
 extension RequestRow {
-    fileprivate var isScheduler0Success: Bool { call.path.hasPrefix("/api/v1/") && (200..<300).contains(status) }
+    /// A browser's preflight has no result.
+    fileprivate var isSuccess: Bool { isInAPI && (200..<300).contains(status) && call.method != "OPTIONS" }
 }

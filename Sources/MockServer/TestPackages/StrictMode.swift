@@ -50,7 +50,8 @@ struct StrictMode: Sendable {
 
     /// Returns nil if no rule forbids the finding, which is then a warning.
     func failure(for finding: TestFinding) -> Failure? {
-        rules.first { $0.kinds.contains { $0 == finding.kind } }.map { Failure(rule: $0, finding: finding) }
+        if finding.isUnchecked { return nil }
+        return rules.first { $0.kinds.contains { $0 == finding.kind } }.map { Failure(rule: $0, finding: finding) }
     }
 
     func failures(in report: Report?) -> [Failure] { rules.isEmpty ? [] : findings(in: report).compactMap(failure) }

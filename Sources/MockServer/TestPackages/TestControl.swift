@@ -14,7 +14,7 @@ enum TestControl {
         world.reports.beginTest(named: name, isCounted: body.flag("counted"))
         try world.reports.accept(as: setUp.strictMode)
         if body.flag("report") || !setUp.strictMode.rules.isEmpty {
-            world.reports.own.start(with: try LiveReport.emptyReport())
+            world.reports.own.start(with: try LiveReport.emptyReport(of: setUp.environment.api))
         }
         let document = try ControlDocument.builtIn, settings = SettingsLayers.resolve([setUp.defaults, setUp.settings])
         let clock = await world.sweep.beginSetUp(try resolved(body, name: name, setUp), of: world)
@@ -113,7 +113,8 @@ enum TestControl {
     }
 
     static func startReport(_ context: ServerCall) throws -> HTTPResponse {
-        context.worlds.statistics.startReport(with: try LiveReport.emptyReport())
+        let api = context.call.parameters.text("api").flatMap(APIName.init(rawValue:)) ?? .standard
+        context.worlds.statistics.startReport(with: try LiveReport.emptyReport(of: api))
         return ControlResponse.done
     }
 

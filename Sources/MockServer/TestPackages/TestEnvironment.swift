@@ -15,6 +15,7 @@ struct TestEnvironment: Sendable {
         case url = "URL"
         case token = "TOKEN"
         case binary = "BINARY"
+        case api = "API"
         case save = "SAVE"
         case profileFile = "PROFILE_FILE"
         case profile = "PROFILE"
@@ -34,6 +35,8 @@ struct TestEnvironment: Sendable {
 
     /// What `exec` or `sweep` says of its server in SCHEDULER0_EXEC.
     let exec: JSON?
+    /// The API that strict mode and the reports check.
+    private(set) var api = APIName.standard
     private let variables: [String: String]
     private let commandLine: [String: String]
     private let encodedProfileFile: String?
@@ -46,6 +49,19 @@ struct TestEnvironment: Sendable {
             throw ControlError(
                 status: 400, error: "SCHEDULER0_EXEC was not set by `scheduler0-mock exec`", hint: "unset it")
         }
+        api = try chosenAPI()
+    }
+
+    /// As for settings, the runner's command line beats the option of `exec`, which beats the variable.
+    private func chosenAPI() throws(ControlError) -> APIName {
+        let name = Variable.api.name
+        guard let text = commandLine[name] ?? exec?["api"]?.stringValue ?? variables[name] else { return .standard }
+        guard let api = APIName(rawValue: text) else {
+            throw ControlError(
+                status: 400, error: "\(name): unknown API \"\(text)\"",
+                hint: "expected one of \(APIName.allCases.map(\.rawValue).joined(separator: ", "))")
+        }
+        return api
     }
 
     private static func nonEmptyStrings(_ object: JSON?) -> [String: String] {

@@ -10,6 +10,8 @@ struct TestFinding: Sendable {
     var cause: String { json.shown("cause") }
     var count: Int64 { json["count"]?.intValue ?? 1 }
     var isAccepted: Bool { json.shown("severity") == Finding.Severity.accepted.rawValue }
+    /// Whether its request went to an API that the run does not check.
+    var isUnchecked: Bool { json["uncheckedApi"]?.stringValue != nil }
     /// The name of its difference or hazard, if it is about one.
     var name: String? { kind?.name(ofCause: cause) }
 

@@ -55,6 +55,10 @@ final class ServedWorld: Sendable {
     /// Reports and logs a request whose response is ready. This rarely needs a turn of the actor.
     func log(_ row: RequestRow, _ request: APIRequest) async {
         reports.add(row, request)
+        await log(unreported: row)
+    }
+
+    func log(unreported row: RequestRow) async {
         let (id, isAwaited) = requests.rows.append(row)
         events.didLog(row, id: id)
         guard isAwaited || !row.differences.isEmpty else { return }

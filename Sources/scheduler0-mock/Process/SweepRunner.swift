@@ -27,6 +27,8 @@ struct SweepRunner {
     let options: ServerOptions
     let environment: Environment
     let keepsRecordings: Bool
+    /// The API that `--api` has chosen, if it was given.
+    var api: APIName?
     /// Where the command's output is collected; nil shows it.
     var outputFile: String?
     var limit: Duration?
@@ -42,12 +44,14 @@ struct SweepRunner {
         var options = options
         options.instruments.sweep = session
         options.instruments.archive = keepsRecordings ? RecordingArchive() : nil
-        let report = try LiveReport.emptyReport()
+        let report = try LiveReport.emptyReport(of: api ?? .standard)
         let server = try waitFor { [options] in try await MockServer.startForCommand(options) }
         if variant == nil { server.statistics.startReport(with: report) }
         let exitCode = Result {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
-            variables["SCHEDULER0_EXEC"] = try Exec.pluginInstructions(server, flags, options.world, environment).text
+            variables["SCHEDULER0_EXEC"] = try Exec.pluginInstructions(
+                server, flags, options.world, environment, api: api
+            ).text
             variables["SCHEDULER0_SWEEP"] = "1"
             return try LimitedProcess.run(command, environment: variables, output: outputFile, limit: limit)
         }

@@ -1,10 +1,12 @@
 import ArgumentParser
+import ContractReport
 import MockCore
+import MockServer
 import OpenAPIContract
 import UserInput
 import WireJSON
 
-/// The option that names the document to check against; `contract` and `proxy` share it.
+/// The options that name the document to check against, and where its API is; `contract` and `proxy` share them.
 struct DocumentFlags: ParsableArguments {
     @Option(
         name: .customLong("openapi"),
@@ -13,12 +15,30 @@ struct DocumentFlags: ParsableArguments {
         completion: .file())
     var file: String?
 
+    @OptionGroup var api: APIFlags
+
+    @Option(
+        help: ArgumentHelp(
+            "The path prefix of the Flask-APScheduler API in the traffic. (default: inferred from each path)",
+            valueName: "path"))
+    var flaskPrefix: String?
+
+    func location(_ environment: Environment) throws(CommandFailure) -> APILocation {
+        let prefix: String? = try environment.value(flaskPrefix, "flask-prefix")
+        if let prefix, !prefix.hasPrefix("/") || prefix.hasSuffix("/") {
+            throw .cannotStart(
+                "--flask-prefix: \"\(prefix)\" must start with a slash and not end with one, as in /api/scheduler")
+        }
+        return APILocation(of: try api.chosen(environment), chosenPrefix: prefix)
+    }
+
     /// The document, and its JSON.
     func document(
         _ environment: Environment
     ) throws(CommandFailure) -> (contract: OpenAPIDocument, source: JSON) {
         let path = try environment.value(self.file, "openapi")
-        var file = InputFile(bytes: try APIDocument.forCommand().bytes, name: "the built-in document", kind: .openAPI)
+        let builtIn = try api.chosen(environment).documentBytes
+        var file = InputFile(bytes: builtIn, name: "the built-in document", kind: .openAPI)
         do {
             if let path { file = try InputFile(path: path, kind: .openAPI) }
             let source = try file.json()

@@ -5,7 +5,7 @@ import WireJSON
 struct GivenOptions {
     private static let ofHAR: Set = [
         "har", "base-url", "url", "strict-requests", "fail-on-ignored", "min-coverage", "baseline", "write-baseline",
-        "openapi",
+        "openapi", "api", "flask-prefix",
         "report", "profile", "profile-file",
     ]
 
@@ -30,7 +30,7 @@ struct GivenOptions {
         guard command is Contract else { return }
         if values["list"] != nil { return warn(values.keys.filter { $0 != "list" }, "with --list") }
         guard try environment.value(values["har"]?.first, "har") != nil else {
-            return warn(["strict-requests", "fail-on-ignored"], "without --har")
+            return warn(["strict-requests", "fail-on-ignored", "flask-prefix"], "without --har")
         }
         if let name = Set(values.keys).subtracting(Self.ofHAR).min() {
             throw CommandFailure.cannotStart("--\(name) has no effect with --har, which sends no requests")

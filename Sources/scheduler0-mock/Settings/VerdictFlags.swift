@@ -5,6 +5,8 @@ import MockServer
 
 /// The options that decide whether a test run passes; `exec` and `report` share them.
 struct VerdictFlags: ParsableArguments {
+    @OptionGroup var api: APIFlags
+
     @Flag(help: "Exit 1 if the real server would have behaved differently.")
     var failOnDifferences = false
 
@@ -46,7 +48,7 @@ struct VerdictFlags: ParsableArguments {
         report.operationGate.minimum = try environment.value(minOperations, "min-operations")?.number
         report.operationGate.skipped = try NameList(
             option: "skip-operation", noun: "operation", known: report.coverage.rows.map(\.operationID),
-            hint: "scheduler0-mock routes lists them"
+            hint: "scheduler0-mock routes\(report.api.map { " --api \($0)" } ?? "") lists them"
         ).read(skipOperation, environment)
         report.acceptedDifferences = try NameList(
             option: "accept-difference", noun: "difference", known: LiveReport.acceptableNames,

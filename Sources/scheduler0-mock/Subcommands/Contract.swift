@@ -92,6 +92,11 @@ struct Contract: ParsableCommand {
         if let path = try environment.value(har.first, "har") {
             return try check(har: path, destinations, environment)
         }
+        if case let api = try document.api.chosen(environment), api != .standard {
+            throw CommandFailure.cannotStart(
+                "contract: the suite has no scenarios for \(api.title); to check a running application, send its "
+                    + "traffic through 'scheduler0-mock proxy --api \(api.rawValue) --target URL', or pass --har FILE")
+        }
         let target = try server.target(environment)
         let (contract, source) = try document.document(environment)
         let suite = Suite(
@@ -167,6 +172,7 @@ struct Contract: ParsableCommand {
         let (contract, source) = try document.document(environment)
         let expected = try expectedBehaviour(environment)
         var options = HARCheck.Options()
+        options.location = try document.location(environment)
         if let text = server.baseURL {
             let url = try BaseURL(text, option: "--base-url")
             (options.hosts, options.basePath) = ([URLParts(url.origin).hostAndPort ?? ""], url.path)

@@ -55,7 +55,8 @@ struct Exec: ParsableCommand {
         let folder = try RecordingFolder(save, environment)
         if folder != nil { options.instruments.archive = RecordingArchive() }
         let destinations = try reports.destinations(environment)
-        var report = try LiveReport.emptyReport()
+        let api = try verdict.api.given(environment)
+        var report = try LiveReport.emptyReport(of: api ?? .standard)
         try verdict.apply(to: &report, environment)
         if options.world.strictContract { report.severities[.response] = .violation }
 
@@ -66,7 +67,8 @@ struct Exec: ParsableCommand {
             var variables = try ExecEnvironment.variables(server, options.world, environment)
             let accepted = report.acceptedDifferences.sorted()
             variables["SCHEDULER0_EXEC"] =
-                try Self.pluginInstructions(server, world, options.world, environment, accepting: accepted).text
+                try Self.pluginInstructions(server, world, options.world, environment, api: api, accepting: accepted)
+                .text
             return try ChildProcess(command: command, environment: variables).wait { wasSignalled = true }
         }
         try waitFor { try await server.stop() }
@@ -102,7 +104,7 @@ struct Exec: ParsableCommand {
     /// Tells the pytest plugin to use this server, and which of its own defaults not to apply.
     static func pluginInstructions(
         _ server: RunningServer, _ world: WorldFlags, _ options: WorldOptions, _ environment: Environment,
-        accepting differences: [String] = []
+        api: APIName?, accepting differences: [String] = []
     ) throws(CommandFailure) -> JSON {
         var seed: JSON = [:]
         if case .document(let document, _) = options.seed { seed = document }
@@ -116,6 +118,7 @@ struct Exec: ParsableCommand {
             "url": .string(server.baseURL), "settings": options.chosenSettings,
             "apiLevel": options.chosenSettings["apiLevel"] ?? seed["settings"]?["apiLevel"] ?? .null,
             "clock": .bool(mode == .real || now != nil || seed["clock"] != nil),
+            "api": api.map { .string($0.rawValue) } ?? .null,
             "acceptDifferences": .array(differences.map(JSON.string)),
         ]
     }

@@ -1,11 +1,13 @@
 import ArgumentParser
 import MockCore
 
-/// `openapi`: the document, byte for byte as `/openapi.json` serves it.
+/// `openapi`: the document, byte for byte. `/openapi.json` serves that of Scheduler0.
 struct OpenAPI: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "openapi", abstract: "Print the OpenAPI document.")
 
+    @OptionGroup var api: APIFlags
+
     func run() throws {
-        Standard.output.write(try APIDocument.forCommand().bytes)
+        Standard.output.write(try api.chosen(.ofProcess).documentBytes)
     }
 }

@@ -111,6 +111,7 @@ struct Proxy: ParsableCommand {
         if let value = try environment.value(timeout, "timeout") { options.timeout = value.duration }
         if let value = try environment.value(keep, "keep") { options.findingLimit = value.number }
         options.minimumCoverage = try environment.value(minCoverage, "min-coverage")?.number
+        options.location = try document.location(environment)
         options.dialer = try connection.dialer(for: target.text, environment)
         options.answersErrors = try environment.isSet(errors, "errors")
         options.strictRequests = try environment.isSet(strictRequests, "strict-requests")

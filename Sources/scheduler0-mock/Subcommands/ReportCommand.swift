@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContractReport
+import MockCore
 import MockServer
 import UserInput
 import WireJSON
@@ -12,6 +13,7 @@ struct ReportCommand: ParsableCommand {
         discussion: """
             Reads what exec --report json=FILE, pytest --scheduler0-mock-report json=FILE and GET /__admin/report \
             write. A file may hold an array of reports. A failure in any report fails the run; coverage is combined.
+            All runs must have checked the same API, which need not be named again.
             Without --min-coverage or --min-operations, the highest such minimum of the reports applies.
             Exit codes: 0 passed, 1 failed, 2 invalid options or files.
             """)
@@ -31,25 +33,23 @@ struct ReportCommand: ParsableCommand {
         let environment = Environment.ofProcess
         let isDryRun = try environment.isSet(dryRun, "dry-run")
         let destinations = try reports.destinations(environment, createsFolders: !isDryRun)
-        var report = try LiveReport.emptyReport()
+        let inputs = try files.map { (path: $0, parts: try Self.parts(in: $0)) }
+        let named = inputs.flatMap(\.parts).compactMap { $0["api"]?.stringValue }.first
+        let api = try verdict.api.given(environment) ?? named.flatMap(APIName.init(rawValue:)) ?? .standard
+        var report = try LiveReport.emptyReport(of: api)
         report.severities = [:]
         try verdict.apply(to: &report, environment)
         let givenMinimum = report.minimumCoverage, givenOperations = report.operationGate.minimum
         var reasons: [String] = []
-        for path in files {
-            do {
-                let json = try InputFile(path: path, kind: .report).json()
-                let earlierChecks = report.checks.count, parts = json.arrayValue ?? [json]
-                for part in parts { try report.merge(part) }
-                // The pytest plugin pipes its report in, and pytest has already said why it failed.
-                if path == "/dev/stdin" { continue }
-                reasons += report.checks.dropFirst(earlierChecks).map { "\(path): \($0.fullName)" }
-                if parts.contains(where: { $0["interrupted"] == true }) { reasons.append("\(path): interrupted") }
-            } catch let error as Report.MergeError {
-                throw CommandFailure.cannotStart("report: \(path): \(error)")
-            } catch {
-                throw CommandFailure.cannotStart("report: \(error)")
+        for (path, parts) in inputs {
+            let earlierChecks = report.checks.count
+            for part in parts {
+                do { try report.merge(part) } catch { throw CommandFailure.cannotStart("report: \(path): \(error)") }
             }
+            // The pytest plugin pipes its report in, and pytest has already said why it failed.
+            if path == "/dev/stdin" { continue }
+            reasons += report.checks.dropFirst(earlierChecks).map { "\(path): \($0.fullName)" }
+            if parts.contains(where: { $0["interrupted"] == true }) { reasons.append("\(path): interrupted") }
         }
         if isDryRun { return }
         report.countStrictFailures()
@@ -61,5 +61,14 @@ struct ReportCommand: ParsableCommand {
         for reason in reasons { Standard.error.write("scheduler0-mock: \(PlainText.oneLine(reason))\n") }
         try ReportFlags.write(report, to: destinations, environment)
         if report.hasFailed || report.isInterrupted { throw CommandFailure.exit(1) }
+    }
+
+    private static func parts(in path: String) throws(CommandFailure) -> [JSON] {
+        do {
+            let json = try InputFile(path: path, kind: .report).json()
+            return json.arrayValue ?? [json]
+        } catch {
+            throw .cannotStart("report: \(error)")
+        }
     }
 }

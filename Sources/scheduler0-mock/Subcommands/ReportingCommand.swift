@@ -1,5 +1,6 @@
 import ArgumentParser
 import ContractReport
+import MockCore
 import MockServer
 import UserInput
 
@@ -20,7 +21,7 @@ extension ReportingCommand {
     func reportEarlyEnd(_ error: any Error, _ environment: Environment) throws {
         guard let reportKind, !ReportFlags.hasWritten else { return }
         let name = Self.configuration.commandName ?? ""
-        var report = try LiveReport.emptyReport()
+        var report = try LiveReport.emptyReport(of: .standard)
         (report.kind, report.target) = (reportKind, "scheduler0-mock \(name)")
         let failure = error as? CommandFailure ?? .cannotStart("\(error)")
         if let message = failure.message {

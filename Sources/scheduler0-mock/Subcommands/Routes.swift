@@ -9,8 +9,10 @@ struct Routes: ParsableCommand {
         commandName: "routes",
         abstract: "Print every operation: method, path, operationId, scope.")
 
+    @OptionGroup var api: APIFlags
+
     func run() throws {
-        let document = try APIDocument.forCommand().contract
+        let document = try api.chosen(.ofProcess).contract
         let prefix = document.serverPrefixes.first ?? ""
         let rows = document.operations.map { operation in
             [

@@ -56,6 +56,8 @@ struct Sweep: ParsableCommand {
         completion: .directory)
     var save: String?
 
+    @OptionGroup var api: APIFlags
+
     @OptionGroup var reports: ReportFlags
 
     @OptionGroup var network: NetworkFlags
@@ -88,6 +90,7 @@ struct Sweep: ParsableCommand {
         let folder = try RecordingFolder(save, environment)
         var runner = SweepRunner(
             command: command, flags: world, options: options, environment: environment, keepsRecordings: folder != nil)
+        runner.api = try api.given(environment)
         runner.limit = try environment.value(timeout, "timeout").map { .milliseconds($0.span.milliseconds) }
         do {
             if let id = try environment.value(variant, "variant") {
@@ -112,9 +115,10 @@ struct Sweep: ParsableCommand {
         let accepted = try causes(accept, "accept"), skipped = try causes(skip, "skip")
         try FaultCatalogue.builtIn.validate(accepted: accepted, skipped: skipped)
         let destinations = try reports.destinations(environment)
-        let document = try APIDocument.forCommand().contract
+        let api = runner.api ?? .standard, document = try api.contract
         var report = Report(
             kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
+        report.checkedAPI = api
         let all = try environment.isSet(self.all, "all")
         var commandSweep = try CommandSweep(runner, skipping: Causes(skipped), saving: folder)
         let tests = try commandSweep.results(

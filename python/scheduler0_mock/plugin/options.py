@@ -25,6 +25,7 @@ OPTIONS = {
     "token": "the admin token of that server",
     "binary": "the server executable to use instead of the bundled one",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
+    "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
     "accept_difference": "do not fail on this difference from the real server, or this hazard; repeatable",
     "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
@@ -167,6 +168,12 @@ def accepted_differences(config: pytest.Config) -> List[str]:
     """Returns the differences accepted by `scheduler0-mock exec` or by this run's options, for the summary."""
     sources = [config.stash[EXEC].get("acceptDifferences"), option(config, "accept_difference")]
     return sorted({name for each in sources for name in as_list(each)})
+
+
+def checked_api(config: pytest.Config) -> Optional[str]:
+    """Returns the API that the run checks, or None if nothing has chosen one."""
+    given: Optional[str] = command_line(config, "scheduler0_mock_api") or config.stash.get(EXEC, {}).get("api")
+    return given or option(config, "api")
 
 
 def environment_lines(config: pytest.Config) -> List[str]:

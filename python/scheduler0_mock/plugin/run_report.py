@@ -13,7 +13,7 @@ import pytest
 
 from ..files import real_files
 from ..printing import printable
-from .options import EXEC, accepted_differences, as_list, has_gate, is_on, option
+from .options import EXEC, accepted_differences, as_list, checked_api, has_gate, is_on, option
 
 _PARTS = pytest.StashKey[List[Dict[str, Any]]]()
 _SUMMARY = pytest.StashKey[str]()
@@ -94,8 +94,10 @@ def _minimums(config: pytest.Config) -> List[str]:
     return [f"--min-{name}={value}" for name, value in given.items() if value]
 
 
-def _accepting(config: pytest.Config) -> List[str]:
-    return [f"--accept-difference={name}" for name in accepted_differences(config)]
+def _modifiers(config: pytest.Config) -> List[str]:
+    """The arguments that shape the summary without asking for one."""
+    api = [f"--api={name}"] if (name := checked_api(config)) else []
+    return api + [f"--accept-difference={each}" for each in accepted_differences(config)]
 
 
 def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str]) -> Tuple[int, str]:
@@ -123,11 +125,11 @@ def _run(config: pytest.Config, parts: List[Dict[str, Any]], arguments: List[str
 def pytest_sessionstart(session: pytest.Session) -> None:
     """Rejects a report that cannot be written before the tests run, not after."""
     config = session.config
-    arguments = _arguments(config) + _accepting(config)
+    arguments = _arguments(config) + _modifiers(config)
     if arguments and not hasattr(config, "workerinput"):
         code, text = _run(config, [], [*arguments, "--dry-run"])
         if code:
-            reason = re.sub("--(?=report|accept-difference|skip-operation|min-)", "--scheduler0-mock-", text)
+            reason = re.sub("--(?=api\\b|report|accept-difference|skip-operation|min-)", "--scheduler0-mock-", text)
             # The session will not finish, and the reports of an earlier run must not stay.
             add_failure(config, "pytest", reason)
             _, output = _run(config, config.stash[_PARTS], [each for each in arguments if each.startswith("--report=")])
@@ -178,7 +180,7 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
         return
     if session.exitstatus:
         add_failure(config, "pytest", f"exited with code {int(session.exitstatus)}")
-    code, config.stash[_SUMMARY] = _run(config, parts, arguments + _accepting(config))
+    code, config.stash[_SUMMARY] = _run(config, parts, arguments + _modifiers(config))
     # A summary that nobody asked for must not fail the run just because it could not be made.
     if not session.exitstatus and (code == 1 or (code and arguments)):
         session.exitstatus = pytest.ExitCode.TESTS_FAILED

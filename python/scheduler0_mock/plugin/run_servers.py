@@ -14,11 +14,12 @@ from typing import Any, Optional
 
 import pytest
 
+from ..control import query
 from ..errors import MockError
 from ..files import real_files
 from ..server import Server, is_ours
 from . import run_report
-from .options import EXEC, IS_RERUN, has_gate, marked, option
+from .options import EXEC, IS_RERUN, checked_api, has_gate, marked, option
 from .overlap import Overlap
 from .pytest_internals import expects_failure
 from .set_up import options_of_run, strict_options
@@ -110,7 +111,7 @@ class RunServers:
         is_shared = "PYTEST_XDIST_WORKER" in os.environ if is_of_exec else not is_ours(server)
         watch = self._watches[server] = _Watch(({"default"} if is_of_exec else set()) if is_shared else None)
         if server is self.own and is_ours(server):
-            server._control("PUT", "report")
+            server._control("PUT", "report" + query(api=checked_api(self._config)))
             watch.has_report = True
         self._take(server, watch)
 

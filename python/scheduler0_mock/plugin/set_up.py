@@ -16,7 +16,7 @@ def options_of_run(config: pytest.Config) -> dict[str, Any]:
     Those are read again because a fixture may have set their environment variables.
     """
     fields = config.stash.get(RUN_SETTINGS, {})  # A server can start before pytest is configured.
-    current = run_variables(config, [*GATES, "accept_difference"])
+    current = run_variables(config, [*GATES, "accept_difference", "api"])
     return {source: {**fields.get(source, {}), **variables} for source, variables in current.items()}
 
 
