@@ -24,6 +24,8 @@ func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let argumentParser = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 let crypto = Target.Dependency.product(name: "Crypto", package: "swift-crypto")
+let x509 = Target.Dependency.product(name: "X509", package: "swift-certificates")
+let asn1 = Target.Dependency.product(name: "SwiftASN1", package: "swift-asn1")
 let nioCore = Target.Dependency.product(name: "NIOCore", package: "swift-nio")
 let nioPosix = Target.Dependency.product(name: "NIOPosix", package: "swift-nio")
 let nioSSL = Target.Dependency.product(name: "NIOSSL", package: "swift-nio-ssl")
@@ -57,6 +59,8 @@ let package = Package(
     dependencies: [
         .package(url: "https://github.com/swift-server/async-http-client", from: "1.37.0"),
         .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.2"),
+        .package(url: "https://github.com/apple/swift-asn1", from: "1.7.4"),
+        .package(url: "https://github.com/apple/swift-certificates", from: "1.21.1"),
         .package(url: "https://github.com/apple/swift-crypto", "3.12.3"..<"5.0.0"),
         .package(url: "https://github.com/apple/swift-log", from: "1.16.2"),
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
@@ -128,7 +132,7 @@ let package = Package(
             dependencies: [
                 "CivilTime", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CScheduler0Library",
                 "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0Client", "Secrets", "Sockets",
-                "SweepPlanner", "UserInput", "WireJSON", argumentParser, logging,
+                "SweepPlanner", "UserInput", "WireJSON", argumentParser, asn1, crypto, logging, x509,
             ],
             swiftSettings: strict),
 
@@ -137,7 +141,9 @@ let package = Package(
         tests("WireJSONTests", ["WireJSON"]),
         tests("UserInputTests", ["CivilTime", "UserInput", "WireJSON"]),
         tests("CivilTimeTests", ["CivilTime", "SeededTesting"]),
-        tests("CommandTests", ["CivilTime", "scheduler0-mock", "Sockets", argumentParser]),
+        tests(
+            "CommandTests",
+            ["CivilTime", "MockServer", "scheduler0-mock", "Sockets", argumentParser, nioCore, nioPosix]),
         tests(
             "ContractProxyTests",
             [

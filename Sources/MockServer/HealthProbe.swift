@@ -34,9 +34,11 @@ public struct HealthProbe: Sendable {
     }
 
     private func ask(_ client: HTTPClient, within limit: Duration) async -> String? {
+        let limit = max(.milliseconds(1), limit)
+        var url = "\(baseURL)/api/v1/healthcheck"
+        if await client.isLocalMockWithTLS(url, within: limit) { url = HTTPClient.withoutTLS(url) }
         do throws(HTTPClient.Failure) {
-            let answer = try await client.send(
-                HTTPClient.Request("GET", "\(baseURL)/api/v1/healthcheck"), within: max(.milliseconds(1), limit))
+            let answer = try await client.send(HTTPClient.Request("GET", url), within: limit)
             return answer.status == 200 ? nil : "it returned \(answer.status)"
         } catch {
             return "\(error)"

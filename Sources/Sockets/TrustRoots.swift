@@ -43,7 +43,7 @@ public struct TrustRoots: Sendable {
     }
 
     /// For every TLS connection to another server. Reads all certificates: some milliseconds.
-    func tlsContext(_ identity: ClientCertificate?) throws -> NIOSSLContext {
+    func tlsContext(_ identity: TLSIdentity?) throws -> NIOSSLContext {
         var configuration = ClientTLS.configuration(identity)
         let paths = files + folders.flatMap(Self.hashedFiles)
         // As OpenSSL does, what cannot be read is passed over: the others may be all that is needed.
@@ -53,6 +53,11 @@ public struct TrustRoots: Sendable {
         if !replacesSystem, let context = try? NIOSSLContext(configuration: configuration) { return context }
         configuration.trustRoots = .certificates([])
         return try NIOSSLContext(configuration: configuration)
+    }
+
+    /// The PEM text of a file, or of the files that OpenSSL reads in a folder. It is empty if there is none.
+    package static func bundle(at path: String) -> [UInt8] {
+        ([path] + hashedFiles(in: path)).map(pemText).filter { !$0.isEmpty }.flatMap { $0 + [UInt8(ascii: "\n")] }
     }
 
     private static func hashedFiles(in folder: String) -> [String] {

@@ -15,6 +15,7 @@ public struct HTTPRequest: Sendable {
     package var target = ""
     /// The method as sent. `method` is GET where this is HEAD.
     package let sentMethod: String
+    package var usesTLS = false
 
     package init(
         method: String, path: String, query: [(name: String, value: String)] = [],

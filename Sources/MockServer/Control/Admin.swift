@@ -10,6 +10,8 @@ struct Admin: Sendable {
     /// Handles a request whose path is what follows `/__admin`; nil when there is no control API. An invalid request
     /// creates no world.
     func handle(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse? {
+        // The authority's certificate is public, and a client needs it before it can safely send a token.
+        let access = call.path == "/ca.pem" && worlds.certificate != nil ? AdminAccess.everyone : self.access
         if case .nobody = access { return nil }
         if let problem = pages.problem(host: call.header("Host"), origin: call.header("Origin")) {
             return problem.response

@@ -11,6 +11,8 @@ enum AdminProblem {
     case noAdvance
     case foreignPage(origin: String)
     case foreignHost(String)
+    case noTLS
+    case unknownAuthority
     case stopping
     case dropped
 
@@ -30,8 +32,8 @@ enum AdminProblem {
         switch self {
         case .noToken, .wrongToken: 401
         case .foreignPage, .foreignHost: 403
-        case .unknownWorld, .badWorldName: 404
-        case .defaultWorld, .noAdvance: 409
+        case .unknownWorld, .badWorldName, .noTLS: 404
+        case .defaultWorld, .noAdvance, .unknownAuthority: 409
         case .dropped: 410
         case .stopping: 503
         }
@@ -40,8 +42,7 @@ enum AdminProblem {
     private var extraHeaders: Headers {
         switch self {
         case .noToken, .wrongToken: [("WWW-Authenticate", "Bearer")]
-        case .unknownWorld, .badWorldName, .defaultWorld, .noAdvance, .foreignPage, .foreignHost, .stopping, .dropped:
-            []
+        default: []
         }
     }
 
@@ -64,6 +65,9 @@ enum AdminProblem {
                 "the Host \(host) is not allowed",
                 "use localhost or an IP address, or start the server with --allowed-host \(host)"
             )
+        case .noTLS: ("the server has no certificate", "start it with --tls")
+        case .unknownAuthority:
+            ("the file of --tls-cert has no root certificate", "append that of your authority to the file")
         case .dropped: ("the world was deleted", "the next request to it creates it again")
         case .stopping: ("the server is stopping", "start it again")
         }

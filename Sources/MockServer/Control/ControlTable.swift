@@ -8,6 +8,7 @@ enum ControlTable {
         // The server
         "getHealth": .init(.server(ServerControl.health)),
         "getControlDocument": .init(.server(ServerControl.document)),
+        "getCertificateAuthority": .init(.server(ServerControl.certificateAuthority)),
         "listWorlds": .init(.server(ServerControl.listWorlds)),
         "dropWorld": .init(.server(ServerControl.dropWorld)),
         "listenToEvents": .init(.server(ServerControl.listen)),

@@ -1,4 +1,5 @@
 import MockCore
+import Sockets
 import WireJSON
 
 /// The control calls about the server itself: its health, its worlds and their event streams.
@@ -13,6 +14,13 @@ enum ServerControl {
     static func document(_ context: ServerCall) throws -> HTTPResponse {
         let text = String(decoding: try ControlDocument.builtIn.bytes, as: UTF8.self)
         return HTTPResponse(status: 200, headers: [("Content-Type", "application/json")], body: .text(text))
+    }
+
+    static func certificateAuthority(_ context: ServerCall) -> HTTPResponse {
+        guard let certificate = context.worlds.certificate else { return AdminProblem.noTLS.response }
+        guard certificate.hasRoot else { return AdminProblem.unknownAuthority.response }
+        return HTTPResponse(
+            status: 200, headers: [("Content-Type", "application/x-pem-file")], body: .text(certificate.anchor))
     }
 
     static func listWorlds(_ context: ServerCall) -> HTTPResponse {

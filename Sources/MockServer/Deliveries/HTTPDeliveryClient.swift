@@ -17,9 +17,15 @@ struct HTTPDeliveryClient: Sendable {
     private static let reading = HTTPClient.Reading.beginning(limitBytes: bodyLimitBytes, within: .seconds(1))
 
     private let client: HTTPClient
+    private let ownServers: Set<HTTPAddress.Server>
 
-    /// - Parameter caFile: A PEM file with certificate authorities to trust in addition to the system's.
-    init(trusting caFile: String?) { client = HTTPClient(Dialer(trusting: caFile), reusesConnections: false) }
+    /// - Parameters:
+    ///   - caFile: A PEM file with certificate authorities to trust in addition to the system's.
+    ///   - ownServers: This server's https addresses. It calls its own sinks in plain HTTP, which needs no trust.
+    init(trusting caFile: String?, ownServers: Set<HTTPAddress.Server> = []) {
+        client = HTTPClient(Dialer(trusting: caFile), reusesConnections: false)
+        self.ownServers = ownServers
+    }
 
     func close() { client.close() }
 
@@ -44,6 +50,11 @@ struct HTTPDeliveryClient: Sendable {
         return (try? coding?.decode(answer.body, limitBytes: bodyLimitBytes)) ?? answer.body
     }
 
+    private func urlToCall(_ url: String) -> String {
+        guard !ownServers.isEmpty, let server = HTTPAddress(url)?.server else { return url }
+        return ownServers.contains(server) ? HTTPClient.withoutTLS(url) : url
+    }
+
     /// Follows redirects and returns the final response. The time limit covers all requests together.
     private func follow(_ delivery: Delivery, within limit: Duration) async throws -> Delivered {
         let clock = WallClock()
@@ -51,7 +62,7 @@ struct HTTPDeliveryClient: Sendable {
         for _ in 0..<Self.redirectLimit {
             var answer = try await client.send(
                 HTTPClient.Request(
-                    request.method, request.url, headers: request.headersOnTheWire, body: request.body,
+                    request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,
                     reading: Self.reading),
                 within: limit - clock.uptime)
             // SwiftNIO leaves the blanks after a value in it.

@@ -88,10 +88,9 @@ struct RequestRow: LogRow {
     }
 
     var recorded: RecordedExchange {
-        let host = call.headers["Host"] ?? "localhost"
         let isWhole = call.target.hasPrefix("http")
         return RecordedExchange(
-            method: call.sentMethod, url: isWhole ? call.target : "http://\(host)\(call.target)",
+            method: call.sentMethod, url: isWhole ? call.target : call.origin + call.target,
             requestHeaders: call.headers.map { RecordedExchange.Field($0.name, $0.value) },
             requestBody: .whole(call.body), status: status,
             responseHeaders: responseHeaders.map { RecordedExchange.Field($0.name, $0.value) },

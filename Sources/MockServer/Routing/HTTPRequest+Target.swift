@@ -10,6 +10,9 @@ extension HTTPRequest {
     /// An estimate of the request's memory. The target is stored twice: as sent, and as path and query.
     var memoryBytes: Int { 2 * target.utf8.count + headers.memoryBytes + body.count }
 
+    /// The scheme, host and port to which the client sent the request.
+    var origin: String { "\(usesTLS ? "https" : "http")://\(header("Host") ?? "localhost")" }
+
     /// The query as sent, with its question mark.
     var queryText: String { URLParts(requestTarget: target).querySuffix }
 

@@ -145,8 +145,7 @@ struct Router: Sendable {
         guard case .flask = Destination(path: path[...], flaskPrefix: flaskPrefix) else {
             return .moved(to: path + request.queryText)
         }
-        let host = request.header("Host") ?? "localhost"
-        return .flaskRedirect(to: "http://\(host)\(path)\(request.queryText)")
+        return .flaskRedirect(to: request.origin + path + request.queryText)
     }
 
     private func callSink(_ sink: String, _ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {

@@ -45,7 +45,10 @@ public enum MockServer {
                 listeners.append(try await .bind(address, connectionLimit: options.limits.connections))
             }
             let opened = try Opened(options, port: listeners[0].port)
-            for listener in listeners { try await listener.serve(limits: options.limits, opened.router.respond) }
+            let tls = options.tls(port: opened.port)
+            for listener in listeners {
+                try await listener.serve(limits: options.limits, tls: tls, opened.router.respond)
+            }
             return RunningServer(opened, listeners, stopLimit: options.stopLimit)
         } catch {
             // The start has failed, so there are no requests to wait for.

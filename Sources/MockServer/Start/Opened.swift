@@ -12,11 +12,10 @@ struct Opened {
 
     init(_ options: ServerOptions, port: Int) throws(StartError) {
         self.port = port
-        deliveryClient = HTTPDeliveryClient(trusting: options.caFile)
-        let address = Listener.Address.tcp(host: options.host, port: port).description
-        baseURL = "http://\(address)"
+        deliveryClient = HTTPDeliveryClient(trusting: options.caFile, ownServers: options.httpsServers(port: port))
+        baseURL = options.baseURL(port: port)
         var world = options.world
-        world.address = address
+        world.address = Listener.Address.tcp(host: options.host, port: port).description
         world.baseURL = baseURL
         let document: APIDocument
         switch APIDocument.builtIn {
@@ -39,7 +38,7 @@ struct Opened {
                     options: world, databasePath: options.databasePath, document: document, clock: clock,
                     deliveryClient: deliveryClient, statistics: statistics, logger: options.logger,
                     limit: options.worldLimit, logBudget: LogBudget(mostRows: options.recordLimit),
-                    instruments: options.instruments))
+                    instruments: options.instruments, certificate: options.certificate))
         } catch {
             throw Self.reason(error, options)
         }

@@ -1,5 +1,6 @@
 public import Logging
 public import MockCore
+package import Sockets
 
 /// What a server is started with.
 public struct ServerOptions: Sendable {
@@ -32,6 +33,8 @@ public struct ServerOptions: Sendable {
     public var stopLimit = Duration.seconds(4)
     public var logger: Logger
     package var instruments = Instruments()
+    /// With a certificate, the port serves HTTPS as well as HTTP.
+    package var certificate: ServerCertificate?
 
     /// The options for a test: any free port, no log, and the seed `quickstart`.
     public init() {

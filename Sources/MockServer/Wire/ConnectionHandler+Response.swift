@@ -1,6 +1,7 @@
 import MockCore
 import NIOCore
 import NIOHTTP1
+import Sockets
 
 #if canImport(Glibc)
     import Glibc
@@ -132,6 +133,6 @@ extension ConnectionHandler {
         // A linger time of zero makes the close send a TCP reset.
         let option = linger(l_onoff: 1, l_linger: 0)
         _ = (context?.channel as? any SocketOptionProvider)?.setSoLinger(option)
-        breakOff()
+        context?.channel.closeSocket()
     }
 }

@@ -201,7 +201,9 @@ final class ConnectionHandler: ChannelDuplexHandler {
             phase = .body
             let head = HTTPResponseHead(version: .http1_1, status: .continue)
             context?.writeAndFlush(wrapOutboundOut(.head(head)), promise: nil)
-        case .complete(let request, let keepAlive): start(request, keepAlive: keepAlive)
+        case .complete(var request, let keepAlive):
+            request.usesTLS = connection.usesTLS
+            start(request, keepAlive: keepAlive)
         case .refuse(let wireError): refuse(wireError)
         }
     }
@@ -221,7 +223,6 @@ final class ConnectionHandler: ChannelDuplexHandler {
     }
 
     private func refuse(_ wireError: WireError) {
-        keepsConnection = false
         waitingParts.removeAll()
         waitingError = nil
         keepsConnection = false

@@ -1,6 +1,7 @@
 import CScheduler0Library
 import Logging
 import MockCore
+import Sockets
 import Synchronization
 
 /// The worlds of one server: the default one, made at start, and the named ones, each made at its first use.
@@ -21,6 +22,7 @@ final class Worlds: Sendable {
         let logBudget: LogBudget
         let seededStore = SeededStore()
         var instruments = Instruments()
+        var certificate: ServerCertificate?
     }
 
     /// A name that somebody has used, and the world that is made for it or there already.
@@ -64,6 +66,8 @@ final class Worlds: Sendable {
         registry.withLock { $0.places[.default] = .made(world) }
         Task { await world.actor.worldChanged() }
     }
+
+    var certificate: ServerCertificate? { recipe.certificate }
 
     /// The world of that name, if there is one.
     func find(_ name: WorldName) -> ServedWorld? { registry.withLock { $0.places[$0.aliases[name] ?? name] }?.world }

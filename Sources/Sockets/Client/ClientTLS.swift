@@ -4,7 +4,7 @@ import NIOSSL
 /// The TLS rules of outgoing connections. They follow Go's client, which sends the real server's webhooks.
 enum ClientTLS {
     /// The host name is verified by ``handler(for:_:)``, so use this configuration only with that handler.
-    static func configuration(_ identity: ClientCertificate?) -> TLSConfiguration {
+    static func configuration(_ identity: TLSIdentity?) -> TLSConfiguration {
         var configuration = TLSConfiguration.makeClientConfiguration()
         configuration.minimumTLSVersion = .tlsv12
         configuration.certificateVerification = .noHostnameVerification

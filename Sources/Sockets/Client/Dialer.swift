@@ -8,7 +8,7 @@ import Synchronization
 public final class Dialer: Sendable {
     private let caFile: String?
     private let environment: [String: String]?
-    private let identity: ClientCertificate?
+    private let identity: TLSIdentity?
     private let proxy: ForwardProxy?
     /// Added to every request.
     package let headers: [(name: String, value: String)]
@@ -23,7 +23,7 @@ public final class Dialer: Sendable {
     }
 
     package init(
-        trusting caFile: String?, environment: [String: String]?, identity: ClientCertificate?, proxy: ForwardProxy?,
+        trusting caFile: String?, environment: [String: String]?, identity: TLSIdentity?, proxy: ForwardProxy?,
         headers: [(name: String, value: String)]
     ) {
         self.caFile = caFile

@@ -12,14 +12,14 @@ extension HTTPAddress.Server {
     var isLocalhost: Bool { canonicalHost == "localhost" || canonicalHost.hasSuffix(".localhost") }
 
     /// Includes the unspecified addresses, which also connect to this machine.
-    var isLoopback: Bool {
+    package var isLoopback: Bool {
         guard let bytes = Self.addressBytes(host) else { return isLocalhost }
         if bytes.count == 4 { return bytes[0] == 127 || bytes == [0, 0, 0, 0] }
         return bytes.dropLast().allSatisfy { $0 == 0 } && bytes[15] <= 1
     }
 
     /// The 4 or 16 bytes of an IP address; nil for a name.
-    static func addressBytes(_ host: String) -> [UInt8]? {
+    package static func addressBytes(_ host: String) -> [UInt8]? {
         var bytes = [UInt8](repeating: 0, count: 16)
         if inet_pton(AF_INET, host, &bytes) == 1 { return Array(bytes.prefix(4)) }
         return inet_pton(AF_INET6, host, &bytes) == 1 ? bytes : nil

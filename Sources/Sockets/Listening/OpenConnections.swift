@@ -7,6 +7,7 @@ public final class AcceptedConnection: Sendable {
     private let all: OpenConnections
     /// Since when it has had no request, in nanoseconds of the machine's uptime; 0 while it has one.
     private let idleSince = Atomic(NIODeadline.now().uptimeNanoseconds)
+    private let hasStartedTLS = Atomic(false)
     /// How long one without a request is left alone: its client may just be sending one, and that would be lost.
     fileprivate static let grace = TimeAmount.seconds(1)
 
@@ -20,6 +21,10 @@ public final class AcceptedConnection: Sendable {
 
     /// To be called when a response is out: from now on the connection may give way to another.
     public func becameIdle() { idleSince.store(NIODeadline.now().uptimeNanoseconds, ordering: .relaxed) }
+
+    package var usesTLS: Bool { hasStartedTLS.load(ordering: .relaxed) }
+
+    func startedTLS() { hasStartedTLS.store(true, ordering: .relaxed) }
 
     /// Whether others wait for its place. The next response should say that it is the last: a client that is told loses no
     /// request.

@@ -53,7 +53,9 @@ struct SweepRunner {
                 server, flags, options.world, environment, api: api
             ).text
             variables["SCHEDULER0_SWEEP"] = "1"
-            return try LimitedProcess.run(command, environment: variables, output: outputFile, limit: limit)
+            return try CommandTrust.with(options, variables) {
+                try LimitedProcess.run(command, environment: $0, output: outputFile, limit: limit)
+            }
         }
         try waitFor { try await server.stop() }
         let output = outputFile.flatMap { try? Data(contentsOf: URL(fileURLWithPath: $0), options: .mappedIfSafe) }

@@ -1,5 +1,6 @@
 import CivilTime
 import ContractReport
+import MockServer
 import Sockets
 import WireJSON
 
@@ -14,6 +15,8 @@ struct ControlClient: Sendable {
     let token: String?
     let printsJSON: Bool
     let http = HTTPClient()
+    /// Whether `url` is that of a mock with TLS on this machine, which is called in plain HTTP.
+    var skipsTLS = false
 
     var notAMock: CommandFailure {
         .cannotStart(
@@ -32,7 +35,9 @@ struct ControlClient: Sendable {
         _ method: String, _ path: String, _ body: JSON? = .none, timeout: Duration = .seconds(120),
         streamingTo receiver: (@Sendable ([UInt8]) -> Void)? = nil
     ) async throws -> JSON {
-        var request = HTTPClient.Request(method, "\(url)/__admin/\(path)", body: body?.serialized() ?? [])
+        let target = "\(url)/__admin/\(path)"
+        var request = HTTPClient.Request(
+            method, skipsTLS ? HTTPClient.withoutTLS(target) : target, body: body?.serialized() ?? [])
         if let token { request.headers.append(("Authorization", "Bearer \(token)")) }
         request.headers.append(("X-Mock-Viewer", "command"))
         // A recording or a list of jobs can be longer than the default limit.

@@ -1,5 +1,7 @@
 import ArgumentParser
+import MockServer
 import OpenAPIContract
+import Sockets
 import UserInput
 import WireJSON
 
@@ -33,6 +35,7 @@ struct RemoteFlags: ParsableArguments {
         var client = ControlClient(
             url: parts[0], token: try environment.value(adminToken, "admin-token"),
             printsJSON: try environment.isSet(json, "json"))
+        client.skipsTLS = try waitFor { [http = client.http] in await http.isLocalMockWithTLS(base) }
         guard let worlds = try client.call("GET", "worlds")["worlds"]?.arrayValue else { throw client.notAMock }
         let segment = try environment.value(world, "world").map(PercentEncoding.segment) ?? parts.dropFirst().first
         guard let segment, segment != "default" else { return client }

@@ -37,14 +37,14 @@ struct ConnectionFlags: ParsableArguments {
             headers: try headers(environment))
     }
 
-    private func identity(_ environment: Environment) throws(CommandFailure) -> ClientCertificate? {
+    private func identity(_ environment: Environment) throws(CommandFailure) -> TLSIdentity? {
         let key = try environment.value(key, "key")
         guard let cert = try environment.value(cert, "cert") else {
             if key != nil { throw .cannotStart("--key needs --cert; for an API key, use --api-key") }
             return nil
         }
         do {
-            return try ClientCertificate(certificateFile: cert, keyFile: key ?? cert)
+            return try TLSIdentity(certificateFile: cert, keyFile: key ?? cert)
         } catch {
             throw .cannotStart("--cert and --key: \(error)")
         }

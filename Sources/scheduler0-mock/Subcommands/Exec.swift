@@ -22,6 +22,9 @@ struct Exec: ParsableCommand {
 
     @OptionGroup var network: NetworkFlags
 
+    @OptionGroup(title: "HTTPS")
+    var https: TLSFlags
+
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
@@ -52,6 +55,7 @@ struct Exec: ParsableCommand {
             world: try world.options(environment), logger: try log.logger(environment, default: .warning))
         options.port = 0
         try network.apply(to: &options, environment)
+        try https.apply(to: &options, environment)
         let folder = try RecordingFolder(save, environment)
         if folder != nil { options.instruments.archive = RecordingArchive() }
         let destinations = try reports.destinations(environment)
@@ -69,7 +73,9 @@ struct Exec: ParsableCommand {
             variables["SCHEDULER0_EXEC"] =
                 try Self.pluginInstructions(server, world, options.world, environment, api: api, accepting: accepted)
                 .text
-            return try ChildProcess(command: command, environment: variables).wait { wasSignalled = true }
+            return try CommandTrust.with(options, variables) {
+                try ChildProcess(command: command, environment: $0).wait { wasSignalled = true }
+            }
         }
         try waitFor { try await server.stop() }
         let exitCode = try result.get()

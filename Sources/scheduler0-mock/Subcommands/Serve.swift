@@ -47,6 +47,9 @@ struct Serve: ParsableCommand {
 
     @OptionGroup var network: NetworkFlags
 
+    @OptionGroup(title: "HTTPS")
+    var https: TLSFlags
+
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
@@ -109,6 +112,7 @@ struct Serve: ParsableCommand {
             guard !token.isEmpty else { throw .cannotStart("--admin-token: the token is empty") }
             options.admin = .token(token)
         }
+        try https.apply(to: &options, environment)
         return options
     }
 }

@@ -62,6 +62,9 @@ struct Sweep: ParsableCommand {
 
     @OptionGroup var network: NetworkFlags
 
+    @OptionGroup(title: "HTTPS")
+    var https: TLSFlags
+
     @OptionGroup(title: "Worlds")
     var world: WorldFlags
 
@@ -87,6 +90,7 @@ struct Sweep: ParsableCommand {
             world: try world.options(environment), logger: try log.logger(environment, default: .error))
         options.port = 0
         try network.apply(to: &options, environment)
+        try https.apply(to: &options, environment)
         let folder = try RecordingFolder(save, environment)
         var runner = SweepRunner(
             command: command, flags: world, options: options, environment: environment, keepsRecordings: folder != nil)
