@@ -2,15 +2,23 @@ package scheduler0mock
 
 import (
 	"bytes"
+	"crypto/tls"
 	"encoding/json"
 	"fmt"
 	"io"
 	"net/http"
 	"strings"
+	"time"
 )
 
+// Certificates are checked at this time, because the clock of a synctest bubble starts in 2000.
+var processStart = time.Now()
+
 // Tests may replace http.DefaultTransport, or check for the goroutines that idle connections leave.
-var client = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
+var client = &http.Client{Transport: &http.Transport{
+	DisableKeepAlives: true,
+	TLSClientConfig:   &tls.Config{Time: func() time.Time { return processStart }},
+}}
 
 // Call sends any request of the control API, such as Call("PUT", "tasks", map[string]any{"mode": "manual"}, nil).
 // A body is sent as JSON, or unchanged if it is a []byte. The response is decoded into result, unless that is nil.

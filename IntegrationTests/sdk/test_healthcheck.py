@@ -1,5 +1,7 @@
 """Health: open to all, every value of the raft statistics is text, and the indexes move with writes."""
 
+from support.server import Server
+
 FIELDS = """applied_index commit_index fsm_pending last_contact last_log_index last_log_term last_snapshot_index
 last_snapshot_term latest_configuration latest_configuration_index num_peers protocol_version protocol_version_max
 protocol_version_min snapshot_version_max snapshot_version_min state term""".split()
@@ -16,6 +18,14 @@ def test_health_needs_no_credential(world):
     assert all(isinstance(value, str) for value in stats.values())
     assert stats["state"] == "Leader"
     assert all(stats[name].isdigit() for name in MOVING + ("term",))
+
+
+def test_the_sdk_verifies_a_server_with_tls():
+    with Server(tls=True) as server:
+        client = server.world().client()
+        assert client.base_url.startswith("https://")
+        assert client.session.verify == server.ca_file
+        assert client.healthcheck()["success"]
 
 
 def test_wrong_credentials_do_not_matter_to_health(world):

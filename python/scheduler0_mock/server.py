@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from typing import IO, Any, Dict, List, Optional, Protocol
 from urllib.parse import quote
 
-from . import missing_path
+from . import missing_path, trust
 from .binary import find_program
 from .control import as_json
 from .errors import ServerError
@@ -89,6 +89,11 @@ class Server:
     def is_running(self) -> bool:
         """False before `start`, after `stop`, and when a server started here has ended."""
         return bool(self.url) and not self._has_ended()
+
+    @property
+    def ca_file(self) -> Optional[str]:
+        """The path of the certificate that HTTPS clients must trust; None without TLS, or for a remote server."""
+        return trust.ca_file(self.url)
 
     @property
     def pid(self) -> Optional[int]:
@@ -175,6 +180,7 @@ class Server:
             raise ServerError(f"{path} failed to start ({_ending(code)}): {words}")
         self._process = process
         self.url = line.split()[-1]
+        trust.note_start(self.url)
 
     def _check_version(self) -> None:
         version = self._control("GET", "health")["version"]

@@ -11,8 +11,8 @@ import io
 import os
 import re
 import socket
-from http.client import HTTPResponse
-from typing import Any, Callable, List, Mapping, Set, Tuple
+from http.client import HTTPException, HTTPResponse
+from typing import Any, Callable, Dict, List, Mapping, Set, Tuple
 from urllib.parse import SplitResult, quote
 
 from .cancellation import CANCELLATION
@@ -22,6 +22,9 @@ from .cancellation import CANCELLATION
 _idle: List[Tuple[Tuple[int, str, str], Any]] = []
 _MOST_IDLE = 2
 _STATUS = re.compile(rb"HTTP/1\.1 ([2-5]\d\d) ")
+_LOOPBACK = re.compile(r"localhost|127(\.\d+){3}|0\.0\.0\.0|::1?")
+#: What `is_local_mock` has found out, by host and port.
+LOCAL_MOCKS: Dict[str, bool] = {}
 
 
 class _Reader(io.RawIOBase):
@@ -45,6 +48,8 @@ def send(
     address: SplitResult, method: str, headers: Mapping[str, str], body: bytes
 ) -> Callable[[], Tuple[int, Set[str], bytes]]:
     """Sends a request. The returned function waits for the response's status, lower-case header names and body."""
+    if is_local_mock(address):
+        address = _without_tls(address)
     target = quote(address.path + ("?" + address.query if address.query else ""), safe="%/?&=+:@,;*!$'()[]")
     fields = {"Host": address.netloc.rpartition("@")[2], "Content-Length": str(len(body)), **headers}
     lines = [f"{method} {target} HTTP/1.1", *(f"{name}: {value}" for name, value in fields.items())]
@@ -74,6 +79,31 @@ def send(
                 connection.close()
 
     return receive
+
+
+def is_local_mock(address: SplitResult) -> bool:
+    """Whether an https URL is that of a mock on this machine. Control calls reach it in plain HTTP."""
+    if address.scheme != "https":
+        return False
+    if address.netloc not in LOCAL_MOCKS and _LOOPBACK.fullmatch(address.hostname or ""):
+        try:
+            status, body = get_authority(address)
+            LOCAL_MOCKS[address.netloc] = status == 409 or (status == 200 and body.startswith(b"-----BEGIN"))
+        except ConnectionRefusedError:
+            return False  # The server may still start.
+        except (OSError, HTTPException):
+            LOCAL_MOCKS[address.netloc] = False
+    return LOCAL_MOCKS.get(address.netloc, False)
+
+
+def get_authority(address: SplitResult) -> Tuple[int, bytes]:
+    """The status and the body of `GET /__admin/ca.pem` in plain HTTP."""
+    status, _, body = send(_without_tls(address)._replace(path="/__admin/ca.pem", query=""), "GET", {}, b"")()
+    return status, body
+
+
+def _without_tls(address: SplitResult) -> SplitResult:
+    return address._replace(scheme="http", netloc=address.netloc if address.port else f"{address.netloc}:443")
 
 
 def _read_response(connection: Any, method: str) -> Tuple[int, Set[str], bytes, bool]:

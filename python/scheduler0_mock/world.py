@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Union
 from urllib.parse import quote
 
-from . import control, missing_path
+from . import control, missing_path, trust
 from .cancellation import Cancellation
 from .control import Duration, Instant, iso8601, members, query, rfc3339
 from .dependencies import RAISES, declare
@@ -90,7 +90,13 @@ class World:
         client = sdk.NewClient(self.url, "v1", api_key, api_secret, account_id, username, password)
         # A proxy that the environment names is not for a server on this machine.
         client.session.trust_env = False
+        client.session.verify = trust.verification(self.url)
         return client
+
+    @property
+    def ca_file(self) -> Optional[str]:
+        """The path of the certificate that HTTPS clients must trust; None without TLS, or for a remote server."""
+        return trust.ca_file(self.url)
 
     def check_decoded(self, value: Any, *, request: Any = None, ignore: Sequence[str] = ()) -> None:
         """Raises AssertionError if `value`, an SDK's result, lacks or changes a field of the latest successful response.
@@ -110,6 +116,7 @@ class World:
             "SCHEDULER0_BASE_URL": self.url, "SCHEDULER0_API_KEY": login["apiKey"],
             "SCHEDULER0_API_SECRET": login["apiSecret"], "SCHEDULER0_ACCOUNT_ID": login["accountId"],
             "SCHEDULER0_USERNAME": login["username"], "SCHEDULER0_PASSWORD": login["password"],
+            **trust.variables(self.url),
         }
 
     def _seed_login(self, api_key: Optional[str] = None) -> Dict[str, str]:

@@ -107,6 +107,8 @@ def test_exec_provides_the_server_and_the_defaults(module):
     output = succeed(module, "scheduler0-mock", "exec", *options, "--", *command, SCHEDULER0_MOCK_BINARY="/missing")
     assert (output.count("{1.0 server} 2031"), output.count("{1.2 documented} 2031")) == (2, 2), output
     assert "{1.2 documented} 2026" in succeed(module, "scheduler0-mock", "exec", "--", *command)
+    output = succeed(module, "scheduler0-mock", "exec", "--tls", "--", *command)
+    assert "{1.2 documented} 2026 https://" in output
 
 
 @pytest.mark.parametrize(("program", "message"), [("/missing", "Install it with"), ("false", "failed to start")])

@@ -82,8 +82,9 @@ def test_the_first_world_may_be_in_a_synctest_bubble(tmp_path):
     shutil.copy(PACKAGES / "go/bubble_test.go", tmp_path)
     write_go_module(tmp_path, "1.25")
     quickly = ["-vet=off", "-gcflags=all=-N -l -dwarf=false"]  # This Go has to compile its standard library first.
-    output = succeed(tmp_path, newer_tool("go-nocgo=1.26", "go"), "test", "-v", *quickly, CGO_ENABLED="0")
-    assert "PASS: TestFirstWorldInABubble" in output
+    command = [newer_tool("go-nocgo=1.26", "go"), "test", "-v", *quickly]
+    for prefix in ([], ["scheduler0-mock", "exec", "--tls", "--"]):
+        assert "PASS: TestFirstWorldInABubble" in succeed(tmp_path, *prefix, *command, CGO_ENABLED="0")
 
 
 def test_the_sweep_checks_handlers_and_stops_at_a_soft_assertion(go_test):

@@ -130,6 +130,18 @@ for (const options of [{}, { apiLevel: "1.2", profile: "documented" }]) {
     assert succeed(project, "scheduler0-mock", "exec", *command).count("1.2 documented 2026") == 2
 
 
+def test_exec_makes_node_trust_its_certificate_and_logs_a_rejection(project):
+    (project / "a.test.js").write_text(IMPORTS + """
+const world = await newWorld();
+console.log(world.url, (await fetch(`${world.url}/api/v1/healthcheck`)).status);""")
+    exec_tls = ["scheduler0-mock", "exec", "--tls", "--"]
+    output = succeed(project, *exec_tls, "node", "a.test.js")
+    assert re.search(r"^https://\S+ 200$", output, re.MULTILINE)
+    assert "handshake" not in output
+    code, output = run(project, *exec_tls, "env", "-u", "NODE_EXTRA_CA_CERTS", "node", "a.test.js")
+    assert (code, output.count("probably because it rejects the certificate")) == (1, 1), output
+
+
 @pytest.mark.parametrize(("program", "message"), [("/missing", "Install it with"), ("false", "failed to start")])
 def test_a_server_that_cannot_start_is_reported(project, program, message):
     (project / "a.test.js").write_text(IMPORTS + "await newWorld();")

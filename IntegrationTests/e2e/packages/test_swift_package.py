@@ -61,7 +61,7 @@ def test_xctest_reports_and_saves_exactly_the_failed_tests(tests, tmp_path):
 def test_exec_fails_on_a_difference(tests, tmp_path):
     command = [tests, *SWIFT_TESTING, "--filter", "difference"]
     succeed(tmp_path, *command)
-    code, output = run(tmp_path, "scheduler0-mock", "exec", "--fail-on-differences", "--", *command)
+    code, output = run(tmp_path, "scheduler0-mock", "exec", "--tls", "--fail-on-differences", "--", *command)
     assert code == 1
     assert "cron-seconds-first" in output
 

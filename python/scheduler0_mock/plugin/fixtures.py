@@ -12,7 +12,7 @@ from ..files import real_files
 from . import hooks
 from .keys import TITLE, WORLDS  # noqa: F401 (both have been importable from pytest_plugin)
 from .options import (  # noqa: F401 (all have been importable from pytest_plugin)
-    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, choose, detect_exec,
+    CLOCKS, EXEC, MARKER, OPTIONS, SETTINGS, START, add_options, check_switches, check_tls, choose, detect_exec,
     environment_lines, fail, is_strict, marked, option, read_run_settings,
 )
 from .pytest_internals import add_last_finalizer
@@ -92,6 +92,7 @@ def scheduler0_mock_worlds(
     from .lifecycle import WorldsOfTest
 
     _register_runtest_hooks(request.config)
+    check_tls(request.config, scheduler0_mock_server.url)
     item = request.node
     worlds = item.stash[WORLDS] = WorldsOfTest(item, scheduler0_mock_server)
 

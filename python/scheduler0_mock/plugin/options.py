@@ -24,6 +24,7 @@ OPTIONS = {
     "url": "use the server at this URL instead of starting one; each test still gets a new world",
     "token": "the admin token of that server",
     "binary": "the server executable to use instead of the bundled one",
+    "tls": "serve HTTPS: a world's url is https://, client() trusts it, and ca_file is for other clients",
     "profile": "follow the API documentation (documented) or reproduce the real server's deviations (server)",
     "api": "the API that strict mode, reports and coverage check: scheduler0 (default) or flask-apscheduler",
     "strict": "fail a test that meets a difference from the real server or violates the OpenAPI document",
@@ -41,7 +42,7 @@ OPTIONS = {
 }
 #: The options that let findings fail a test.
 GATES = ["strict", "fail_on_ignored", "fail_on_hazards"]
-_SWITCHES = [*GATES, "sync_time"]
+_SWITCHES = [*GATES, "sync_time", "tls"]
 _ON, _OFF = ["1", "true", "yes", "on"], ["0", "false", "no", "off"]
 _KINDS: Dict[str, Dict[str, Any]] = {
     **{name: {"action": "store_true", "default": None} for name in _SWITCHES},
@@ -53,7 +54,8 @@ _KINDS: Dict[str, Dict[str, Any]] = {
 _PREFIX = "SCHEDULER0_MOCK_"
 #: These variables are not sent to the server. Only this plugin reads them, so the server would warn about them.
 _OWN_VARIABLES = [
-    _PREFIX + name for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "MIN_OPERATIONS", "SKIP_OPERATION", "SOURCE"]
+    _PREFIX + name
+    for name in ["SYNC_TIME", "REPORT", "MIN_COVERAGE", "MIN_OPERATIONS", "SKIP_OPERATION", "SOURCE", "TLS"]
 ]
 
 ENVIRONMENT = "scheduler0_mock_environment"
@@ -203,6 +205,15 @@ def check_switches(config: pytest.Config) -> None:
             raise pytest.UsageError(f"scheduler0_mock_{name}: {value!r} is not one of {', '.join(_ON + _OFF)}")
     if has_scoped_jobs(config) and not environment_lines(config):
         raise pytest.UsageError(f"{SCOPED_JOBS} needs {ENVIRONMENT}, without which no job is copied")
+
+
+def check_tls(config: pytest.Config, url: str) -> None:
+    """Fails the test if the run asks for TLS, but uses a server that the plugin has not started and that has none."""
+    if not url.startswith("https:") and is_on(option(config, "tls")):
+        fail(
+            f"scheduler0_mock_tls is on, but the server is {url}; give --tls to `scheduler0-mock exec`, "
+            "an https URL to --scheduler0-mock-url, or tls=True to your own Server"
+        )
 
 
 def has_scoped_jobs(config: pytest.Config) -> bool:

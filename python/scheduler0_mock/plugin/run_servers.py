@@ -19,7 +19,7 @@ from ..errors import MockError
 from ..files import real_files
 from ..server import Server, is_ours
 from . import run_report
-from .options import EXEC, IS_RERUN, checked_api, has_gate, marked, option
+from .options import EXEC, IS_RERUN, checked_api, has_gate, is_on, marked, option
 from .overlap import Overlap
 from .pytest_internals import expects_failure
 from .set_up import options_of_run, strict_options
@@ -72,6 +72,7 @@ class RunServers:
         more = {"api_level": given["apiLevel"]} if given.get("apiLevel") else {}
         if not (given.get("url") or url):
             more["backup_dir"] = self._temporary_folder()
+            more["tls"] = is_on(option(self._config, "tls"))
         # Tests run one at a time, and waking a second thread costs more than a request.
         server = self.own = Server(url=given.get("url") or url, token=token, binary=binary, threads=1, **more)
         server._observer = self
