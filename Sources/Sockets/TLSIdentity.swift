@@ -14,11 +14,11 @@ package struct TLSIdentity: Sendable {
     /// Reads two PEM files, which may be the same.
     package init(certificateFile: String, keyFile: String) throws(ConnectionError) {
         do { chain = try TrustRoots.certificates(in: certificateFile) } catch { throw ConnectionError("\(error)") }
-        guard access(keyFile, R_OK) == 0 else { throw ConnectionError("\(keyFile) cannot be read") }
         do {
             key = try NIOSSLPrivateKey(bytes: TrustRoots.pemText(at: keyFile), format: .pem)
         } catch {
-            throw ConnectionError("cannot read a private key from \(keyFile): expected an unencrypted PEM key")
+            let reason = access(keyFile, R_OK) == 0 ? "expected an unencrypted PEM key" : "it is missing or unreadable"
+            throw ConnectionError("cannot read a private key from \(keyFile): \(reason)")
         }
         var configuration = ClientTLS.configuration(self)
         configuration.trustRoots = .certificates([])

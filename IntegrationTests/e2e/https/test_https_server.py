@@ -243,7 +243,7 @@ def test_an_expired_certificate_gets_a_warning(pem):
 
 @pytest.mark.parametrize(("certificate", "key", "message"), [
     ("missing", "pkcs8", "missing.pem cannot be read"),
-    ("ec", "missing", "missing.pem cannot be read"),
+    ("ec", "missing", "missing.pem: it is missing or unreadable"),
     ("der", "pkcs8", "der.pem contains no certificate"),
     ("pkcs8", "ec", "pkcs8.pem contains no certificate"),
     ("ec", None, "ec.pem: expected an unencrypted PEM key"),
