@@ -1,6 +1,5 @@
 """Markers that a fixture applies after the test's world has been set up."""
 
-from contextlib import suppress
 from typing import Any, Optional
 
 import pytest
@@ -51,9 +50,10 @@ class LateMarkers:
         """Warns of the keywords that were given after the newest world was set up, and so had no effect."""
         if IS_RERUN in self._item.stash:
             return
-        given = {name for marker in self._item.iter_markers("scheduler0_mock") for name in marker.kwargs}
-        with suppress(pytest.fail.Exception):  # A misspelt keyword has had no effect either.
+        try:
             given = {name for name, value in marked(self._item).items() if value != self._keywords.get(name)}
+        except pytest.fail.Exception:  # A misspelt keyword has had no effect either.
+            given = {name for marker in self._item.iter_markers("scheduler0_mock") for name in marker.kwargs}
         if late := sorted(given - {"accept"}):  # The sweep reads `accept` after the test.
             warn(
                 f"the marker's {', '.join(late)} came too late for this test's world; "

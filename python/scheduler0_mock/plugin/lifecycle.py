@@ -23,6 +23,7 @@ from .world_set_up import WorldSetUp
 class WorldsOfTest:
     def __init__(self, item: pytest.Item, server: Server) -> None:
         self._item = item
+        self._hooks = item.ihook
         self._server = server
         self._worlds: dict[str, OwnWorld] = {}
         self._servers = servers_of(item.config)
@@ -47,7 +48,7 @@ class WorldsOfTest:
             item = self._item
             options = marked(item)
             self._markers.note_set_up()
-            item.ihook.pytest_scheduler0_mock_configure(item=item, options=options)
+            self._hooks.pytest_scheduler0_mock_configure(item=item, options=options)
             if self._markers.carried_state and not name:
                 options["seed"] = self._markers.carried_state
             try:
@@ -56,7 +57,7 @@ class WorldsOfTest:
             except (MockError, OSError, ValueError) as error:
                 fail(error)
             self._worlds[name] = own
-            item.ihook.pytest_scheduler0_mock_world_ready(item=item, name=name, world=own.world)
+            self._hooks.pytest_scheduler0_mock_world_ready(item=item, name=name, world=own.world)
             if not name:
                 self._markers.watch(own)
         return self._worlds[name].world
@@ -86,8 +87,7 @@ class WorldsOfTest:
     def discard(self, name: str) -> None:
         """Deletes a world that the test has not been given yet, so that `get` sets it up anew."""
         if own := self._worlds.pop(name, None):
-            item = self._item
-            item.ihook.pytest_scheduler0_mock_world_finished(item=item, name=name, world=own.world, failed=False)
+            self._hooks.pytest_scheduler0_mock_world_finished(item=self._item, name=name, world=own.world, failed=False)
             with suppress(MockError):
                 self._delete(own, keep=False)
 
@@ -112,7 +112,7 @@ class WorldsOfTest:
         keep = failed and not is_ours(self._server) and not item.config.stash[EXEC]
         try:
             for name, own in self._worlds.items():
-                item.ihook.pytest_scheduler0_mock_world_finished(item=item, name=name, world=own.world, failed=failed)
+                self._hooks.pytest_scheduler0_mock_world_finished(item=item, name=name, world=own.world, failed=failed)
         finally:
             self.next_test.prepare()
             for own in self._worlds.values():

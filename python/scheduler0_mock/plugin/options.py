@@ -116,8 +116,10 @@ def run_variables(config: pytest.Config, names: List[str]) -> Dict[str, Dict[str
     """
     fields: Dict[str, Dict[str, str]] = {"environment": {}, "commandLine": {}}
     for name in names:
-        source = "commandLine" if command_line(config, f"scheduler0_mock_{name}") else "environment"
-        value: Any = option(config, name) or ""
+        key = f"scheduler0_mock_{name}"
+        given = command_line(config, key)
+        source = "commandLine" if given else "environment"
+        value: Any = given or _ini_or_variable(config, key) or ""
         fields[source][_PREFIX + name.upper()] = ",".join(value) if isinstance(value, list) else str(value)
     return fields
 
@@ -152,7 +154,11 @@ def _read_profile_file(path: str) -> bytes:
 def option(config: pytest.Config, name: str) -> Optional[str]:
     """Returns an option from the command line, the ini file or the environment, in that order of precedence."""
     key = f"scheduler0_mock_{name}"
-    return command_line(config, key) or ini_text(config, key) or os.environ.get(key.upper()) or None
+    return command_line(config, key) or _ini_or_variable(config, key)
+
+
+def _ini_or_variable(config: pytest.Config, key: str) -> Optional[str]:
+    return ini_text(config, key) or os.environ.get(key.upper()) or None
 
 
 def command_line(config: pytest.Config, key: str) -> Any:

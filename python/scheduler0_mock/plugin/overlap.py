@@ -4,6 +4,7 @@ The next test's world is set up like the last one, and is used only if that test
 The finished test's world is deleted meanwhile, and is gone before the next test gets its own.
 """
 
+import json
 import os
 from collections.abc import Callable
 from contextlib import suppress
@@ -25,9 +26,10 @@ class Overlap:
         return self._process == os.getpid()
 
     def prepare(self, world: World, set_up: dict[str, Any]) -> None:
+        """Sends a set-up request, which must hold only JSON values, and does not wait for the response."""
         self._discard()
         with suppress(MockError):
-            self._prepared = (world, set_up, start_call(world, "PUT", "test", set_up))
+            self._prepared = (world, set_up, start_call(world, "PUT", "test", json.dumps(set_up).encode()))
 
     def take(self, world: World, set_up: dict[str, Any]) -> Any:
         """Returns the server's response if exactly this set-up was prepared, and otherwise None."""

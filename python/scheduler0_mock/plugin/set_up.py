@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from ..control import members, rfc3339
+from ..control import as_json, members, rfc3339
 from ..server import Server
 from .options import GATES, RUN_SETTINGS, SETTINGS, as_list, is_switched_on, run_variables
 
@@ -29,7 +29,10 @@ def strict_options(config: pytest.Config, keywords: dict[str, Any]) -> dict[str,
 
 
 def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str, Any]:
-    """The body of `PUT test`. The sweep begins a variant itself, because it also has work to do in this process."""
+    """Returns the body of `PUT test` as JSON values, which share nothing with `keywords`.
+
+    The sweep begins a variant itself, because it also has work to do in this process.
+    """
     options = members({name: keywords.get(name) for name in [*SETTINGS, "clock", "now"]})
     if "apiLevel" in options:
         options["apiLevel"] = str(options["apiLevel"])
@@ -43,9 +46,9 @@ def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str,
     request = {
         **options_of_run(config),
         "profileFile": config.stash[RUN_SETTINGS].get("profileFile"),
-        "options": {**options, **strict_options(config, keywords)},
+        "options": as_json({**options, **strict_options(config, keywords)}),
         "seedFollows": "seed" in keywords,
-        "sweep": keywords.get("sweep"),
+        "sweep": as_json(keywords.get("sweep")),
         "counted": keywords.get("audit", True),
     }
     if "now" in keywords and keywords["now"] is None:  # The test wants the server's time.
