@@ -49,13 +49,12 @@ PYTEST_FLAGS   = -p no:cacheprovider -ra --durations=10 "--junitxml=$(JUNIT)/pyt
 swift_test     = mkdir -p "$(JUNIT)" && BUILD=$(1) bash .ci/swift-test --xunit-output "$(JUNIT)/swift.xml"
 script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 
-BENCHMARKS    := bench-peers bench-run bench-indexes bench-prompts bench-proxy bench-record bench-search bench-firing bench-sweep
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 
 .PHONY: help run build debug release swift check test test-all test-extra test-e2e wheel debug-wheel environments \
 	logged-debug logged-release logged-environments test-and-go-on \
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
-	$(SUITES) $(EXTRA_SUITES) $(BENCHMARKS) $(LINTERS)
+	$(SUITES) $(EXTRA_SUITES) $(LINTERS)
 MAKEFLAGS     += --no-print-directory
 
 # Package.swift then adds the programs that only tests and benchmarks use.
@@ -68,7 +67,7 @@ $(SUITES) $(EXTRA_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(B
 unexport PYTHONDONTWRITEBYTECODE
 
 # Scripts start servers with the package of this checkout.
-test-flask test-page test-disk test-receivers test-schemathesis soak $(BENCHMARKS): export PYTHONPATH := $(CURDIR)/python
+test-flask test-page test-disk test-receivers test-schemathesis soak bench: export PYTHONPATH := $(CURDIR)/python
 
 .DEFAULT_GOAL := help
 help:
@@ -81,8 +80,8 @@ help:
 	@echo "make test-install   install with pip and SwiftPM outside the checkout (slow)"
 	@echo "make fuzz           run libFuzzer on each parser for a minute"
 	@echo "make sweep-score    count the bugs that the sweep finds in IntegrationTests/sweep (slow)"
-	@echo "make bench          measure the figures in docs/performance.md"
-	@echo "make soak           measure memory, disk use and latency over three minutes"
+	@echo "make bench          measure the figures in docs/performance.md, in turns with the last release"
+	@echo "make soak           check that memory stays flat under a long load"
 	@echo "make lint           run swift-format, ruff, mypy, deno lint, gofmt and go vet"
 	@echo "make swift ARGS=…   run SwiftPM with this Makefile's flags, as in ARGS='test --filter FiringTests'"
 	@echo "make format         format the Swift sources"
@@ -269,18 +268,18 @@ test-install:
 fuzz: packages
 	@bash IntegrationTests/fuzz/run.sh $(ARGS)
 
-bench:
-	@$(MAKE) --keep-going --jobs=1 $(BENCHMARKS)
+# If SCHEDULER0_MOCK_BINARY names a program, the benchmarks measure that one and nothing is built.
+bench: $(if $(SCHEDULER0_MOCK_BINARY),,bench-tools)
+	@bash .ci/packages python wrk java
+	@python=$$(bash .ci/venv bench) && $$python Benchmarks/bench.py $(ARGS)
 
-$(BENCHMARKS): bench-tools
-	@python=$$(bash .ci/venv bench) && $$python Benchmarks/$(@:bench-%=%).py $(ARGS)
+bench-%:
+	@$(MAKE) bench ARGS='$* $(ARGS)'
 
 bench-tools: build
-	@bash .ci/packages python wrk java
 	$(BUILD_RELEASE) --product bare-server
 
-# Memory, file and latency, at the start as at the end.
-soak: build
+soak: $(if $(SCHEDULER0_MOCK_BINARY),,build)
 	python3 Benchmarks/soak.py $(ARGS)
 
 lint: $(LINTERS)

@@ -1,37 +1,33 @@
-"""Measures list requests to more worlds with list indexes than there are shared SQLite connections.
-
-    make bench-indexes
-"""
+"""Measures list requests to more worlds with list indexes than there are shared SQLite connections."""
 
 import statistics
-import sys
+from collections.abc import Iterator
 
 import run
+from figures import Figure, cost, without_floor
+from subjects import Subject
 
 #: Enough rows for a list to get an index.
 JOBS = 300
 FEW, MANY = 8, 200
 
 
-def list_milliseconds(client: run.Client, worlds: int) -> float:
+def list_milliseconds(client: run.Client, worlds: int, requests: int) -> float:
     """The median time of a list request when `worlds` worlds are used in turn."""
     return float(
-        run.median_milliseconds(lambda turn: client.send("GET", f"/worlds/w{turn % worlds}/api/v1/jobs"), 5 * MANY)
+        run.median_milliseconds(lambda turn: client.send("GET", f"/worlds/w{turn % worlds}/api/v1/jobs"), requests)
     )
 
 
-def main() -> None:
-    with run.serve() as server:
+def measure(subject: Subject) -> Iterator[Figure]:
+    few, many = subject.scaled(FEW), subject.scaled(MANY)
+    with run.serve(subject.program) as server:
         client = run.Client(server.url)
-        for world in range(MANY):
+        for world in range(many):
             for _ in range(JOBS // 100):
                 client.send("POST", f"/worlds/w{world}/api/v1/jobs", [run.JOB] * 100)
-        pairs = [(list_milliseconds(client, MANY), list_milliseconds(client, FEW)) for _ in range(5)]
-    many, few = map(statistics.median, zip(*pairs))
-    name = f"list, {MANY} indexed worlds {many:.2f} ms, {FEW} worlds {few:.2f} ms"
-    run.report(name, many / few, "x", 2, at_most=True)
-    sys.exit(1 if run.failed else 0)
-
-
-if __name__ == "__main__":
-    main()
+        pairs = [[list_milliseconds(client, worlds, 5 * many) for worlds in (many, few)] for _ in range(5)]
+    with_many, with_few = map(statistics.median, zip(*pairs))
+    name = f"list time with {MANY} indexed worlds used in turn"
+    yield cost(name, with_many, "ms")
+    yield without_floor(f"{name} relative to {FEW}", with_many / with_few, at_most=2)

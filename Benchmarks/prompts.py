@@ -1,7 +1,5 @@
 """Measures the CPU a prompt costs, the whole server and its HTTP included.
 
-    make bench
-
 The prompts are those of Fixtures/prompts; the kernel counts the time of every thread of the server in nanoseconds.
 """
 
@@ -11,11 +9,12 @@ import http.client
 import json
 import pathlib
 import statistics
-import sys
 import urllib.parse
+from collections.abc import Iterator
 
-import run
-from run import HEADERS, REPOSITORY, Server, report, serve
+from figures import Figure, cost
+from run import HEADERS, Server, serve
+from subjects import REPOSITORY, Subject
 
 ROUNDS = 3
 
@@ -57,20 +56,17 @@ def phrases() -> list[str]:
     return found
 
 
-def main():
+def measure(subject: Subject) -> Iterator[Figure]:
     prompts = phrases()
-    with serve() as server:
+    prompts = prompts[:subject.scaled(len(prompts))]
+    with serve(subject.program) as server:
         client = Client(server)
         assert client.send("PUT", "/api/v1/accounts/123/tokens/add", {"amount": 10**9}) == 200
         assert client.send("PUT", "/api/v1/accounts/123/features/all", {}) == 200
         times = sorted(statistics.median(client.milliseconds(prompt) for _ in range(ROUNDS)) for prompt in prompts)
-        report(f"CPU of a prompt, median of {len(times):,}", statistics.median(times), "ms", 1, at_most=True)
-        report("CPU of a prompt, p99", times[int(len(times) * 0.99)], "ms", 1.5, at_most=True, floor=2)
-        for name, text in {"1/2/1/2/…": "1/2/" * 40, "a, a, a, …": "a," * 80}.items():
-            cost = statistics.median(client.milliseconds(text) for _ in range(100))
-            report(f"CPU of 160 characters of {name}", cost, "ms", 2, at_most=True, floor=2.2)
-    sys.exit(1 if run.failed else 0)
-
-
-if __name__ == "__main__":
-    main()
+        yield cost("POST /prompt, median CPU time", statistics.median(times), "ms", at_most=1)
+        yield cost("POST /prompt, CPU time at p99", times[int(len(times) * 0.99)], "ms", at_most=1.5)
+        worst = max(
+            statistics.median(client.milliseconds(text) for _ in range(subject.scaled(100)))
+            for text in ("1/2/" * 40, "a," * 80))
+        yield cost("POST /prompt, CPU time for 160 characters of nonsense", worst, "ms", at_most=2)

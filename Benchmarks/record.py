@@ -1,81 +1,63 @@
-"""What the record of requests costs, and what faults cost that are not met.
-
-    make bench
-    PYTHONPATH=python CONFIGURATION=debug python3 Benchmarks/record.py      tries it on a debug build, whose figures mean little
-
-Each pair is measured in turns in one run: the same server with and without its record, with and without a fault.
-"""
+"""What the record of requests and a report cost, and what faults cost that are not met."""
 
 import contextlib
-import statistics
-import sys
+import json
 import time
+from collections.abc import Iterator
 
 import run
+from figures import Figure, cost, per_second, without_floor
+from subjects import Subject
 
 ROWS = 20_000
+PATH = "/api/v1/projects/123"
 
 
-def without_record() -> run.Program:
-    return run.Program(str(run.BUILD / "bare-server"), "without-record")
+def without_record(subject: Subject) -> run.Program:
+    return run.Program(subject.bare_server, "without-record")
 
 
-def ratio(start_one, start_other, path: str, rounds: int = 11) -> float:
-    """The request rate of one server relative to the other's, as the median of the rounds.
+def measure_features(subject: Subject) -> Iterator[Figure]:
+    """Each feature has a server of its own. All are measured twice, in mirrored order."""
+    with contextlib.ExitStack() as stack:
+        plain, reporting, fault_off, fault_on = (stack.enter_context(run.serve(subject.program)) for _ in range(4))
+        # The pytest plugin switches the report on in the same way.
+        reporting.send("PUT", "/__admin/report")
+        for server in (fault_off, fault_on):
+            server.send("PUT", "/__admin/faults/x", {"fault": "status", "where": {"path": "/accounts"}})
+        fault_off.send("DELETE", "/__admin/faults")
+        unlogged = [] if subject.is_release else [stack.enter_context(without_record(subject))]
 
-    Two processes of the same program can differ by several percent for as long as they run, so each round starts new
-    ones. It measures both twice, in mirrored order.
-    """
+        servers = [fault_off, reporting, plain, *unlogged, fault_on]
+        rates = dict.fromkeys(servers, 0.0)
+        for server in [*servers, *reversed(servers)]:
+            rates[server] += run.rate(server.url + PATH, None, seconds=1) / 2
+        assert json.loads(reporting.send("GET", "/__admin/report"))["counts"]["exchanges"] >= rates[reporting]
 
-    def one_round() -> float:
-        with start_one() as one, start_other() as other:
-            rates = [run.rate(server.url + path, None, seconds=1) for server in (one, other, other, one)]
-        return (rates[0] + rates[3]) / (rates[1] + rates[2])
-
-    return statistics.median(one_round() for _ in range(rounds))
-
-
-def measure_record(path: str):
-    part = ratio(run.serve, without_record, path)
-    run.report("requests per second with the record, to those without", part, "x", 0.9, at_most=False, floor=0.8)
+    for server in unlogged:
+        yield without_floor("relative rate with the request log", rates[plain] / rates[server], at_least=0.9)
+    for server, name, goal in [
+        (reporting, "with a report on", 0.95),
+        (fault_off, "after a fault is switched off", 0.95),
+        (fault_on, "with a fault on for another path", 0.8),
+    ]:
+        yield per_second(f"rate {name}", rates[server])
+        yield without_floor(f"relative rate {name}", rates[server] / rates[plain], at_least=goal)
 
 
-def measure_memory(path: str):
+def mebibytes_after_requests(server, subject: Subject) -> float:
+    with server:
+        seen, seconds = 0, subject.scaled(run.SECONDS)
+        while seen < subject.scaled(ROWS):
+            seen += run.rate(server.url + PATH, None, seconds) * seconds
+        time.sleep(0.5)
+        return server.resident_mebibytes()
+
+
+def measure_memory(subject: Subject) -> Iterator[Figure]:
     """Both have answered the same; one remembers it."""
-    sizes = []
-    for start in (run.serve, without_record):
-        with start() as server:
-            seen = 0
-            while seen < ROWS:
-                seen += run.rate(server.url + path, None) * run.SECONDS
-            time.sleep(0.5)
-            sizes.append(server.resident_mebibytes())
-    run.report(f"memory of {ROWS:,} requests on record", sizes[0] - sizes[1], "MiB", 60, at_most=True)
-
-
-@contextlib.contextmanager
-def with_fault(switched_off: bool):
-    with run.serve() as server:
-        server.send("PUT", "/__admin/faults/x", {"fault": "status", "where": {"path": "/accounts"}})
-        if switched_off:
-            server.send("DELETE", "/__admin/faults")
-        yield server
-
-
-def measure_faults(path: str):
-    off = ratio(lambda: with_fault(switched_off=True), run.serve, path)
-    run.report("requests per second with a fault that is off", off, "x", 0.95, at_most=False, floor=0.8)
-    on = ratio(lambda: with_fault(switched_off=False), run.serve, path)
-    run.report("… with one that is on for another path", on, "x", 0.8, at_most=False, floor=0.7)
-
-
-def main():
-    path = "/api/v1/projects/123"
-    measure_record(path)
-    measure_memory(path)
-    measure_faults(path)
-    sys.exit(1 if run.failed else 0)
-
-
-if __name__ == "__main__":
-    main()
+    size = mebibytes_after_requests(run.serve(subject.program), subject)
+    yield cost("memory of a server with a full request log", size, "MiB")
+    if not subject.is_release:
+        extra = size - mebibytes_after_requests(without_record(subject), subject)
+        yield without_floor(f"memory of {ROWS:,} logged requests", extra, "MiB", at_most=60)

@@ -1,47 +1,30 @@
-"""Measures the release build and prints one line a figure, each with its goal as met or missed.
+"""The servers and clients of all benchmarks, and the benchmarks of the start, of worlds and of request rates.
 
-    make bench
-
-Rates are ratios to a server on bare SwiftNIO that answers the same bytes, measured in turns in the same run: absolute
-rates say more of the machine than of the program. Ends with 1 when a figure is behind its floor.
+Rates are compared with a server on bare SwiftNIO that answers the same bytes, measured in turns in the same run:
+absolute rates say more of the machine than of the program.
 """
 
 import http.client
 import json
-import os
 import pathlib
 import re
 import shutil
 import signal
 import statistics
 import subprocess
-import sys
 import tempfile
 import time
 import urllib.request
+from collections.abc import Iterator
 
 import scheduler0_mock
+from figures import Figure, cost, per_second, without_floor
+from subjects import Subject
 
-REPOSITORY = pathlib.Path(__file__).resolve().parent.parent
-BUILD = REPOSITORY / ".build" / os.environ.get("CONFIGURATION", "release")
-PROGRAM = os.path.abspath(os.environ.get("SCHEDULER0_MOCK_BINARY", BUILD / "scheduler0-mock"))
 HEADERS = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
 JOB = {"projectId": 123, "timezone": "UTC", "spec": "@every 24h", "executorId": 456, "data": "payload"}
-ROUNDS, SECONDS, CONNECTIONS = 3, 2, 16
+SECONDS, CONNECTIONS = 2, 16
 MEGABYTES = 2**20 / 1e6  # in a mebibyte
-
-failed = False
-
-
-def report(name: str, value: float, unit: str, goal: float, at_most: bool, floor: float | None = None):
-    """`floor` is the worst value that is not a regression. By default it is the goal."""
-    global failed
-    floor = goal if floor is None else floor
-    met, kept = (value <= limit if at_most else value >= limit for limit in (goal, floor))
-    failed = failed or not kept
-    bound = "at most" if at_most else "at least"
-    verdict = ("met" if met else "missed") + ("" if kept else f", BEHIND THE FLOOR of {floor:g}")
-    print(f"{name:<58} {value:>9.2f} {unit:<3} (goal {bound} {goal:g}: {verdict})", flush=True)
 
 
 class Measured:
@@ -67,7 +50,7 @@ class Server(Measured, scheduler0_mock.Server):
 
 
 class Program(Measured):
-    """The proxy or the bare server, which print their URL on their first line."""
+    """The proxy, the bare server or moto, which print their URL on their first line."""
 
     def __init__(self, *command: str):
         self.process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
@@ -109,7 +92,7 @@ def ordinary_test(client: Client, world: str):
     client.send("POST", f"{world}/__admin/clock/advance", {"by": "P2D"})
 
 
-def serve(binary: str = PROGRAM, **options) -> Server:
+def serve(binary: str, **options) -> Server:
     return Server(binary=binary, log_level="error", api_level="1.0", **options)
 
 
@@ -124,39 +107,34 @@ def fill(server: Server, count: int):
         made += batch
 
 
-def rate(url: str, script: pathlib.Path | None, seconds: int = SECONDS, connections: int = CONNECTIONS) -> float:
+def rate(
+    url: str, script: pathlib.Path | None, seconds: int = SECONDS, connections: int = CONNECTIONS,
+    headers: dict[str, str] = HEADERS,
+) -> float:
     """Requests per second, as wrk counts them."""
-    command = ["wrk", "-t1", f"-c{connections}", f"-d{seconds}s", "-H", "Connection: keep-alive"]
-    for name, value in HEADERS.items():
+    command = ["wrk", "-t1", f"-c{connections}", f"-d{seconds}s", "--timeout", "30s", "-H", "Connection: keep-alive"]
+    for name, value in headers.items():
         command += ["-H", f"{name}: {value}"]
     if script:
         command += ["-s", str(script)]
     output = subprocess.run(command + [url], capture_output=True, text=True, check=True).stdout
     if "Non-2xx" in output or "Socket errors" in output:
         raise SystemExit(f"{url} did not answer as it should:\n{output}")
-    return float(re.search(r"Requests/sec:\s+([\d.]+)", output).group(1))
+    measured = float(re.search(r"Requests/sec:\s+([\d.]+)", output).group(1))
+    if not measured:
+        raise SystemExit(f"{url} answered no request in {seconds} s")
+    return measured
 
 
-def wrk_script(folder: pathlib.Path, method: str, body: object) -> pathlib.Path | None:
+def wrk_script(folder: pathlib.Path, method: str, body: object, more_lua: str = "") -> pathlib.Path | None:
     """The script that makes wrk send a JSON body, if there is one."""
     if body is None:
         return None
     script = folder / "script.lua"
     text = json.dumps(json.dumps(body))
-    script.write_text(f'wrk.method = "{method}"\nwrk.body = {text}\nwrk.headers["Content-Type"] = "application/json"\n')
+    script.write_text(
+        f'wrk.method = "{method}"\nwrk.body = {text}\nwrk.headers["Content-Type"] = "application/json"\n{more_lua}')
     return script
-
-
-def compare(name: str, server: Server, method: str, path: str, folder: pathlib.Path, goal: float, floor: float, body=None):
-    """The rate of one call, as a ratio to that of the bare server."""
-    answer = folder / "answer"
-    answer.write_bytes(server.send(method, path, body))
-    script = wrk_script(folder, method, body)
-    status = "202" if method == "POST" else "200"
-    with Program(str(BUILD / "bare-server"), status, str(answer)) as bare:
-        pairs = [(rate(server.url + path, script), rate(bare.url + path, script)) for _ in range(ROUNDS)]
-    ours, theirs = (statistics.median(column) for column in zip(*pairs))
-    report(f"{name} ({ours:,.0f} of {theirs:,.0f} /s)", ours / theirs, "x", goal, at_most=False, floor=floor)
 
 
 def median_milliseconds(action, count: int, before=lambda: None) -> float:
@@ -169,62 +147,76 @@ def median_milliseconds(action, count: int, before=lambda: None) -> float:
     return statistics.median(times)
 
 
-def measure_start():
+def measure_start(subject: Subject) -> Iterator[Figure]:
     times = []
-    for _ in range(30):
-        server = serve()
+    for _ in range(subject.scaled(10)):
+        server = serve(subject.program)
         started = time.perf_counter()
         with server:
             server.send("GET", "/api/v1/healthcheck")
             times.append((time.perf_counter() - started) * 1000)
-    report("start to first response", statistics.median(times), "ms", 35, at_most=True)
+    yield cost("start to first response", statistics.median(times), "ms", at_most=35)
     # A copy, as an installer makes it: the linker's own file is cached, and therefore mapped, in blocks of up to 2 MB.
-    with tempfile.TemporaryDirectory() as folder, serve(shutil.copy(PROGRAM, folder)) as server:
+    with tempfile.TemporaryDirectory() as folder, serve(shutil.copy(subject.program, folder)) as server:
         server.send("GET", "/api/v1/healthcheck")
         time.sleep(0.5)
-        report("resident memory, idle, installed", server.resident_mebibytes() * MEGABYTES, "MB", 25, at_most=True,
-               floor=28)
+        yield cost("memory of an idle server", server.resident_mebibytes() * MEGABYTES, "MB", at_most=25)
 
 
-def measure_worlds():
-    with serve() as server:
-        client = Client(server.url)
+def measure_worlds(subject: Subject) -> Iterator[Figure]:
+    with serve(subject.program) as server:
+        client, count = Client(server.url), subject.scaled(200)
 
-        def beyond_plain(name: str, method: str, path: str, before=lambda: None, floor=None):
-            plain = median_milliseconds(lambda _: client.send("GET", "/api/v1/healthcheck"), 200, before)
-            whole = median_milliseconds(lambda number: client.send(method, path.format(number)), 200, before)
-            report(name, whole - plain, "ms", 0.5, at_most=True, floor=floor)
+        def beyond_plain(name: str, method: str, path: str, before=lambda: None):
+            plain = median_milliseconds(lambda _: client.send("GET", "/api/v1/healthcheck"), count, before)
+            whole = median_milliseconds(lambda number: client.send(method, path.format(number)), count, before)
+            yield cost(f"time of {name}", whole, "ms")
+            yield without_floor(f"extra time for {name}", whole - plain, "ms", at_most=0.5)
 
-        beyond_plain("a new world, less a plain request", "GET", "/worlds/w{}/api/v1/healthcheck")
+        yield from beyond_plain("a request that creates a world", "GET", "/worlds/w{}/api/v1/healthcheck")
         # As a suite makes them, whose tests take a few milliseconds each.
-        beyond_plain("… one every 5 ms", "GET", "/worlds/t{}/api/v1/healthcheck", lambda: time.sleep(0.005), floor=1)
-        beyond_plain(
-            "a reset after a test, less a plain request", "POST", "/__admin/reset",
+        yield from beyond_plain(
+            "a new world every 5 ms", "GET", "/worlds/t{}/api/v1/healthcheck", lambda: time.sleep(0.005))
+        yield from beyond_plain(
+            "a reset after a test", "POST", "/__admin/reset",
             lambda: (client.send("POST", "/__admin/reset"), ordinary_test(client, "")))
-    with serve() as server:
+
+
+def measure_many_worlds(subject: Subject) -> Iterator[Figure]:
+    with serve(subject.program) as server:
         client = Client(server.url)
-        for number in range(5_000):
+        for number in range(subject.scaled(5_000)):
             ordinary_test(client, f"/worlds/{number}")
-        report("5,000 worlds of ordinary tests", server.resident_mebibytes() * MEGABYTES, "MB", 512, at_most=True)
+        size = server.resident_mebibytes() * MEGABYTES
+    yield cost("memory with 5,000 worlds, one typical test each", size, "MB", at_most=512)
 
 
-def main():
-    measure_start()
-    measure_worlds()
-    with tempfile.TemporaryDirectory() as name, serve() as server:
-        folder = pathlib.Path(name)
-        compare("GET /projects/{id}", server, "GET", "/api/v1/projects/123", folder, 0.3, floor=0.3)
-        fill(server, 1_000)
-        compare("GET /jobs?limit=10 of 1,000", server, "GET", "/api/v1/jobs?limit=10", folder, 0.18, floor=0.14)
-        compare("POST /jobs with one job", server, "POST", "/api/v1/jobs", folder, 0.12, floor=0.1, body=[JOB])
-    with serve() as server:
+def measure_rates(subject: Subject) -> Iterator[Figure]:
+    with tempfile.TemporaryDirectory() as name, serve(subject.program) as server:
+        folder, seconds = pathlib.Path(name), subject.scaled(SECONDS)
+
+        def compare(name: str, method: str, path: str, goal: float, body=None):
+            answer = folder / "answer"
+            answer.write_bytes(server.send(method, path, body))
+            script = wrk_script(folder, method, body)
+            ours = rate(server.url + path, script, seconds)
+            yield per_second(name, ours)
+            if not subject.is_release:
+                with Program(subject.bare_server, "202" if method == "POST" else "200", str(answer)) as bare:
+                    theirs = rate(bare.url + path, script, seconds)
+                yield without_floor(f"{name}, rate relative to bare", ours / theirs, at_least=goal)
+
+        yield from compare("GET /projects/{id}", "GET", "/api/v1/projects/123", 0.3)
+        fill(server, subject.scaled(1_000))
+        yield from compare("GET /jobs?limit=10 of 1,000", "GET", "/api/v1/jobs?limit=10", 0.18)
+        yield from compare("POST /jobs with one job", "POST", "/api/v1/jobs", 0.12, body=[JOB])
+
+
+def measure_long_list(subject: Subject) -> Iterator[Figure]:
+    with serve(subject.program) as server:
         times = []
-        for total in (1_000, 100_000):
-            fill(server, total - (times and 1_000 or 0))
-            times.append(median_milliseconds(lambda _: server.send("GET", "/api/v1/jobs?limit=10"), 300))
-        report("list time at 100,000 jobs to that at 1,000", times[1] / times[0], "x", 1.5, at_most=True, floor=1.8)
-    sys.exit(1 if failed else 0)
-
-
-if __name__ == "__main__":
-    main()
+        for added in (1_000, 99_000):
+            fill(server, subject.scaled(added))
+            times.append(median_milliseconds(lambda _: server.send("GET", "/api/v1/jobs?limit=10"), subject.scaled(300)))
+    yield cost("list time at 100,000 jobs", times[1], "ms")
+    yield without_floor("list time at 100,000 jobs relative to 1,000", times[1] / times[0], at_most=1.5)

@@ -1,16 +1,14 @@
-"""Measures a search of a full request log, and the API's latency in the same world meanwhile.
-
-    make bench-search
-"""
+"""Measures a search of a full request log, and the API's latency in the same world meanwhile."""
 
 import json
 import statistics
-import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 
 import run
+from figures import Figure, cost, without_floor
+from subjects import Subject
 
 #: Enough to fill the log, which keeps 20,000 rows or 32 MiB.
 REQUESTS = 20_000
@@ -30,18 +28,18 @@ def search(server: run.Server, words: list[str]) -> int:
     return int(json.loads(server.send("GET", f"/__admin/requests?search={'+'.join(words)}", timeout=600))["total"])
 
 
-def main() -> None:
-    with run.serve() as server, ThreadPoolExecutor() as pool:
+def measure(subject: Subject) -> Iterator[Figure]:
+    with run.serve(subject.program) as server, ThreadPoolExecutor() as pool:
         client = run.Client(server.url)
         client.send("POST", "/api/v1/jobs", [run.JOB | {"data": DATA}])
-        for _ in range(REQUESTS):
+        for _ in range(subject.scaled(REQUESTS)):
             client.send("GET", "/api/v1/jobs/1")
 
         def latency() -> float:
             time.sleep(0.005)
             return seconds(lambda: client.send("GET", "/api/v1/jobs/1"))
 
-        idle = statistics.median(latency() for _ in range(200))
+        idle = statistics.median(latency() for _ in range(subject.scaled(200)))
         first = pool.submit(seconds, lambda: search(server, WORDS[:1]))
         latencies = [latency()]
         while not first.done():
@@ -51,11 +49,7 @@ def main() -> None:
         if search(server, WORDS) != rows:
             raise SystemExit(f"the search did not find all {rows} requests")
     busy = statistics.median(latencies)
-    run.report(f"five words in {rows} rows (first search {first.result():.2f} s)", again, "s", 0.3, at_most=True)
-    name = f"API during a search {busy * 1000:.2f} ms, without {idle * 1000:.2f} ms"
-    run.report(name, busy / idle, "x", 1.2, at_most=True, floor=2)
-    sys.exit(1 if run.failed else 0)
-
-
-if __name__ == "__main__":
-    main()
+    yield cost("first search of a full request log", first.result(), "s")
+    yield cost("later search of it for five words", again, "s", at_most=0.3)
+    yield cost("API latency during a search", busy * 1000, "ms")
+    yield without_floor("API latency during a search relative to without", busy / idle, at_most=1.2)

@@ -1,25 +1,30 @@
-"""Uses one server for a few minutes as many tests do over a day, and prints what that costs: memory, file and latency
-have to be as flat at the end as at the start.
+"""Uses one server as many tests do over a day, and exits with 1 if its memory keeps growing once its logs are full.
 
-    make soak                                                       three minutes with the release build
-    make soak ARGS="--seconds 60"
+The work is counted, not timed, so a slow machine only takes longer. The database must keep its size, because the
+checkpoints of a recording copy it, and memory would grow with it.
 """
 
 import argparse
 import json
-import multiprocessing
 import pathlib
 import statistics
 import sys
 import tempfile
 import time
+from concurrent.futures import ProcessPoolExecutor
 
-from run import PROGRAM, Client, Server, ordinary_test, serve
+from leaks import ALLOWED_MEBIBYTES, growth, is_leak
+from run import Client, Server, ordinary_test, serve
+from subjects import program_under_test
 
-LINES = 10
+STAGES = 12
+#: The logs are looked at after this many rounds, and must be full after the maximum.
+WARM_UP_STEP, MAX_WARM_UP = 100, 5_000
+LOGS = ["requests", "deliveries"]
 EXECUTOR = {"name": "local", "command": "/bin/true", "workingDir": "/", "createdBy": "soak"}
 HOOK = {"name": "hook", "type": "webhook_url", "webhookUrl": "/__sink/soak", "webhookMethod": "POST", "createdBy": "soak"}
-JOB = {"projectId": 123, "timezone": "UTC", "data": "payload"}
+#: Long data fills the logs, which are bounded in bytes too, in fewer requests.
+JOB = {"projectId": 123, "timezone": "UTC", "data": "x" * 3_000}
 
 
 def pull(client: Client, executor: int, number: int):
@@ -31,81 +36,87 @@ def page(client: Client, executor: int, number: int):
     client.send("GET", f"/api/v1/jobs?limit=10&offset={number}")
 
 
-def prompt(client: Client, executor: int, number: int):
-    client.send("POST", "/api/v1/prompt", {"prompt": f"Send weekly reports every Monday at {number % 11 + 1} AM"})
-
-
 def world(client: Client, executor: int, number: int):
     """What one test does, and the fixture that makes it a world."""
-    ordinary_test(client, f"/worlds/test%20{number}")
-    client.send("DELETE", f"/__admin/worlds/test%20{number}")
+    path = f"/worlds/test%20{number}"
+    ordinary_test(client, path)
+    client.send("POST", f"{path}/api/v1/prompt", {"prompt": f"Send weekly reports every Monday at {number % 11 + 1} AM"})
+    client.send("DELETE", f"/__admin{path}")
 
 
-KINDS = [pull, page, prompt, world]
+def advance(client: Client, executor: int, number: int):
+    """Each job runs once. Executions expire after 30 days and the sink is emptied, so the database stops growing."""
+    client.send("POST", "/__admin/clock/advance", {"by": "P1D"})
+    client.send("DELETE", "/__admin/sinks/soak")
 
 
-def work(kind, url: str, executor: int, end: float, latencies):
-    """Tells the requests and the median and the 99th percentile, in milliseconds, of each stretch of the run."""
-    client, number, stretch = Client(url), 0, (end - time.time()) / LINES
-    for line in range(LINES):
-        until, times = end - stretch * (LINES - 1 - line), []
-        while time.time() < until:
-            began = time.perf_counter()
-            kind(client, executor, number)
-            times.append((time.perf_counter() - began) * 1000)
-            number += 1
-        centiles = statistics.quantiles(times, n=100) if len(times) > 1 else [0.0] * 99
-        latencies.put((line, kind.__name__, len(times), centiles[49], centiles[98]))
+#: How often each kind of work is done in a round, and how many requests it takes.
+KINDS = {pull: (1, 1), page: (8, 1), world: (1, 6), advance: (1, 2)}
+REQUESTS_PER_ROUND = sum(times * requests for times, requests in KINDS.values())
+
+
+def work(kind, url: str, executor: int, rounds: range) -> str:
+    """Returns the median and the 99th percentile of the latency, in milliseconds."""
+    client, times, per_round = Client(url), [], KINDS[kind][0]
+    for number in range(rounds.start * per_round, rounds.stop * per_round):
+        began = time.perf_counter()
+        kind(client, executor, number)
+        times.append((time.perf_counter() - began) * 1000)
+    return f"{kind.__name__} {statistics.median(times):.1f}/{sorted(times)[int(len(times) * 0.99)]:.1f}"
+
+
+def prepare(server: Server) -> int:
+    """Returns the ID of the local executor."""
+    client = Client(server.url)
+    executor = json.loads(client.send("POST", "/api/v1/local-executors", EXECUTOR))["data"]["id"]
+    hook = json.loads(client.send("POST", "/api/v1/executors", HOOK))["data"]["id"]
+    client.send("POST", "/api/v1/jobs", [JOB | {"spec": "0 9 * * *", "executorId": executor}] * 10)
+    client.send("POST", "/api/v1/jobs", [JOB | {"spec": "@every 24h", "executorId": hook}] * 10)
+    return executor
+
+
+def are_logs_full(server: Server) -> bool:
+    return all(json.loads(server.send("GET", f"/__admin/{log}?limit=1")).get("evicted") for log in LOGS)
+
+
+def soak(server: Server, database: pathlib.Path, pool: ProcessPoolExecutor, rounds: int) -> int:
+    executor, done = prepare(server), 0
+
+    def stage(count: int) -> float:
+        """Does all kinds of work side by side, and returns the server's memory afterwards."""
+        nonlocal done
+        workers = [pool.submit(work, kind, server.url, executor, range(done, done + count)) for kind in KINDS]
+        latencies = "  ".join(worker.result() for worker in workers)
+        done += count
+        memory, size = server.resident_mebibytes(), database.stat().st_size / 2**20
+        print(f"{done * REQUESTS_PER_ROUND:>9,} {memory:>4.0f} MiB {size:>4.0f} MiB   {latencies}", flush=True)
+        return memory
+
+    print(f"{'requests':>9} {'memory':>8} {'database':>8}   median / p99, in ms")
+    while not are_logs_full(server):
+        if done >= MAX_WARM_UP:
+            raise SystemExit(f"one of the logs {', '.join(LOGS)} has evicted nothing after {done:,} rounds")
+        stage(WARM_UP_STEP)
+    print("The logs are full, so the memory must now stay flat.")
+    memory = [stage(rounds // STAGES) for _ in range(STAGES)]
+    between_thirds = rounds * REQUESTS_PER_ROUND * 2 // 3
+    print(f"Over {between_thirds:,} requests, memory changed by {growth(memory):+.0f} MiB. It may grow by "
+          f"{ALLOWED_MEBIBYTES} MiB, which is {ALLOWED_MEBIBYTES * 2**20 // between_thirds:,} bytes a request.")
+    print("MEMORY GROWS" if is_leak(memory) else "memory is flat")
+    return int(is_leak(memory))
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser()
-    parser.add_argument("--seconds", type=float, default=180)
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--rounds", type=int, default=6_000, help=f"rounds of {REQUESTS_PER_ROUND} requests to judge")
     options = parser.parse_args()
+    if options.rounds < STAGES:
+        parser.error(f"--rounds must be at least {STAGES}")
     with tempfile.TemporaryDirectory() as folder:
-        database = pathlib.Path(folder) / "soak.db"
-        with serve(PROGRAM, database=database) as server:
-            return soak(server, database, options.seconds)
-
-
-def soak(server: Server, database: pathlib.Path, seconds: float) -> int:
-    client = Client(server.url)
-    # Enough of all that is paid for.
-    state = json.loads(client.send("GET", "/__admin/state"))
-    for account in state["accounts"]:
-        account |= {"executionCount": 10**9, "tokens": 10**9, "extraPrompt": 10**9}
-    client.send("PUT", "/__admin/state", state)
-    executor = json.loads(client.send("POST", "/api/v1/local-executors", EXECUTOR))["data"]["id"]
-    hook = json.loads(client.send("POST", "/api/v1/executors", HOOK))["data"]["id"]
-    client.send("POST", "/api/v1/jobs", [JOB | {"spec": "0 9 * * *", "executorId": executor}] * 50)
-    client.send("POST", "/api/v1/jobs", [JOB | {"spec": "@every 1s", "executorId": hook}] * 50)
-
-    latencies, end = multiprocessing.Queue(), time.time() + seconds
-    workers = [multiprocessing.Process(target=work, args=(kind, server.url, executor, end, latencies)) for kind in KINDS]
-    for worker in workers:
-        worker.start()
-    print(f"{'seconds':>8} {'requests':>9} {'memory':>8} {'file':>8}   median / p99, in ms")
-    requests, memory = 0, []
-    try:
-        for line in range(LINES):
-            rows = [latencies.get(timeout=seconds + 60) for _ in workers]
-            requests += sum(row[2] * (4 if row[1] == "world" else 1) for row in rows)
-            memory.append(server.resident_mebibytes())
-            size = sum(file.stat().st_size for file in database.parent.iterdir()) / 2**20
-            times = "  ".join(f"{name} {median:.1f}/{last:.1f}" for _, name, _, median, last in sorted(rows))
-            at = seconds * (line + 1) / LINES
-            print(f"{at:>8.0f} {requests:>9,} {memory[-1]:>4.0f} MiB {size:>4.0f} MiB   {times}", flush=True)
-    finally:
-        for worker in workers:
-            worker.terminate()
-    # The first connection has been idle for so long that the server may have closed it.
-    client = Client(server.url)
-    hooks = json.loads(client.send("GET", "/__admin/sinks/soak?limit=1"))["total"]
-    print(f"{hooks:,} webhooks kept by their sink")
-    # Each record fills up to its bound first.
-    isFlat = memory[-1] <= memory[LINES // 2] * 1.15 + 16
-    print("memory is flat" if isFlat else "MEMORY GROWS")
-    return 0 if isFlat else 1
+        database = pathlib.Path(folder, "soak.db")
+        server = serve(program_under_test(), database=database, clock="frozen", now="2026-01-01T00:00:00Z")
+        with server, ProcessPoolExecutor(len(KINDS)) as pool:
+            return soak(server, database, pool, options.rounds)
 
 
 if __name__ == "__main__":
