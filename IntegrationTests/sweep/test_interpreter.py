@@ -3,6 +3,9 @@
 `make test-python-versions` also runs this file under the oldest and the newest Python.
 """
 
+import re
+from pathlib import Path
+
 from cases import CANCEL, rules, sweep
 from projects import only
 
@@ -164,4 +167,13 @@ def test_it(scheduler0_mock):
     assert time.monotonic() > before and time.time() == scheduler0_mock.now.timestamp()
 """)
     result = run_pytest("--scheduler0-mock-sync-time", "-Werror")
+    assert result.returncode == 0, result.stdout + result.stderr
+
+
+def test_the_sample_of_the_sdk_guide_reads_precise_dates(tmp_path, run_pytest):
+    guide = (Path(__file__).resolve().parents[2] / "docs/sdk.md").read_text(encoding="utf-8")
+    _, sdk, tests, _ = re.findall(r"^```python\n(.*?)^```", guide, re.MULTILINE | re.DOTALL)
+    (tmp_path / "tinysdk.py").write_text(sdk.replace("updatedBy", "modifiedBy"))
+    (tmp_path / "test_it.py").write_text(tests.replace('"FAULTS", ""', '"FAULTS", "precise-dates new-field"'))
+    result = run_pytest("-o", "pythonpath=.")
     assert result.returncode == 0, result.stdout + result.stderr

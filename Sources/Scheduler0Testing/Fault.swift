@@ -60,6 +60,8 @@ extension TestWorld.Fault {
 
     public static let gatewayPage = Self("gateway-page")
     public static let keyRevoked = Self("key-revoked")
+    public static let preciseDates = Self("precise-dates")
+    public static let newField = Self("new-field")
     public static let reset = Self("reset")
     public static let garbage = Self("garbage")
     public static let stall = Self("stall")

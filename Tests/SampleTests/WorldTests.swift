@@ -71,6 +71,10 @@ import Testing
             }
             let named = ["/data/name", "dateCreated", "accountId"].map { failure?.description.contains($0) }
             #expect(named == [true, false, false])
+            var message = ""
+            do { try await world.checkDecoded(short, request: 1, ignore: []) } catch { message = "\(error)" }
+            let place = "\(#fileID):\(#line - 1)"
+            #expect(message.hasSuffix("\nchecked at \(place)"))
         }
     }
 
@@ -185,7 +189,7 @@ import Testing
                 .taskStuck, .taskRepeated, .missedRun, .duplicateRun, .lostResult, .webhookTimeout, .webhookRefused,
                 .taskFails(output: "full"), .lateRun(by: second), .webhookStatus(500), .webhookSlow(delay: second),
                 .taskUnfinished, .jobGone, .webhookTwice, .webhookOverlap, .wrongSecret, .webhookEarly, .webhookLate,
-                .webhookNewField, .otherJobs(count: 1),
+                .webhookNewField, .otherJobs(count: 1), .preciseDates, .newField,
             ]
             for fault in faults { try await world.fault(fault) }
             let catalogue = try #require(await world.call("GET", "faults/catalog")["faults"]?.arrayValue)

@@ -79,6 +79,14 @@ def test_the_fault_status_can_have_the_documented_body(scheduler0_mock):
     assert "no example of 418" in scheduler0_mock.requests()[-1].hint
 
 
+@pytest.mark.parametrize(("profile", "is_object"), [("documented", False), ("server", True)])
+def test_the_documented_body_is_that_of_the_profile(scheduler0_mock, profile, is_object):
+    scheduler0_mock.settings(profile=profile)
+    scheduler0_mock.fault("status", status=400, documented=True)
+    data = RawWorld(scheduler0_mock.url).send("GET", "/api/v1/projects/123")()[1]["data"]
+    assert type(data) is (dict if is_object else str)
+
+
 def test_an_sdk_without_metadata_is_imported_and_sets_the_level(scheduler0_mock, tmp_path):
     installed = Path(scheduler0.__file__).parent
     for name in ("requests", "urllib3", "idna", "certifi"):
@@ -92,7 +100,7 @@ def test_an_sdk_without_metadata_is_imported_and_sets_the_level(scheduler0_mock,
 
 def test_the_guide_runs_as_written(tmp_path):
     page = "docs/sdk.md"
-    client, *tests = samples("python", page)
+    _, client, *tests = samples("python", page)
     (tmp_path / "tinysdk.py").write_text(client)
     (tmp_path / "test_sdk.py").write_text("\n\n".join(tests))
     code, output = run(tmp_path, "pytest", "--scheduler0-mock-min-operations=100")
@@ -101,8 +109,8 @@ def test_the_guide_runs_as_written(tmp_path):
         assert line.strip(" …") in output, output
     (tmp_path / "tinysdk.py").write_text(client.replace("updatedBy", "modifiedBy"))
     (tmp_path / "pytest.ini").write_text(samples("ini", page)[0])
-    commands = re.findall(r"- run: (pytest.*)", (ROOT / page).read_text())
-    assert len(commands) == 2
+    commands = re.findall(r"- run: ((?:FAULTS=.*)?pytest.*)", (ROOT / page).read_text())
+    assert len(commands) == 3
     for command in commands:
-        code, output = run(tmp_path, *shlex.split(command))
+        code, output = run(tmp_path, "env", *shlex.split(command))
         assert code == 0, output

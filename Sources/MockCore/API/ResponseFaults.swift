@@ -9,7 +9,10 @@ struct ReplacedResponseFault: FaultEffect {
     /// Builds an error response in the format of the requested API.
     typealias ErrorResponse = (_ words: String, _ status: Int) -> HTTPResponse
 
-    let response: @Sendable (ErrorResponse, OpenAPIContract.Operation?) -> HTTPResponse
+    /// The OpenAPI document's example of a status of the requested operation, if it has one.
+    typealias Example = (_ status: Int) -> JSON?
+
+    let response: @Sendable (ErrorResponse, Example) -> HTTPResponse
 }
 
 /// A fault that lets the request be processed, and then delays or damages the sending of the response.
@@ -41,14 +44,15 @@ extension Engine {
     ///
     /// - Parameter isSpared: Only the faults whose `where` names the request's method may apply.
     func applyFaults(
-        to request: APIRequest, isSpared: Bool, refuse: ReplacedResponseFault.ErrorResponse, _ ask: () -> HandlerResult
+        to request: APIRequest, isSpared: Bool, refuse: ReplacedResponseFault.ErrorResponse,
+        example: ReplacedResponseFault.Example, _ ask: () -> HandlerResult
     ) -> HandlerResult {
         guard !faults.isEmpty else { return ask() }
         let before = faults
         faults.forgetMet()
         let operation = request.operation, subject = request.call.faultSubject(operation, isSpared: isSpared)
         if let met = triggerFault(ReplacedResponseFault.self, subject) {
-            var response = met.effect.response(refuse, operation)
+            var response = met.effect.response(refuse, example)
             response.operation = operation
             response.notes.isBeyondTheDocument = true
             return .response(changed(response, subject, met: faults.met))
@@ -60,7 +64,8 @@ extension Engine {
             let met = faults.met, began = generation
             return .webhook(
                 PendingWebhook(delivery: webhook.delivery) { engine, result in
-                    let response = try webhook.finish(engine, result)
+                    var response = try webhook.finish(engine, result)
+                    response.operation = operation
                     return engine.generation == began ? engine.changed(response, subject, met: met) : response
                 })
         case let answer:
@@ -70,9 +75,15 @@ extension Engine {
         }
     }
 
-    /// Applies the faults that affect sending, and names them and the `earlier` ones in `X-Mock-Fault`.
+    /// Applies the faults that change the body or its sending, and names them and the `earlier` ones in `X-Mock-Fault`.
     private func changed(_ response: HTTPResponse, _ subject: FaultSubject, met earlier: [String]) -> HTTPResponse {
-        var response = response
+        var response = response, earlier = earlier
+        if let schema = NewerResponseFault.schema(of: response) {
+            for met in faults.triggerAll(NewerResponseFault.self, at: clock.now, subject) {
+                met.effect.change(&response, schema)
+                earlier.append(met.name)
+            }
+        }
         let last = faults.triggerAll(ResponseSendingFault.self, at: clock.now, subject)
         for met in last { met.effect.change(&response, met.chance) }
         guard !earlier.isEmpty || !last.isEmpty else { return response }

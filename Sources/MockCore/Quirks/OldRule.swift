@@ -3,6 +3,8 @@
 enum OldRule {
     /// A fault applied to a CORS preflight as to any other request.
     case faultsApplyToPreflights
+    /// The fault `status` chose its documented body from the examples of both profiles.
+    case examplesIgnoreProfile
     /// `job-gone` and `other-jobs` applied to `PUT /__admin/jobs/{id}`.
     case controlMeetsJobFaults
     /// All accounts had the same rows of `other-jobs`.
@@ -23,7 +25,7 @@ enum OldRule {
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
         switch self {
-        case .faultsApplyToPreflights: 3
+        case .faultsApplyToPreflights, .examplesIgnoreProfile: 3
         case .controlMeetsJobFaults, .accountsShareOtherJobs, .earlyWebhooksLeaveNoTrace: 2
         case .reportsAreOnlyAdded, .reportsChangeAnyJob, .ownNodeStays: 2
         case .restoresForgetBackups, .noReportOrBackupQuirks: 2

@@ -68,7 +68,7 @@ extension FaultEntry {
         FaultEntry(
             "status", .answer, ["status": 503, "body": nil, "retryAfter": nil, "documented": nil],
             sees: "The given status and body. With `documented: true`, the default body is the example that "
-                + "`openapi.json` has for the operation and status. The request is not processed.",
+                + "`openapi.json` has for the operation, status and profile. The request is not processed.",
             there: "503 and 500 during cluster failures", instead),
         FaultEntry(
             "slow", .answer, ["delay": "PT1S", "jitter": nil],
@@ -96,17 +96,28 @@ extension FaultEntry {
             sees: "401 `credential expired` for a key that was valid until now.",
             there: "when a credential expires"
         ) { _ in AdmissionFault.keyRevoked },
+        FaultEntry(
+            "precise-dates", .answer,
+            sees: "In a successful Scheduler0 response, each date that is set has nine decimals and an offset other "
+                + "than zero. It is the same instant to the millisecond.",
+            there: "it writes up to nine decimals, and may write an offset"
+        ) { _ in NewerResponseFault.preciseDates },
+        FaultEntry(
+            "new-field", .answer,
+            sees: "In a successful Scheduler0 response, each object whose fields `openapi.json` lists has one more.",
+            there: "possible after an upgrade"
+        ) { _ in NewerResponseFault.newField },
     ]
 
     private static func instead(_ values: ControlValues) -> any FaultEffect {
-        ReplacedResponseFault { refuse, operation in
+        ReplacedResponseFault { refuse, example in
             let status = Int(values.number("status") ?? 503)
             var response = refuse("status \(status), injected by a fault", status)
             if let body = values.json["body"], !body.isNull {
                 response.body = body.stringValue.map { .text($0) } ?? .json(body)
             } else if values.flag("documented") {
-                if let example = operation.flatMap({ APIDocument.example(of: $0, status: status) }) {
-                    response.body = .json(example)
+                if let body = example(status) {
+                    response.body = .json(body)
                 } else {
                     response.notes.hint = "openapi.json has no example of \(status) here, so this is the default body"
                 }

@@ -1,5 +1,6 @@
 public import CivilTime
 package import OpenAPIContract
+import WireJSON
 
 extension World {
     /// Handles one request to any of the mocked APIs, chosen by its path.
@@ -40,7 +41,12 @@ extension World {
         let isSpared =
             request.call.headers.isPreflight(method: request.call.method)
             && !options.usesOldRule(.faultsApplyToPreflights)
-        let answer = engine.applyFaults(to: request, isSpared: isSpared, refuse: api.errorResponse) { respond(api) }
+        func example(status: Int) -> JSON? {
+            request.operation.flatMap { APIDocument.example(of: $0, status: status, in: scheduler0) }
+        }
+        let answer = engine.applyFaults(to: request, isSpared: isSpared, refuse: api.errorResponse, example: example) {
+            respond(api)
+        }
         guard case .response(var response) = answer else { return answer }
         response.notes.at = engine.clock.latest
         return .response(response)

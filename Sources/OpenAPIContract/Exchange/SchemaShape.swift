@@ -62,8 +62,13 @@ struct SchemaShape {
         return described.isEmpty ? nil : SchemaShape(described)
     }
 
+    /// The shape of the members that no schema names.
+    var mapValueShape: SchemaShape {
+        SchemaShape(applying.compactMap { schema in schema.rules.object?.additionalProperties.map { schema[$0] } })
+    }
+
     /// The schemas and all that they apply to the same value, alternatives included.
-    private var applying: [Schema] {
+    var applying: [Schema] {
         var result: [Schema] = []
         var pending = schemas
         var seen: Set<Int> = []

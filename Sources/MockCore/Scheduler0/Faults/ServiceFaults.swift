@@ -60,3 +60,7 @@ struct GoneJobFault: RequestFaultEffect {
 
     func canMeet(_ route: Route) -> Bool { route.operation.id == "updateJob" }
 }
+
+extension NewerResponseFault: RequestFaultEffect {
+    func canMeet(_ route: Route) -> Bool { route.operation.response(for: 204) == nil }
+}

@@ -22,9 +22,9 @@ extension APIDocument {
     /// `contract` has no examples. Few servers need them, so the text is parsed again at the first use.
     private static let source = (try? JSON.parse(Embedded.openapi)) ?? .null
 
-    /// An example of a response's body, or nil if there is none. One with an object in `data` is preferred, because
-    /// the usual error has a string there.
-    static func example(of operation: OpenAPIContract.Operation, status: Int) -> JSON? {
+    /// An example of a response's body, or nil if there is none. Those of the profile `server` go with its quirk
+    /// of error objects. One with an object in `data` is preferred, because the usual error has a string there.
+    static func example(of operation: OpenAPIContract.Operation, status: Int, in api: Scheduler0) -> JSON? {
         func resolved(_ node: JSON?) -> JSON? {
             guard let reference = node?["$ref"]?.stringValue else { return node }
             return JSONPointer.value(at: String(reference.dropFirst()), in: source)
@@ -32,7 +32,14 @@ extension APIDocument {
         guard operation.extensions["x-required-scope"] != .none else { return .none }
         let responses = source["paths"]?[operation.pathTemplate]?[operation.method.lowercased()]?["responses"]
         let content = resolved(responses?[String(status)])?["content"]?["application/json"]
-        let examples = (content?["examples"]?.objectValue ?? [:]).compactMap { resolved($0.value)?["value"] }
+        var candidates = (content?["examples"]?.objectValue ?? [:]).compactMap { resolved($0.value) }
+        if !api.options.usesOldRule(.examplesIgnoreProfile) {
+            let ofServer = candidates.filter { $0["summary"] == "profile server" }
+            let others = candidates.filter { $0["summary"] != "profile server" }
+            // A status that only the real server returns has no other example.
+            candidates = api.quirks.contains(.errorObjects) || others.isEmpty ? ofServer + others : others
+        }
+        let examples = candidates.compactMap { $0["value"] }
         return content?["example"] ?? examples.first { $0["data"]?.objectValue != nil } ?? examples.first
     }
 }

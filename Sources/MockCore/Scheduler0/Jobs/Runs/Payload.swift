@@ -34,7 +34,7 @@ struct Payload {
         guard var object = body.objectValue else { return body }
         if let job = object["job"] { object["job"] = addingField(to: job) }
         if let jobs = object["jobs"]?.arrayValue { object["jobs"] = JSON.array(jobs.map(addingField)) }
-        object["addedInALaterVersion"] = JSON.bool(true)
+        object[NewerResponseFault.fieldName] = JSON.bool(true)
         return .object(object)
     }
 }

@@ -1,0 +1,46 @@
+package import WireJSON
+
+extension Schema {
+    /// Returns `value` with each string changed that this schema gives the format `date-time`.
+    package func changingDates(in value: JSON, _ change: (String) -> String) -> JSON {
+        SchemaShape(self).rewriting(value) { part, shape in
+            guard let text = part.stringValue, shape.isDateTime else { return part }
+            return .string(change(text))
+        }
+    }
+
+    /// Returns `value` with each object changed whose fields this schema names. Maps and free-form objects have none.
+    package func changingObjects(in value: JSON, _ change: (inout JSONObject) -> Void) -> JSON {
+        SchemaShape(self).rewriting(value) { part, shape in
+            guard var object = part.objectValue, shape.hasNamedFields else { return part }
+            change(&object)
+            return .object(object)
+        }
+    }
+}
+
+extension SchemaShape {
+    /// Passes each part of `value` that a schema describes through `change`, innermost first.
+    fileprivate func rewriting(_ value: JSON, _ change: (JSON, SchemaShape) -> JSON) -> JSON {
+        switch value {
+        case .array(let elements):
+            let shape = elementShape
+            return change(.array(elements.map { shape.rewriting($0, change) }), self)
+        case .object(let object):
+            var rewritten = JSONObject()
+            for (name, field) in object {
+                rewritten.append(name, (memberShape(name) ?? mapValueShape).rewriting(field, change))
+            }
+            return change(.object(rewritten), self)
+        case .null, .bool, .int, .double, .bigNumber, .string: return change(value, self)
+        }
+    }
+
+    fileprivate var hasNamedFields: Bool {
+        applying.contains { $0.rules.object?.properties.properties.isEmpty == false }
+    }
+
+    fileprivate var isDateTime: Bool {
+        applying.flatMap(\.rules.strings).contains { if case .format(.dateTime) = $0 { true } else { false } }
+    }
+}
