@@ -34,7 +34,7 @@ SUITES        := test-swift test-samples test-sdk-samples test-flask-samples
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 EXTRA_SUITES  := test-sweep test-e2e-extra test-python $(E2E_SUITES) test-python-oldest test-swift-release test-page \
 	test-schemathesis test-sdk test-flask test-disk test-differences test-receivers test-python-versions test-cron \
-	test-json-schema test-document
+	test-generated test-json-schema test-document
 # The black-box files of `make test`.
 SAMPLE_FILES  := IntegrationTests/e2e/releases/test_upgrades.py IntegrationTests/e2e/manual/test_docs.py
 E2E_FILES     := $(filter-out $(SAMPLE_FILES),$(sort $(wildcard IntegrationTests/e2e/*/test_*.py)))
@@ -67,7 +67,7 @@ $(SUITES) $(EXTRA_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(B
 unexport PYTHONDONTWRITEBYTECODE
 
 # Scripts start servers with the package of this checkout.
-test-flask test-page test-disk test-receivers test-schemathesis soak bench: export PYTHONPATH := $(CURDIR)/python
+test-flask test-page test-disk test-receivers test-generated test-schemathesis soak bench: export PYTHONPATH := $(CURDIR)/python
 
 .DEFAULT_GOAL := help
 help:
@@ -180,6 +180,11 @@ test-document:
 	@python=$$(bash .ci/venv tools) && \
 		$(call script_test,validate) $$python IntegrationTests/document/validate.py && \
 		$$python -m pytest $(PYTEST_FLAGS) IntegrationTests/document
+
+# The clients that generators make of the documents.
+test-generated:
+	@python=$$(bash .ci/venv generated) && \
+		$$python -m pytest $(PYTEST_FLAGS) -p scheduler0_mock.pytest_plugin IntegrationTests/generated
 
 # The next runs of cron specs, compared with another implementation.
 test-cron:

@@ -61,6 +61,12 @@ def enum_values_have_names(document: Json) -> Findings:
             yield place, "a value without a letter or digit makes no identifier: name each one in x-enum-varnames"
 
 
+def nullable_enums_have_a_type(document: Json) -> Findings:
+    for place, schema in visible_schemas(document):
+        if None in schema.get("enum", []) and "null" not in schema.get("type", []):
+            yield place, "openapi-generator ignores null in an enum: also list it in type"
+
+
 def patterns_are_printable(document: Json) -> Findings:
     for place, schema in visible_schemas(document):
         if not schema.get("pattern", "").isprintable():
@@ -109,6 +115,7 @@ RULES = [
     fields_have_one_spelling,
     parameters_are_no_unions,
     enum_values_have_names,
+    nullable_enums_have_a_type,
     patterns_are_printable,
     descriptions_fit_in_comments,
     references_name_components,

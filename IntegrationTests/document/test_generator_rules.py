@@ -39,6 +39,7 @@ CASES = {
     ),
     "a union": (parameter({"anyOf": [{"type": "integer"}, STRING]}), parameter(STRING)),
     "no identifier": (schema({"enum": ["•", ""]}), schema({"enum": ["•", ""], "x-enum-varnames": ["Set", "Empty"]})),
+    "ignores null": (schema({"enum": ["a", None]}), schema({"type": ["string", "null"], "enum": ["a", None]})),
     "control character": (schema({"pattern": "[^\x00]"}), schema({"pattern": r"[^\x00]"})),
     "ends the comment": (schema({"description": "such as */5"}), schema({"description": "such as 1-9/2"})),
     "a part of a component": (
