@@ -4,6 +4,7 @@ import json
 import os
 import socket
 import threading
+import time
 import urllib.error
 import urllib.request
 from contextlib import contextmanager
@@ -54,16 +55,21 @@ class Server(World):
         self.process = None
 
     def __enter__(self):
+        # A socket that is bound but does not listen keeps other processes from getting the port while this one is stopped.
+        self.reservation = socket.socket()
+        self.reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        self.reservation.bind(("127.0.0.1", self.port))
+        self.port = self.reservation.getsockname()[1]
         self.start()
         return self
 
     def __exit__(self, *_):
         self.stop()
+        self.reservation.close()
 
     def start(self):
         self.process = scheduler0_mock.Server(binary=PROGRAM, port=self.port, log_level="error", **self.options).start()
         super().__init__(self.process.url)
-        self.port = int(self.url.rsplit(":", 1)[1])
 
     def stop(self):
         if self.process is None:
@@ -186,6 +192,14 @@ def furnish(server: World):
     api("GET", "executions?limit=5")
     api("POST", "jobs", [{**job, "status": "inactive", "retryMax": 5}])
     return ids
+
+
+def wait_until(page, condition: str):
+    """Polls a JavaScript expression. The page's content security policy forbids Playwright's `wait_for_function`."""
+    deadline = time.monotonic() + 15
+    while not page.evaluate(condition):
+        assert time.monotonic() < deadline, f"never true: {condition}"
+        page.wait_for_timeout(20)
 
 
 @contextmanager

@@ -7,9 +7,10 @@ import unittest
 from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
-from support import KEY, Server, Wire, browser, furnish
+from support import KEY, Server, Wire, browser, furnish, wait_until
 
 expect.set_options(timeout=15_000)
+LOADED = "Boolean(state.loaded) && !isLoading && !waiting.size"
 
 
 class InBrowser(unittest.TestCase):
@@ -127,16 +128,16 @@ class PageTests(InBrowser):
         page = self.live("#zone=UTC")
         page.select_option("#mode", "real")
         expect(page.locator("#mode")).to_have_value("real")
-        off = lambda: page.evaluate("Math.abs(now() - shown)")
-        page.wait_for_timeout(3000)
-        self.assertLess(off(), 1000)
+        follows = lambda: wait_until(page, f"shown > {page.evaluate('now()')} + 1500 && Math.abs(now() - shown) < 1000")
+        wait_until(page, "state.clock.mode === 'real'")
+        follows()
         # An hour on and back: nothing has stopped it, and it runs again.
         page.click("[data-move=PT1H]")
         expect(page.locator("#say")).to_contain_text(re.compile("^(Nothing ran|Ran 1 run)"))
         page.get_by_role("button", name="Undo", exact=True).click()
         expect(page.locator("#mode")).to_have_value("real")
-        page.wait_for_timeout(1500)
-        self.assertLess(off(), 1000)
+        wait_until(page, "state.clock.mode === 'real'")
+        follows()
 
     def test_a_time_is_read_whole_or_not_at_all(self):
         self.world.freeze("2026-01-01T08:30:00Z")          # a Thursday
@@ -391,7 +392,7 @@ class PageTests(InBrowser):
                 expect(page.locator("#link")).to_have_text("Live")
                 if "open" in view:
                     expect(page.locator("#details dl")).to_be_visible()
-                page.wait_for_timeout(200)
+                wait_until(page, LOADED)
                 found = Axe().run(page).response["violations"]
                 self.assertEqual([(rule["id"], [node["html"][:200] for node in rule["nodes"][:3]]) for rule in found], [], f"{scheme} {width} {view}")
             page.close()
@@ -434,25 +435,26 @@ class PageTests(InBrowser):
             page.goto("about:blank")
             page.goto(f"{self.world.url}/#{view}")
             expect(page.locator("#link")).to_have_text("Live")
-            page.wait_for_timeout(200)
+            wait_until(page, LOADED)
             self.assertEqual(page.locator("img, body script").count(), 0, view)
         page.goto(f"{self.world.url}/?#open=job-{job}")
         expect(page.locator("#details h2")).to_have_text(markup)
 
     def test_a_long_advance_is_followed_and_can_be_stopped(self):
-        self.world.call("PUT", "settings", {"deliveries": "simulated"})
+        # Each of the 86,400 webhooks takes 50 ms, so the advance cannot end before it is stopped.
+        self.world.call("PUT", "sinks/quickstart", {"answers": [{"status": 200, "delay": "PT0.05S"}]})
         self.world.freeze("2026-01-01T00:00:00Z")
         self.world.call("PUT", "/api/v1/accounts/123/execution-count", {"count": 100_000_000}, KEY)
         self.world.job("tick", "* * * * * *")
         page = self.live("#zone=UTC")
         page.keyboard.press("t")
-        page.keyboard.type("2026-01-11")
+        page.keyboard.type("2026-01-02")
         expect(page.locator("#thenRuns")).to_contain_text("Would run")
         page.keyboard.press("Enter")
         expect(page.locator("#thenRuns")).to_contain_text(re.compile(r"[1-9][\d,]* runs so far"))
         page.get_by_role("button", name="Stop here").click()
         expect(page.locator("#say")).to_contain_text("Stopped. Ran")
-        self.assertLess(self.now(), "2026-01-11")
+        self.assertLess(self.now(), "2026-01-02")
         page.get_by_role("button", name="Undo", exact=True).click()
         expect(page.locator("#date")).to_have_text("Thursday 1 January 2026")
 
@@ -460,7 +462,8 @@ class PageTests(InBrowser):
         page = self.open()
         expect(page.locator("#jobs")).to_contain_text("There is no world")
         page.keyboard.press("2")
-        page.wait_for_timeout(500)
+        # The page asks for the list of worlds every second.
+        page.wait_for_event("response", lambda response: response.url.endswith("/worlds"))
         names = lambda: [world["name"] for world in self.server.call("GET", "worlds")["worlds"]]
         self.assertNotIn(self.world.name, names())
         self.world.job("tea", "0 9 * * *")

@@ -1,5 +1,7 @@
 """The plugin beside libraries that patch the process, and under unusual limits."""
 
+import socket
+import sys
 from concurrent.futures import ThreadPoolExecutor
 from xml.etree import ElementTree
 
@@ -91,11 +93,15 @@ def test_junitxml_has_the_failure_report(pytester, fails, workers):
     assert text.count("clock: frozen") == 1
 
 
-def test_control_calls_work_from_threads_and_across_a_restart():
-    port = 0
+def test_control_calls_work_from_threads_and_across_a_restart(request):
+    # The port stays bound between the two servers, so no other process gets it. macOS needs another address for that.
+    reservation = socket.socket()
+    request.addfinalizer(reservation.close)
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    reservation.bind(("" if sys.platform == "darwin" else "127.0.0.1", 0))
+    port = reservation.getsockname()[1]
     for _ in range(2):
         with Server(port=port) as server, ThreadPoolExecutor(4) as pool:
-            port = int(server.url.rpartition(":")[2])
             years = range(2030, 2050)
             clocks = pool.map(lambda year: server.world(str(year)).freeze(f"{year}-01-01"), years)
             assert [clock.now.year for clock in clocks] == list(years)

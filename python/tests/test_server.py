@@ -163,10 +163,11 @@ def test_a_program_of_another_version(monkeypatch):
 
 
 def test_no_server_there():
-    with socket.create_server(("127.0.0.1", 0)) as closed:
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
         url = f"http://127.0.0.1:{closed.getsockname()[1]}"
-    with pytest.raises(ServerError, match=f"no response from {url}"):
-        Server(url=url).start()
+        with pytest.raises(ServerError, match=f"no response from {url}"):
+            Server(url=url).start()
 
 
 def test_variables_for_other_servers_do_not_count(monkeypatch, tmp_path):

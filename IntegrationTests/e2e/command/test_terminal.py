@@ -9,6 +9,7 @@ import unicodedata
 import pytest
 import requests
 from support.login import LOGIN
+from support.ports import reserved_port
 from support.terminal import on_terminal, open_terminal, tail
 
 from scheduler0_mock import Server
@@ -90,9 +91,8 @@ def test_tail_misses_nothing_between_resets_or_before_a_stop(program):
 
 def test_tail_filters_and_continues_after_a_restart(program):
     options = ["--reconnect", "--method", "get", "--path", "/jobs/{id}", "--status", "4xx"]
-    with Server() as first, tail(program, first.url, *options) as process:
+    with reserved_port() as port, Server(port=port) as first, tail(program, first.url, *options) as process:
         get_job(first, 1)
-        port = int(first.url.rpartition(":")[2])
         first.stop()
         with Server(port=port) as second:
             get_job(second, 2)

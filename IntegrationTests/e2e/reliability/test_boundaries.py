@@ -2,11 +2,11 @@
 
 import json
 import re
-import socket
 from urllib.parse import urlencode
 
 import pytest
 from support.checkout import ROOT
+from support.ports import CLOSED_URL
 from support.raw_world import JOB, MAX, NOW, RawWorld
 
 from scheduler0_mock import Server
@@ -88,9 +88,7 @@ def requests_of(path, operation, shared, document):
     examples = [resolve(example, document)["value"] for example in content.get("examples", {}).values()]
     examples = examples or [content.get("example")]
     # No example may point a webhook at another host.
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        closed_url = f"http://127.0.0.1:{listener.getsockname()[1]}/"
-    examples = json.loads(re.sub(r'https?://[^"]*', closed_url, json.dumps(examples)))
+    examples = json.loads(re.sub(r'https?://[^"]*', CLOSED_URL, json.dumps(examples)))
     if path == "/jobs" and isinstance(examples[0], list):
         examples = [[{**JOB, "spec": "0 * * * * *"}]]
     if path == "/clock/advance":

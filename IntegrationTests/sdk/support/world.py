@@ -12,8 +12,9 @@ from scheduler0 import types as t
 
 from support import raw
 
-with socket.create_server(("127.0.0.1", 0)) as listener:
-    CLOSED_PORT = listener.getsockname()[1]
+reservation = socket.socket()
+reservation.bind(("127.0.0.1", 0))
+CLOSED_PORT = reservation.getsockname()[1]
 
 ACCOUNT = "123"
 OTHER_ACCOUNT = "456"
