@@ -51,7 +51,7 @@ script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
 
-.PHONY: help run build debug release swift check test test-all test-extra test-e2e wheel debug-wheel environments \
+.PHONY: help run build debug release swift check test test-all test-extra test-wheel test-e2e wheel debug-wheel environments \
 	logged-debug logged-release logged-environments test-and-go-on \
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(SUITES) $(EXTRA_SUITES) $(LINTERS)
@@ -135,11 +135,13 @@ test-and-go-on: logged-debug
 test-extra: all-packages logged-release
 	@$(RUN_SUITES) --set=BUILD=release $(EXTRA_SUITES)
 
+test-wheel: test-packages logged-release
+	@$(RUN_SUITES) --set=BUILD=release test-python $(E2E_SUITES) test-sdk test-samples
+
 # SwiftPM makes one build at a time.
 logged-release: logged-debug
 logged-debug logged-release logged-environments: logged-%:
-	@mkdir -p $(RESULTS)
-	@log=$(RESULTS)/$*.log start=$$(date +%s); \
+	@mkdir -p $(RESULTS); log=$(RESULTS)/$*.log start=$$(date +%s); \
 		echo "make $*: started, with its output in $$log"; \
 		$(if $(filter-out debug,$*),nice -n 19) $(MAKE) $* >$$log 2>&1 || { cat $$log; exit 1; }; \
 		echo "make $*: finished in $$(($$(date +%s) - start)) s"
@@ -151,11 +153,11 @@ environments:
 
 # All Swift tests, on the debug build for its checks of exclusive access. The largest tables are sampled.
 test-swift:
-	@$(call swift_test,debug) --no-parallel $(ARGS)
+	@$(call swift_test,debug) $(ARGS)
 
 # The Swift tests that Package.swift keeps in the release build, with their whole tables.
 test-swift-release:
-	@$(call swift_test,release) --no-parallel $(ARGS)
+	@$(call swift_test,release) $(ARGS)
 
 test-json-schema:
 	@JSON_SCHEMA_SUITE=$$(sh IntegrationTests/json-schema/fetch.sh) && export JSON_SCHEMA_SUITE && \

@@ -17,8 +17,13 @@ func module(_ name: String, _ dependencies: [Target.Dependency] = [], exclude: [
     .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
 }
 
+func testSupport(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+    .target(name: name, dependencies: dependencies, path: "Tests/\(name)", swiftSettings: strict)
+}
+
+/// Every test target may use the traits and the seeded generator.
 func tests(_ name: String, _ dependencies: [Target.Dependency]) -> Target {
-    .testTarget(name: name, dependencies: dependencies, swiftSettings: strict)
+    .testTarget(name: name, dependencies: dependencies + ["SeededTesting", "TestTraits"], swiftSettings: strict)
 }
 
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
@@ -136,55 +141,60 @@ let package = Package(
             ],
             swiftSettings: strict),
 
-        .target(name: "SeededTesting", path: "Tests/SeededTesting", swiftSettings: strict),
+        testSupport("SeededTesting"),
+        testSupport("SocketTesting", ["WireJSON", nioCore, nioPosix, nioSSL]),
+        testSupport("TestTraits"),
         tests("TidyTests", []),
         tests("WireJSONTests", ["WireJSON"]),
         tests("UserInputTests", ["CivilTime", "UserInput", "WireJSON"]),
-        tests("CivilTimeTests", ["CivilTime", "SeededTesting"]),
+        tests("CivilTimeTests", ["CivilTime"]),
         tests(
             "CommandTests",
-            ["CivilTime", "MockServer", "scheduler0-mock", "Sockets", argumentParser, nioCore, nioPosix]),
+            [
+                "CivilTime", "MockServer", "scheduler0-mock", "Sockets", "SocketTesting", argumentParser, nioCore,
+                nioPosix,
+            ]),
         tests(
             "ContractProxyTests",
             [
                 "CivilTime", "ContractProxy", "ContractReport", "MockCore", "MockServer", "OpenAPIContract", "Sockets",
-                "WireJSON", logging, nioCore, nioPosix,
+                "SocketTesting", "WireJSON", logging,
             ]),
         tests("ContractReportTests", ["CivilTime", "ContractReport", "OpenAPIContract", "WireJSON"]),
         tests("APSchedulerTriggersTests", ["APSchedulerTriggers", "CivilTime"]),
         tests("SweepPlannerTests", ["CivilTime", "SweepPlanner"]),
-        tests("CronTests", ["CivilTime", "Cron", "SeededTesting"]),
-        tests("SocketsTests", ["HTTPSyntax", "Sockets", nioCore, nioPosix, nioSSL]),
+        tests("CronTests", ["CivilTime", "Cron"]),
+        tests("SocketsTests", ["HTTPSyntax", "Sockets", "SocketTesting", nioCore, nioPosix]),
         tests(
             "MockCoreTests",
             [
                 "CivilTime", "CScheduler0SQLite", "MockCore", "MockEngine", "MockServer", "OpenAPIContract",
-                "SeededTesting", "WireJSON",
+                "WireJSON",
             ]),
         tests(
             "MockServerTests",
             [
                 "CivilTime", "ContractReport", "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Sockets",
-                "WireJSON", logging, nioCore, nioPosix,
+                "SocketTesting", "WireJSON", logging, nioCore, nioPosix,
             ]),
         tests(
             "Scheduler0ClientTests",
             [
                 "CivilTime", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0API", "Scheduler0Client",
-                "SeededTesting", "Sockets", "WireJSON", logging, nioCore, nioPosix,
+                "Sockets", "SocketTesting", "WireJSON", logging,
             ]),
         tests(
             "ContractSuiteTests",
             [
                 "CivilTime", "ContractReport", "ContractSuite", "MockCore", "MockServer", "OpenAPIContract",
-                "Scheduler0API", "Scheduler0Client", "WireJSON", logging, nioCore, nioPosix,
+                "Scheduler0API", "Scheduler0Client", "SocketTesting", "WireJSON", logging,
             ]),
         tests(
             "SampleTests",
             ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "Scheduler0Testing", "WireJSON"]),
-        tests("ScheduleLanguageTests", ["CivilTime", "ScheduleLanguage", "SeededTesting", "WireJSON"]),
-        tests("PromptTests", ["CivilTime", "Cron", "ScheduleLanguage", "SeededTesting"]),
-        tests("SuggestionsTests", ["CivilTime", "SeededTesting", "Suggestions", "WireJSON"]),
+        tests("ScheduleLanguageTests", ["CivilTime", "ScheduleLanguage", "WireJSON"]),
+        tests("PromptTests", ["CivilTime", "Cron", "ScheduleLanguage"]),
+        tests("SuggestionsTests", ["CivilTime", "Suggestions", "WireJSON"]),
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),
     ]
 )
@@ -204,7 +214,8 @@ if Context.environment["S0MOCK_TEST_PROGRAMS"] != nil {
 // The Makefile sets this for the build that users install.
 if Context.environment["S0MOCK_RELEASE"] != nil {
     // These tests are slow on unoptimised code. They use no `@testable`, so they can link the program's own objects.
-    package.targets.removeAll { $0.isTest && !["ContractSuiteTests", "PromptTests"].contains($0.name) }
+    let optimisedTests = ["ContractSuiteTests", "PromptTests"]
+    package.targets.removeAll { $0.isTest && !optimisedTests.contains($0.name) }
     #if os(Linux)
         // A test program cannot be static, so this cannot be a flag of the whole build.
         let flags = ["-static-executable", "-l_FoundationCollections", "-l_FoundationCShims"]

@@ -1,9 +1,10 @@
 import CivilTime
 import Foundation
 import SeededTesting
+import TestTraits
 import Testing
 
-@Suite("Zones")
+@Suite("Zones", .alone)
 struct ZoneTests {
     @Test(arguments: [
         "", "Local", "local", "utc", "Z", "PST", "JST", "EST5", "GMT+3", "GMT+0300", "UTC+3", "+03:00", "ACT", "AET",

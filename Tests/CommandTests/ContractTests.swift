@@ -1,7 +1,9 @@
 import Foundation
+import SocketTesting
+import TestTraits
 import Testing
 
-@Suite("contract", .serialized)
+@Suite("contract", .alone)
 struct ContractTests {
     private static let login = ["--username", "username", "--password", "password"]
 

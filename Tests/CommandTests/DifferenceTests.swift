@@ -1,15 +1,16 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// What a green run says of the real server.
-@Suite("Differences at the command", .serialized)
+@Suite("Differences at the command", .alone)
 struct DifferenceTests {
     private static let script = """
         curl -s "$SCHEDULER0_BASE_URL/api/v1/executors/99" -H "X-API-Key: $SCHEDULER0_API_KEY" \
         -H "X-Secret-Key: $SCHEDULER0_API_SECRET" -H "X-Account-ID: $SCHEDULER0_ACCOUNT_ID" >/dev/null
         """
 
-    @Test func execEndsByListingDifferencesFromTheRealServer() async throws {
+    @Test(.needs("curl")) func execEndsByListingDifferencesFromTheRealServer() async throws {
         let result = try await Program.run("exec", "--log-level", "error", "--", "sh", "-c", Self.script)
         #expect(
             result.errorLines == [

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("exec", .serialized)
+@Suite("exec", .alone)
 struct ExecTests {
     /// The summary line on standard error.
     private func summary(_ requests: Int) -> Substring {

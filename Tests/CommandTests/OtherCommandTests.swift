@@ -1,9 +1,11 @@
 import Foundation
+import SocketTesting
+import TestTraits
 import Testing
 
 @testable import scheduler0_mock
 
-@Suite("healthcheck, wait, openapi, routes")
+@Suite("healthcheck, wait, openapi, routes", .alone)
 struct OtherCommandTests {
     private let nobody = closedURL
 
@@ -22,16 +24,14 @@ struct OtherCommandTests {
     }
 
     @Test func waitReturnsWhenTheServerIsThere() async throws {
-        let (first, baseURL) = try await Program.serve()
-        first.signal(SIGTERM)
-        _ = try await first.result()
-        let waiting = try Program(["wait", "--url", baseURL, "--timeout", "20"])
+        let port = ReservedPort()
+        defer { withExtendedLifetime(port) {} }
+        let waiting = try Program(["wait", "--url", "http://127.0.0.1:\(port.number)", "--timeout", "20"])
         try await Task.sleep(for: .milliseconds(200))
-        let port = try #require(baseURL.split(separator: ":").last.map(String.init))
-        let (second, _) = try await Program.serve("--port", port)
+        let (server, _) = try await Program.serve("--port", "\(port.number)")
         #expect(try await waiting.result().exitCode == 0)
-        second.signal(SIGTERM)
-        _ = try await second.result()
+        server.signal(SIGTERM)
+        _ = try await server.result()
     }
 
     @Test(arguments: ["nonsense", "ftp://127.0.0.1", "http://", "http://127.0.0.1:65536"])

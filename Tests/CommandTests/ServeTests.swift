@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("serve", .serialized)
+@Suite("serve", .alone)
 struct ServeTests {
     @Test(arguments: [SIGTERM, SIGINT])
     func serveReportsItsAddressAndStopsOnASignal(_ signal: Int32) async throws {

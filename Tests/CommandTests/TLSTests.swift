@@ -1,11 +1,12 @@
 import MockServer
 import NIOCore
 import NIOPosix
+import TestTraits
 import Testing
 
 @testable import scheduler0_mock
 
-@Suite struct TLSTests {
+@Suite(.alone) struct TLSTests {
     private static let hosts: [(String, CertificateName?)] = [
         (" Mock.Example.:8443 ", .dns("mock.example")), ("https://mock.example/", .dns("mock.example")),
         ("*.example.test", .dns("*.example.test")), ("my_mock", .dns("my_mock")),

@@ -1,11 +1,13 @@
 import ContractProxy
 import ContractReport
 import OpenAPIContract
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
 /// What the proxy finds, and what it does about it.
-struct CheckingTests {
+@Suite(.alone) struct CheckingTests {
     @Test func violationsAreCountedAndReported() async throws {
         try await withProxy([[.send(spoiledPage)]]) { proxy, _ in
             let text = try await proxy.exchange(getJobs)
@@ -59,7 +61,7 @@ struct CheckingTests {
             "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Encoding: br\r\n"
             + "Content-Length: \(bytes.count)\r\n\r\n"
         try await withProxy([[.send(head), .sendBytes(bytes)]]) { proxy, _ in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             try await client.received(
                 atLeast: head.utf8.count + "X-Contract-Violations: 0\r\n".utf8.count + bytes.count)
@@ -71,11 +73,11 @@ struct CheckingTests {
 
     @Test func eventStreamsPassAsTheyCome() async throws {
         let head = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n"
-        let steps: [ScriptedUpstream.Step] = [
+        let steps: [ScriptedServer.Step] = [
             .send(head + "data: 1\n\n"), .wait(.seconds(2)), .send("data: 2\n\n"), .close,
         ]
         try await withProxy([steps]) { proxy, _ in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             let first = try await client.received(until: "data: 1\n\n\r\n")
             #expect(first.contains("X-Contract-Violations: 1\r\n"), "the type is not the documented one")
@@ -92,7 +94,7 @@ struct CheckingTests {
             hasLength ? "Content-Length: \(body.utf8.count)\r\n\r\n" : "Connection: close\r\n\r\n"
         let head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\n"
         try await withProxy([[.send(head + framing + body), .close]]) { proxy, _ in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send("GET /api/v1/jobs HTTP/1.0\r\nHost: proxy\r\n\r\n")
             let text = try await client.receivedUntilClose(within: .seconds(30))
             #expect(text.utf8.count > body.utf8.count && text.hasSuffix(String(body.suffix(100))))

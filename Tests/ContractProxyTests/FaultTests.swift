@@ -1,15 +1,14 @@
 import ContractProxy
 import ContractReport
+import SocketTesting
 import Sockets
+import TestTraits
 import Testing
 
 /// Targets that are not there, are slow, or break off: told, never hung.
-struct FaultTests {
+@Suite(.alone) struct FaultTests {
     @Test func aTargetThatIsDownIsA502() async throws {
-        let closed = try await ScriptedUpstream.start([[.close]])
-        let url = closed.url
-        try await closed.stop()
-        try await withProxy(to: url) { proxy in
+        try await withProxy(to: closedURL) { proxy in
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 502 Bad Gateway\r\n"))
             #expect(text.contains("nothing listens there"))
@@ -36,8 +35,8 @@ struct FaultTests {
         }
     }
 
-    @Test(arguments: [ScriptedUpstream.Step.close, .reset])
-    func anAnswerThatBreaksOffIsA502(_ end: ScriptedUpstream.Step) async throws {
+    @Test(arguments: [ScriptedServer.Step.close, .reset])
+    func anAnswerThatBreaksOffIsA502(_ end: ScriptedServer.Step) async throws {
         let half = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 50\r\n\r\n{\"data\""
         try await withProxy([[.send(half), .wait(.milliseconds(30)), end]]) { proxy, _ in
             let text = try await proxy.exchange(getJobs)
@@ -57,7 +56,7 @@ struct FaultTests {
 
     @Test(arguments: ["POST", "PUT", "DELETE"]) func aWriteIsSentOnceOnANewConnection(method: String) async throws {
         try await withProxy([[.send(soundPage)], [.close], [.send(soundPage)]]) { proxy, upstream in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             _ = try await client.received(until: "}")
             try await client.send("\(method) /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\nConnection: close\r\n\r\n")
@@ -78,7 +77,7 @@ struct FaultTests {
     @Test func aTruncatedStreamStaysTruncated() async throws {
         let head = "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nTransfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n"
         try await withProxy([[.send(head), .wait(.milliseconds(50)), .reset]]) { proxy, _ in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             let text = try await client.receivedUntilClose()
             #expect(text.contains("abc") && !text.contains("0\r\n\r\n"))
@@ -89,7 +88,7 @@ struct FaultTests {
 
     @Test func theConnectionLivesOnAfterAFault() async throws {
         try await withProxy([[.close], [.send(soundPage)]]) { proxy, _ in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             _ = try await client.received(until: "}")
             try await client.send(getJobs)
@@ -100,7 +99,7 @@ struct FaultTests {
 
     @Test func aMalformedRequestIsRejected() async throws {
         try await withProxy([[.close]]) { proxy, upstream in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send("\u{16}\u{3}\u{1} hello\r\n\r\n")
             let answer = try await client.receivedUntilClose()
             #expect(answer.hasPrefix("HTTP/1.1 400 Bad Request\r\n"))
@@ -110,9 +109,9 @@ struct FaultTests {
 
     @Test func anEarlyRefusalReachesAClientThatStillSends() async throws {
         let refusal = answer("413 Too Large", ["Connection: close"], body: #"{"data":"no"}"#)
-        let upstream = try await RefusingUpstream.start(refusal)
+        let upstream = try await ScriptedServer.start([[.send(refusal), .closeOutput], []], on: .anyBytes)
         try await withProxy(to: upstream.url) { proxy in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send("POST /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\nContent-Length: 1000000\r\n\r\nabc")
             let text = try await client.receivedUntilClose()
             #expect(text.hasPrefix("HTTP/1.1 413"))
@@ -124,7 +123,7 @@ struct FaultTests {
     @Test func aPortInUseIsNamed() async throws {
         try await withProxy([[.close]]) { proxy, _ in
             let error = await #expect(throws: StartError.self) {
-                try await withProxy(to: "http://127.0.0.1:1", { $0.port = proxy.port }) { _ in }
+                try await withProxy(to: closedURL, { $0.port = proxy.port }) { _ in }
             }
             #expect(error?.description == "cannot listen on 127.0.0.1:\(proxy.port): the address is in use")
         }
@@ -132,7 +131,7 @@ struct FaultTests {
 
     @Test func aStopLetsTheAnswerInFlightFinish() async throws {
         try await withProxy([[.wait(.milliseconds(300)), .send(soundPage)]]) { proxy, upstream in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             while upstream.requests.isEmpty { try await Task.sleep(for: .milliseconds(5)) }
             try await proxy.stop()
@@ -145,7 +144,7 @@ struct FaultTests {
     @Test func aStopDoesNotWaitForEverForAStream() async throws {
         let head = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\ndata: 1\n\n"
         try await withProxy([[.send(head)]], { $0.stopLimit = .milliseconds(300) }) { proxy, _ in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             _ = try await client.received(until: "data: 1\n\n\r\n")
             let started = ContinuousClock.now

@@ -1,9 +1,11 @@
 import ContractProxy
 import ContractReport
+import SocketTesting
+import TestTraits
 import Testing
 
 /// What goes in comes out, both ways.
-struct PassingTests {
+@Suite(.alone) struct PassingTests {
     @Test func anAnswerComesBackAsItWasSent() async throws {
         let sent = answer("200 OK", ["X-Two: a", "x-two: b", "ETag: \"é\""], body: #"{ "data" : [ ] }"#)
         try await withProxy([[.send(sent)]]) { proxy, _ in
@@ -70,7 +72,7 @@ struct PassingTests {
             "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
             + "b\r\n{\"data\":[]}\r\n0\r\n\r\n"
         try await withProxy([[.send(sent)]]) { proxy, _ in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send("GET /api/v1/jobs HTTP/1.0\r\n\r\n")
             let text = try await client.receivedUntilClose()
             #expect(text.hasSuffix("\r\n\r\n{\"data\":[]}"))
@@ -90,7 +92,7 @@ struct PassingTests {
     @Test func aHeadHasALengthAndNoBody() async throws {
         let head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 11\r\n\r\n"
         try await withProxy([[.send(head)], [.send(soundPage)]]) { proxy, upstream in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send("HEAD /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\n\r\n\(getJobs)")
             let text = try await client.received(until: "{\"data\":[]}")
             #expect(text.hasPrefix(head.replacing("\r\n\r\n", with: "\r\nX-Contract-Violations: 0\r\n\r\n")))
@@ -117,7 +119,7 @@ struct PassingTests {
     @Test func pipelinedRequestsAreAnsweredInOrderOnOneConnection() async throws {
         let answers = (1...3).map { answer("200 OK", body: #"{"data":[\#($0)]}"#) }
         try await withProxy(answers.map { [.wait(.milliseconds(10)), .send($0)] }) { proxy, upstream in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs + getJobs + getJobs)
             let text = try await client.received(until: #"{"data":[3]}"#)
             let first = try #require(text.firstRange(of: "[1]"))
@@ -131,7 +133,7 @@ struct PassingTests {
     @Test func aTargetThatClosesAfterEachAnswerIsNoTrouble() async throws {
         try await withProxy([[.send(answer("200 OK", ["Connection: close"], body: #"{"data":[]}"#)), .close]]) {
             proxy, upstream in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             for count in 1...3 {
                 try await client.send(getJobs)
                 try await client.received(atLeast: count * 100)
@@ -145,7 +147,7 @@ struct PassingTests {
     @Test(arguments: ["", "HTTP/1.1 408 Request Time-out\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"])
     func aRequestThatMeetsAClosedConnectionIsRepeated(lastBytes: String) async throws {
         try await withProxy([[.send(soundPage)], [.send(lastBytes), .close], [.send(soundPage)]]) { proxy, upstream in
-            let client = try await RawClient.open(port: proxy.port)
+            let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             _ = try await client.received(until: "}")
             try await client.send(getJobs)

@@ -4,10 +4,11 @@ import ContractReport
 import Logging
 import MockCore
 import MockServer
+import TestTraits
 import Testing
 
 /// In front of the mock server itself.
-struct RealServerTests {
+@Suite(.alone) struct RealServerTests {
     private let logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
     private let login = "X-API-Key: api-key\r\nX-Secret-Key: api-secret\r\nX-Account-ID: 123\r\n"
 

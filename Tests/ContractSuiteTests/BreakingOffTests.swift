@@ -5,11 +5,12 @@ import MockServer
 import Scheduler0API
 import Scheduler0Client
 import Synchronization
+import TestTraits
 import Testing
 import WireJSON
 
 /// Runs that do not come to their end.
-@Suite(.serialized)
+@Suite(.alone)
 struct BreakingOffTests {
     private let login = Authentication.operator(username: "username", password: "password")
 

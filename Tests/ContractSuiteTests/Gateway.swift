@@ -1,14 +1,14 @@
 import ContractSuite
 import Foundation
 import MockServer
-import NIOCore
-import NIOPosix
+import SocketTesting
 
 /// nginx or HAProxy before a server: the real programs, on loopback, with a configuration of ours.
 final class Gateway: Sendable {
     struct NotStarted: Error, CustomStringConvertible { let description: String }
 
     let baseURL: String
+    private let reservedPort = ReservedPort()
     private let process: Process
     private let folder: URL
 
@@ -64,12 +64,9 @@ final class Gateway: Sendable {
     private init(
         _ program: String, _ arguments: (String) -> [String], _ configuration: (Int, String) -> String
     ) async throws {
-        guard FileManager.default.isExecutableFile(atPath: program) else {
-            throw NotStarted(description: "\(program) is missing: .ci/packages gateways installs it")
-        }
         folder = FileManager.default.temporaryDirectory.appendingPathComponent("gateway-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-        let port = try await Self.freePort()
+        let port = reservedPort.number
         let file = folder.appendingPathComponent("configuration")
         try configuration(port, folder.path).write(to: file, atomically: true, encoding: .utf8)
         baseURL = "http://127.0.0.1:\(port)"
@@ -88,20 +85,9 @@ final class Gateway: Sendable {
         return try FileHandle(forWritingTo: URL(fileURLWithPath: path))
     }
 
-    private static func freePort() async throws -> Int {
-        let channel = try await ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-            .bind(host: "127.0.0.1", port: 0).get()
-        let port = channel.localAddress?.port ?? 0
-        // While this socket is open, it would pass for the gateway's.
-        try await channel.close()
-        return port
-    }
-
     private func waitUntilItListens(_ port: Int) async throws {
         for _ in 0..<500 where process.isRunning {
-            let channel = try? await ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
-                .connect(host: "127.0.0.1", port: port).get()
-            if let channel { return try await channel.close() }
+            if let connection = try? await RawConnection.open(port: port) { return await connection.close() }
             try await Task.sleep(for: .milliseconds(10))
         }
         let log = try? String(contentsOf: folder.appendingPathComponent("log"), encoding: .utf8)

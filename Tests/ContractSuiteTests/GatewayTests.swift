@@ -2,10 +2,11 @@ import ContractReport
 import ContractSuite
 import Foundation
 import MockServer
+import TestTraits
 import Testing
 
 /// The suite as the operator of a cluster runs it: through a gateway.
-@Suite(.serialized)
+@Suite(.alone, .needs("/usr/sbin/nginx", "/usr/sbin/haproxy"))
 struct GatewayTests {
     /// Runs the named scenarios, or all, through a gateway in front of a healthy server.
     private func report(
@@ -26,7 +27,7 @@ struct GatewayTests {
         TerminalReport(report, .screen).text.split(separator: "\n").filter { $0.contains(". BREACH ") }.map(String.init)
     }
 
-    @Test func aStockNginxIsGreen() async throws {
+    @Test(.needsOptimisation) func aStockNginxIsGreen() async throws {
         let report = try await report { try await .nginx(before: $0) }
         #expect(!report.hasFailed && report.findings.isEmpty, "\(TerminalReport(report, .screen).text)")
         #expect(report.coverage.provocablePercentage >= 95)

@@ -3,10 +3,11 @@ import ContractSuite
 import MockCore
 import Scheduler0API
 import Scheduler0Client
+import TestTraits
 import Testing
 
 /// Callers who may not do everything: what they cannot try is left out with its reason, and is no contract violation.
-@Suite(.serialized)
+@Suite(.alone)
 struct GuestTests {
     private func report(_ scopes: [Scope], _ options: SuiteOptions = .init()) async throws -> Report {
         let server = try await TestServer.start()

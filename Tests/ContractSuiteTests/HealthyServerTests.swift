@@ -5,13 +5,17 @@ import MockCore
 import MockServer
 import OpenAPIContract
 import Scheduler0Client
+import SeededTesting
+import TestTraits
 import Testing
 import WireJSON
 
 /// The suite is green on a server that keeps the contract, in memory and on a file, at both API levels.
-@Suite(.serialized)
+@Suite(.alone)
 struct HealthyServerTests {
-    @Test(arguments: APILevel.allCases, [true, false])
+    static let servers = APILevel.allCases.flatMap { level in [true, false].map { (level, $0) } }
+
+    @Test(arguments: Sample.rows(servers, oneIn: 4, test: "theWholeSuiteIsGreen"))
     func theWholeSuiteIsGreen(level: APILevel, onFile: Bool) async throws {
         let name = "contract-suite-\(ProcessInfo.processInfo.processIdentifier)-\(level)-\(onFile)"
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent(name)
@@ -29,7 +33,7 @@ struct HealthyServerTests {
     }
 
     /// What the real server is known for is listed, and is no contract violation; anything else is one.
-    @Test func theRealServersQuirksAreKnownDeviations() async throws {
+    @Test(.needsOptimisation) func theRealServersQuirksAreKnownDeviations() async throws {
         let server = try await TestServer.start { $0.world.profile = .server }
         var options = SuiteOptions()
         options.profile = .server
@@ -70,7 +74,7 @@ struct HealthyServerTests {
     }
 
     /// The ids of a seed have gaps, and an account whose quotas are used up is of no use to the next run.
-    @Test func aSecondRunMakesOneAccount() async throws {
+    @Test(.needsOptimisation) func aSecondRunMakesOneAccount() async throws {
         let server = try await TestServer.start { _ in }
         var options = SuiteOptions()
         options.only = ["quotas"]

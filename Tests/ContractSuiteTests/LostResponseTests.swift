@@ -1,10 +1,11 @@
 import ContractReport
 import ContractSuite
 import MockServer
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite(.serialized) struct LostResponseTests {
+@Suite(.alone) struct LostResponseTests {
     private func report(under fault: String, _ setting: JSON) async throws -> Report {
         let server = try await TestServer.start()
         try await server.running.world().call("PUT", "faults/\(fault)", setting)

@@ -2,17 +2,19 @@ import ContractReport
 import ContractSuite
 import MockCore
 import Scheduler0Client
+import SeededTesting
+import TestTraits
 import Testing
 import WireJSON
 
 /// A harness is only as good as what it catches: whatever a server does wrong, the suite goes red.
-@Suite(.serialized)
+@Suite(.alone)
 struct MutationTests {
     @Test func everyMutatedServerIsDetected() async throws {
         let server = try await TestServer.start()
         let document = try APIDocument.builtIn.get().contract
         var missed: [String] = []
-        for mutation in Mutations.all {
+        for mutation in Sample.rows(Mutations.all, oneIn: 10) {
             let transport = SpoilingTransport(mutation, document: document)
             var target = server.target
             target.transport = transport

@@ -1,8 +1,9 @@
 import CivilTime
 import Cron
+import TestTraits
 import Testing
 
-@Suite("Searching for runs")
+@Suite("Searching for runs", .alone)
 struct CronSearchTests {
     @Test(arguments: [
         "0 0 30 2 *", "0 0 31 2 *", "0 0 31 4,6,9,11 *", "* * 30-31 FEB ?", "0 0 30 2 */2", "0 0 0 31 11 ?",

@@ -1,5 +1,6 @@
 import Foundation
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -24,9 +25,11 @@ import WireJSON
         #expect(try String(contentsOfFile: path, encoding: .utf8) == text)
     }
 
-    @Test(arguments: [
-        "CREATE TABLE people (a);", "CREATE TABLE accounts (a); CREATE TABLE grdb_migrations (identifier);",
-    ])
+    @Test(
+        .needs("python3"),
+        arguments: [
+            "CREATE TABLE people (a);", "CREATE TABLE accounts (a); CREATE TABLE grdb_migrations (identifier);",
+        ])
     func theDatabaseOfAnotherProgramIsLeftAlone(_ sql: String) throws {
         let path = try path()
         try StateTests.sqlite(sql, at: path)
@@ -35,7 +38,7 @@ import WireJSON
         #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == before)
     }
 
-    @Test func aDatabaseOfANewerVersionIsRejected() throws {
+    @Test(.needs("python3")) func aDatabaseOfANewerVersionIsRejected() throws {
         let path = try path()
         _ = try TestWorld(database: path)
         try StateTests.sqlite("INSERT INTO grdb_migrations VALUES ('9 later')", at: path)
@@ -43,7 +46,7 @@ import WireJSON
             try refusal(path) == "cannot open the database FILE: it was written by a newer version of this program")
     }
 
-    @Test func aFileThatCannotBeUpgradedIsNotTouched() throws {
+    @Test(.needs("python3")) func aFileThatCannotBeUpgradedIsNotTouched() throws {
         let path = try path()
         _ = try TestWorld(database: path)
         try StateTests.sqlite("DELETE FROM grdb_migrations; INSERT INTO grdb_migrations VALUES ('1 tables')", at: path)
@@ -66,7 +69,7 @@ import WireJSON
     }
 
     /// A backup must neither overwrite another program's database nor follow a link out of the backup folder.
-    @Test func aBackupOverwritesOnlyAnotherBackup() throws {
+    @Test(.needs("python3")) func aBackupOverwritesOnlyAnotherBackup() throws {
         let test = try TestWorld()
         let folder = URL(fileURLWithPath: test.world.options.backupDirectory)
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

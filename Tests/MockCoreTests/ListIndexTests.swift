@@ -1,5 +1,6 @@
 import Foundation
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -36,7 +37,7 @@ import WireJSON
         Dictionary(uniqueKeysWithValues: names.map { ($0, $0) })
     }
 
-    @Test(arguments: lists.indices) func everyOrderHasAnIndexOnceItIsAskedFor(_ index: Int) throws {
+    @Test(.needs("python3"), arguments: lists.indices) func everyOrderHasAnIndexOnceItIsAskedFor(_ index: Int) throws {
         let (path, table, live, orders) = Self.lists[index]
         let file = try #require(StateTests.database(true))
         let test = try TestWorld(database: file)
@@ -53,7 +54,7 @@ import WireJSON
         for plan in plans { #expect(plan.contains("INDEX"), "\(table): \(plan)") }
     }
 
-    @Test func filtersAreIndexedToo() throws {
+    @Test(.needs("python3")) func filtersAreIndexedToo() throws {
         let file = try #require(StateTests.database(true))
         let test = try TestWorld(database: file)
         for target in ["/jobs?projectId=123", "/executions?jobId=1", "/executions?state=failed"] {
@@ -70,7 +71,7 @@ import WireJSON
     }
 
     /// Every index of the execution log slows down firing.
-    @Test func theLogIsNotIndexedByItsDateTwice() throws {
+    @Test(.needs("python3")) func theLogIsNotIndexedByItsDateTwice() throws {
         let file = try #require(StateTests.database(true))
         let test = try TestWorld(database: file)
         #expect(test.call("GET", "/executions").status == 200)

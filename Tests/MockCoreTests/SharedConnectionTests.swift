@@ -1,4 +1,5 @@
 import SeededTesting
+import TestTraits
 import Testing
 import WireJSON
 
@@ -6,7 +7,7 @@ import WireJSON
 @testable import MockEngine
 
 /// Stores in memory share connections and pages, which must never affect their contents.
-@Suite struct SharedConnectionTests {
+@Suite(.alone) struct SharedConnectionTests {
     private struct Undone: Error {}
 
     /// Each test has its own `EmptyDatabase`, and so its own pool of connections.

@@ -1,6 +1,7 @@
 import CivilTime
 import Foundation
 import MockCore
+import TestTraits
 import Testing
 import WireJSON
 
@@ -283,7 +284,7 @@ import WireJSON
         #expect(test.call("GET", "/cluster/backup-restore-progress").data["status"] == "completed")
     }
 
-    @Test func restoringAMissingOrInvalidBackupChangesNothing() throws {
+    @Test(.needs("python3")) func restoringAMissingOrInvalidBackupChangesNothing() throws {
         let test = try TestWorld()
         test.job(["spec": "0 9 * * *"])
         let folder = URL(fileURLWithPath: test.world.options.backupDirectory)

@@ -1,8 +1,10 @@
 import MockServer
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite("Access to the control API")
+@Suite("Access to the control API", .alone)
 struct AdminTests {
     @Test func healthReportsVersionAndUptime() async throws {
         try await withServer { server in

@@ -1,13 +1,15 @@
 import CivilTime
 import Foundation
 import MockCore
+import SocketTesting
 import Sockets
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import MockServer
 
-@Suite("Answers that come in pieces", .serialized)
+@Suite("Answers that come in pieces", .alone)
 struct ProducedAnswerTests {
     private static func produced(_ produce: @escaping HTTPResponse.Producer) -> HTTPResponse {
         HTTPResponse(status: 200, encoded: .produced(length: nil, by: produce))
@@ -132,7 +134,7 @@ struct ProducedAnswerTests {
     }
 }
 
-@Suite("What can go wrong on a wire", .serialized)
+@Suite("What can go wrong on a wire", .alone)
 struct WireFaultTests {
     private func with(
         _ wireFault: WireFault, body: String = "0123456789", _ test: (RawConnection) async throws -> Void

@@ -1,3 +1,5 @@
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
@@ -29,7 +31,7 @@ struct PageGuardTests {
     }
 }
 
-@Suite struct ForeignPageTests {
+@Suite(.alone) struct ForeignPageTests {
     @Test func aForeignOriginOrHostGets403() async throws {
         try await withServer({ $0.allowedHosts = ["mock.example"] }) { server in
             let foreign = "Origin: http://evil.example\r\n"

@@ -1,11 +1,12 @@
 import MockCore
 import OpenAPIContract
+import TestTraits
 import Testing
 import WireJSON
 
 @testable import MockServer
 
-@Suite struct ControlTableTests {
+@Suite(.alone) struct ControlTableTests {
     @Test func theTableAgreesWithTheDocument() throws {
         #expect(ControlTable.mismatches(with: try ControlDocument.builtIn) == [])
     }

@@ -1,3 +1,5 @@
+import SocketTesting
+import TestTraits
 import Testing
 
 @testable import MockCore
@@ -50,7 +52,7 @@ struct DeliveryRequestTests {
     }
 }
 
-@Suite("Webhooks over HTTP", .serialized)
+@Suite("Webhooks over HTTP", .alone)
 struct HTTPDeliveryClientTests {
     private func deliver(to url: String, method: String = "POST") async throws -> DeliveryOutcome {
         let client = HTTPDeliveryClient(trusting: nil)
@@ -63,7 +65,7 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func theReceiverGetsMethodHeadersAndBody() async throws {
-        let receiver = try await ScriptedReceiver.start(["HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"])
+        let receiver = try await ScriptedServer.start(responses: ["HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"])
         #expect(try await deliver(to: receiver.url + "/hook", method: "PUT") == .answered(status: 200))
         let request = try #require(receiver.requests.first)
         #expect(request.hasPrefix("PUT /hook HTTP/1.1\r\n"))
@@ -77,7 +79,7 @@ struct HTTPDeliveryClientTests {
         let url = "http://127.0.0.1:99999/"
         let expected = DeliveryOutcome.failed(reason: "its URL is not valid")
         #expect(try await deliver(to: url) == expected)
-        let receiver = try await ScriptedReceiver.start([
+        let receiver = try await ScriptedServer.start(responses: [
             "HTTP/1.1 307 Again\r\nLocation: \(url)\r\nContent-Length: 0\r\n\r\n"
         ])
         let reason = "redirected to \(url), which is not a valid http or https URL"
@@ -87,7 +89,7 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func fourHundredAndMoreAreFailures() async throws {
-        let receiver = try await ScriptedReceiver.start([
+        let receiver = try await ScriptedServer.start(responses: [
             "HTTP/1.1 399 Odd\r\nContent-Length: 0\r\n\r\n", "HTTP/1.1 400 Bad\r\nContent-Length: 3\r\n\r\nno\n",
         ])
         #expect(try await deliver(to: receiver.url).succeeded)
@@ -98,7 +100,7 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func redirectsAreFollowed() async throws {
-        let receiver = try await ScriptedReceiver.start([
+        let receiver = try await ScriptedServer.start(responses: [
             "HTTP/1.1 307 Again\r\nLocation: /second\r\nContent-Length: 0\r\n\r\n",
             "HTTP/1.1 302 Elsewhere\r\nLocation: /third\r\nContent-Length: 0\r\n\r\n",
             "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n",
@@ -110,7 +112,7 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func everyWebhookHasItsOwnConnection() async throws {
-        let receiver = try await ScriptedReceiver.start(["HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"])
+        let receiver = try await ScriptedServer.start(responses: ["HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"])
         let client = HTTPDeliveryClient(trusting: nil)
         for id in 1...5 {
             let delivery = Delivery(id: Int64(id), method: "POST", url: receiver.url, headers: [], body: [])
@@ -122,13 +124,13 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func theStatusCountsAlsoWhenTheBodyNeverEnds() async throws {
-        let receiver = try await ScriptedReceiver.start(["HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\npart"])
+        let receiver = try await ScriptedServer.start(responses: ["HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\npart"])
         #expect(try await deliver(to: receiver.url) == .answered(status: 200))
         try await receiver.stop()
     }
 
     @Test func anEndlessRedirectFails() async throws {
-        let receiver = try await ScriptedReceiver.start([
+        let receiver = try await ScriptedServer.start(responses: [
             "HTTP/1.1 308 Again\r\nLocation: /\r\nContent-Length: 0\r\n\r\n"
         ])
         #expect(try await deliver(to: receiver.url) == .failed(reason: "stopped after 10 redirects"))
@@ -137,10 +139,7 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func receiversThatCannotBeReachedAreFailures() async throws {
-        let receiver = try await ScriptedReceiver.start([""])
-        let url = receiver.url
-        try await receiver.stop()
-        #expect(try await deliver(to: url) == .failed(reason: "nothing listens there"))
+        #expect(try await deliver(to: closedURL) == .failed(reason: "nothing listens there"))
         for bad in ["", "nonsense", "ftp://127.0.0.1/x", "http://", "http://127.0.0.1:65536/", "http://h:99999"] {
             let outcome = try await deliver(to: bad)
             #expect(!outcome.succeeded, "\(bad): \(outcome)")
@@ -148,14 +147,14 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func anInvalidStatusCodeFailsTheDelivery() async throws {
-        let receiver = try await ScriptedReceiver.start(["HTTP/1.1 000 Odd\r\nContent-Length: 0\r\n\r\n"])
+        let receiver = try await ScriptedServer.start(responses: ["HTTP/1.1 000 Odd\r\nContent-Length: 0\r\n\r\n"])
         #expect(
             try await deliver(to: receiver.url) == .failed(reason: "answered with 0, which is no status"))
         try await receiver.stop()
     }
 
     @Test func aLoginInTheURLIsSent() async throws {
-        let receiver = try await ScriptedReceiver.start(["HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"])
+        let receiver = try await ScriptedServer.start(responses: ["HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"])
         let url = receiver.url.replacing("http://", with: "http://me:p%40ss@")
         #expect(try await deliver(to: url).succeeded)
         #expect(receiver.requests.first?.contains("Authorization: Basic bWU6cEBzcw==\r\n") == true)
@@ -163,7 +162,7 @@ struct HTTPDeliveryClientTests {
     }
 
     @Test func aReceiverThatHangsUpIsAFailure() async throws {
-        let receiver = try await ScriptedReceiver.start([""])
+        let receiver = try await ScriptedServer.start(responses: [""])
         #expect(try await !deliver(to: receiver.url).succeeded)
         try await receiver.stop()
     }

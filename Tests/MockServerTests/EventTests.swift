@@ -1,12 +1,14 @@
 import Logging
 import MockCore
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
 @testable import MockServer
 
 /// The event stream. Documented: product decisions, `events`.
-@Suite("Events", .serialized)
+@Suite("Events", .alone)
 struct EventTests {
     private struct Event: Equatable {
         let id: Int64
@@ -142,7 +144,7 @@ struct EventTests {
 }
 
 /// The web UI's files. Their behaviour is tested in a browser (`IntegrationTests/page`).
-@Suite struct PageFileTests {
+@Suite(.alone) struct PageFileTests {
     @Test func theWebUIHasAStrictPolicyAndCreatesNoWorld() async throws {
         try await withServer { server in
             for target in ["/", "/worlds/a/", "/worlds/a/style.css", "/style.css"] {

@@ -1,10 +1,12 @@
 import Foundation
 import MockServer
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
 /// Faults as clients and receivers meet them. Documented: product decisions, section 8.
-@Suite("Faults", .serialized)
+@Suite("Faults", .alone)
 struct FaultTests {
     private func on(_ server: RunningServer, _ name: String, _ setting: String = "{}") async throws {
         let answer = try await server.send("PUT", "/__admin/faults/\(name)", headers: "", body: setting)

@@ -1,11 +1,13 @@
 import MockCore
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
 @testable import MockServer
 
 /// Receivers that accept a webhook and never respond.
-@Suite(.serialized) struct HangingReceiverTests {
+@Suite(.alone) struct HangingReceiverTests {
     /// A server with `count` jobs for a receiver that hangs, each with `fields`.
     private func withHangingJobs(
         _ count: Int, _ fields: String, isFrozen: Bool, _ body: (RunningServer) async throws -> Void

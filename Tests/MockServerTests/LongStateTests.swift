@@ -1,4 +1,6 @@
 import MockServer
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
@@ -9,7 +11,7 @@ import WireJSON
 #endif
 
 /// Large state documents can be saved and loaded without blocking other requests.
-@Suite("Long states", .serialized)
+@Suite("Long states", .alone)
 struct LongStateTests {
     private static let long = Duration.seconds(60)
 

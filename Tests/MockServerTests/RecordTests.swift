@@ -1,12 +1,14 @@
 import Logging
 import MockCore
 import MockServer
+import SocketTesting
 import Synchronization
+import TestTraits
 import Testing
 import WireJSON
 
 /// The request log, the delivery log and the server's log. Documented: product decisions, `requests`, `deliveries`.
-@Suite("The record", .serialized)
+@Suite("The record", .alone)
 struct RecordTests {
     private func rows(_ server: RunningServer, _ target: String) async throws -> [JSON] {
         let answer = try await server.send("GET", "/__admin/\(target)", headers: "")
@@ -121,9 +123,7 @@ struct RecordTests {
     /// The reason is in the delivery log, in the response of `run`, and in the server's log at its default level.
     @Test func aFailedWebhookSaysWhy() async throws {
         let log = LogLines()
-        let receiver = try await ScriptedReceiver.start([""])
-        let url = receiver.url
-        try await receiver.stop()
+        let url = closedURL
         try await withServer({ $0.logger = log.logger }) { server in
             try await hook(server, "\(url)/hook?token=s3cret", #""spec":"0 9 * * *""#)
             let ran = try await server.send("POST", "/__admin/jobs/1/run").json
@@ -143,7 +143,7 @@ struct RecordTests {
     }
 
     @Test func theAttemptsOfOneRunAreFoundByItsInstant() async throws {
-        let receiver = try await ScriptedReceiver.start(["HTTP/1.1 503 Busy\r\nContent-Length: 4\r\n\r\nbusy"])
+        let receiver = try await ScriptedServer.start(responses: ["HTTP/1.1 503 Busy\r\nContent-Length: 4\r\n\r\nbusy"])
         try await withServer { server in
             let frozen = #"{"mode":"frozen","now":"2026-01-01T00:30:00Z"}"#
             _ = try await server.send("PUT", "/__admin/clock", body: frozen)

@@ -1,12 +1,14 @@
 import ContractReport
 import MockCore
+import SocketTesting
 import Synchronization
+import TestTraits
 import Testing
 import WireJSON
 
 @testable import MockServer
 
-@Suite("Search in the logs", .serialized)
+@Suite("Search in the logs", .alone)
 struct SearchTests {
     private func found(_ server: RunningServer, _ log: String, _ search: String) async throws -> [Int64] {
         let encoded = search.utf8.map { "%" + ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()

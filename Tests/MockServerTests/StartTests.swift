@@ -1,6 +1,8 @@
 import MockCore
 import MockServer
+import SocketTesting
 import Sockets
+import TestTraits
 import Testing
 import WireJSON
 
@@ -10,7 +12,7 @@ import WireJSON
     import Foundation
 #endif
 
-@Suite("Starting")
+@Suite("Starting", .alone)
 struct StartTests {
     private func temporaryPath(_ name: String) -> String {
         FileManager.default.temporaryDirectory.appendingPathComponent("\(name)-\(UInt32.random(in: 0 ... .max))").path

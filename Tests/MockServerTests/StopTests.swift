@@ -1,8 +1,10 @@
 import MockServer
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite("Stopping", .serialized)
+@Suite("Stopping", .alone)
 struct StopTests {
     /// Stops the server, which must take only a few seconds even on a busy machine.
     private func stopInTime(_ server: RunningServer) async throws {

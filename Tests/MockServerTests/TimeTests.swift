@@ -1,8 +1,10 @@
 import MockServer
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite("Time and deliveries", .serialized)
+@Suite("Time and deliveries", .alone)
 struct TimeTests {
     private func createJob(_ server: RunningServer, _ fields: String, world: String = "") async throws {
         let job = #"[{"projectId":123,"timezone":"UTC","executorId":456,"data":"x",\#(fields)}]"#

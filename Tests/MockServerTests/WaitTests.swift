@@ -1,8 +1,10 @@
 import MockServer
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite("Calls that wait for an async task", .serialized)
+@Suite("Calls that wait for an async task", .alone)
 struct WaitTests {
     @Test func theCallReturnsWhenTheTaskHasEnded() async throws {
         try await withServer { server in

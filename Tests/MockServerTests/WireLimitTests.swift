@@ -1,9 +1,11 @@
 import MockServer
+import SocketTesting
 import Sockets
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite("What a connection may cost", .serialized)
+@Suite("What a connection may cost", .alone)
 struct WireLimitTests {
     /// A server with short limits. `idle` is the one that also runs before a test has sent anything.
     private func withImpatientServer(

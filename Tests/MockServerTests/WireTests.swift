@@ -1,9 +1,11 @@
 import MockCore
 import MockServer
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite("HTTP/1.1 over a real socket")
+@Suite("HTTP/1.1 over a real socket", .alone)
 struct WireTests {
     private let health = request("GET", "/api/v1/healthcheck")
 

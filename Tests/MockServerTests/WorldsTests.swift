@@ -1,4 +1,6 @@
 import MockCore
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
@@ -10,7 +12,7 @@ import WireJSON
     import Foundation
 #endif
 
-@Suite("Worlds")
+@Suite("Worlds", .alone)
 struct WorldsTests {
     private func projectCount(_ server: RunningServer, _ world: String) async throws -> Int64? {
         try await server.send("GET", "\(world)/api/v1/projects").json?["data"]?["total"]?.intValue

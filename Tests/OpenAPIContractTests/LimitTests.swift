@@ -1,10 +1,11 @@
+import TestTraits
 import Testing
 import WireJSON
 
 @testable import OpenAPIContract
 
 /// Neither a schema nor a value can make a check crash or hang.
-@Suite(.timeLimit(.minutes(1))) struct LimitTests {
+@Suite(.timeLimit(.minutes(1)), .alone) struct LimitTests {
     private func nested(_ depth: Int, _ inner: String = "1") -> String {
         String(repeating: #"{"a":"#, count: depth) + inner + String(repeating: "}", count: depth)
     }

@@ -1,9 +1,10 @@
 import OpenAPIContract
+import TestTraits
 import Testing
 import WireJSON
 
 /// Regular expressions of ECMA-262.
-@Suite struct PatternTests {
+@Suite(.alone) struct PatternTests {
     private static let cases: [(pattern: String, right: [String], wrong: [String])] = [
         ("b", ["abc"], ["ac"]),
         ("^b", ["bc"], ["ab"]),

@@ -1,9 +1,10 @@
 import OpenAPIContract
+import TestTraits
 import Testing
 import WireJSON
 
 /// Documents spoiled at any place are refused, or used with what is left; neither crashes.
-@Suite struct RobustnessTests {
+@Suite(.alone) struct RobustnessTests {
     /// The places of a value, depth first.
     private static func paths(_ json: JSON, _ prefix: [String] = []) -> [[String]] {
         switch json {

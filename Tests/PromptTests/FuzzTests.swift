@@ -11,7 +11,7 @@ import Testing
         var generator = SeededGenerator(seed: 7)
         let alphabet = Array("abcdefghijklmnopqrstuvwxyz0123456789 :.,-/'\"@#&()+?!éß½’–🎉\u{0301}\u{200B}\t\n").map(
             String.init)
-        for _ in 0..<1000 {
+        for _ in 0..<Sample.count(1000, oneIn: 10) {
             let length = Int.random(in: 0...90, using: &generator)
             check((0..<length).map { _ in alphabet.randomElement(using: &generator) ?? "" }.joined())
         }
@@ -26,7 +26,7 @@ import Testing
             twice once times a remind me send report don't stop before after 2026-02-30 3/15 1/2 1h30m :15 business hours daily weekly monthly nightly now ago \
             24/7 #general a@b.co "quoted" last Christmas easter thanksgiving
             """.split(separator: " ").map(String.init)
-        for _ in 0..<2500 {
+        for _ in 0..<Sample.count(2500, oneIn: 10) {
             let count = Int.random(in: 1...14, using: &generator)
             check((0..<count).map { _ in words.randomElement(using: &generator) ?? "" }.joined(separator: " "))
         }
@@ -35,7 +35,7 @@ import Testing
     /// Cut and stirred real prompts reach further into the grammar.
     @Test func mutilatedPromptsAreAnswered() throws {
         var generator = SeededGenerator(seed: 13)
-        for (index, row) in try PromptCase.all().enumerated() where index % 2 == 0 {
+        for (index, row) in Sample.rows(try PromptCase.all(), oneIn: 20).enumerated() where index % 2 == 0 {
             var words = row.phrase.split(separator: " ").map(String.init)
             guard words.count > 2 else { continue }
             words.swapAt(

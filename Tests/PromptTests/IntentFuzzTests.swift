@@ -1,10 +1,11 @@
 import Foundation
 import ScheduleLanguage
 import SeededTesting
+import TestTraits
 import Testing
 
 /// Whatever is written gets an answer, the same one, and soon.
-@Suite struct IntentFuzzTests {
+@Suite(.alone) struct IntentFuzzTests {
     private static let pieces = [
         "remind", "me", "every", "Monday", "at", "9am", "9", "the", "second", "May", "march", "don't", "stop", "please",
         "can you", "what", "is", "why don't we", "and", ",", ".", "?",
@@ -14,7 +15,7 @@ import Testing
 
     @Test func randomTextHasOneAnswer() {
         var generator = SeededGenerator(seed: 0x5EED_0004)
-        for _ in 0..<4000 {
+        for _ in 0..<Sample.count(4000, oneIn: 10) {
             let count = Int.random(in: 0...24, using: &generator)
             let text = (0..<count).map { _ in Self.pieces.randomElement(using: &generator) ?? "" }.joined(
                 separator: Bool.random(using: &generator) ? " " : "")
@@ -27,7 +28,7 @@ import Testing
 
     @Test func randomBytesHaveAnAnswer() {
         var generator = SeededGenerator(seed: 0x5EED_0005)
-        for _ in 0..<2000 {
+        for _ in 0..<Sample.count(2000, oneIn: 10) {
             let bytes = (0..<Int.random(in: 0...200, using: &generator)).map { _ in
                 UInt8.random(in: 0...255, using: &generator)
             }

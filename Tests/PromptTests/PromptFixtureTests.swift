@@ -1,12 +1,15 @@
 import CivilTime
 import Foundation
 import ScheduleLanguage
+import SeededTesting
 import Testing
 
 /// The cases of `Fixtures/prompts`: each answer is compared by its next fifty runs.
 @Suite struct PromptFixtureTests {
     /// Every case with its answer. Reading 10,000 sentences takes most of the time, so the tests share that.
-    static let judges = Result { try PromptCase.all().map(Judge.init) }
+    static let judges = Result {
+        Sample.rows(try PromptCase.all(), oneIn: 10, test: "Fixtures/prompts").map(Judge.init)
+    }
 
     @Test func everyCaseIsAnsweredRight() throws {
         for judge in try Self.judges.get() {
@@ -15,7 +18,7 @@ import Testing
     }
 
     @Test func thereAreCasesOfAllCategories() throws {
-        let cases = try Self.judges.get().map(\.row)
+        let cases = try PromptCase.all()
         #expect(cases.count >= 600)
         #expect(Set(cases.map(\.category)).count >= 33)
     }

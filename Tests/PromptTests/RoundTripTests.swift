@@ -11,7 +11,8 @@ import Testing
     @Test(arguments: [UInt64(1), 2, 3, 4]) func generatedCronsSurviveARoundTripThroughEnglish(seed: UInt64) throws {
         var generator = SeededGenerator(seed: seed)
         var compared = 0
-        for _ in 0..<500 {
+        let count = Sample.count(500, oneIn: 10)
+        for _ in 0..<count {
             let cron = Self.cron(using: &generator)
             let zone = try #require(Zone(identifier: Self.zones.randomElement(using: &generator) ?? "UTC"))
             let now = Instant(
@@ -32,7 +33,8 @@ import Testing
             }
             #expect(Judge.runs(of: jobs, after: now, limit: 50) == expected, "\(cron) is '\(sentence)'")
         }
-        #expect(compared > 400)
+        // Some sentences are too long for a prompt, and their share varies more in a sample.
+        #expect(compared > (count == 500 ? 400 : count / 2))
     }
 
     /// What cannot be said in a sentence is not said wrongly.

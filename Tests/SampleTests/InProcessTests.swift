@@ -2,11 +2,12 @@ import CivilTime
 import MockServer
 import Scheduler0API
 import Scheduler0Client
+import TestTraits
 import Testing
 import WireJSON
 
 /// How a Swift project tests its own code against Scheduler0: a server in the process, a world of its own, its own clock.
-@Suite struct InProcessTests {
+@Suite(.alone) struct InProcessTests {
     @Test func aWeekOfReportsIsDelivered() async throws {
         try await MockServer.withServer { server in
             let world = try server.world("weekly-report")

@@ -1,10 +1,11 @@
 import Foundation
 import Scheduler0Testing
 import Synchronization
+import TestTraits
 import Testing
 
 /// The calls of a world. `IntegrationTests/e2e/packages/test_swift_package.py` has the tests that must fail.
-@Suite struct WorldTests {
+@Suite(.alone) struct WorldTests {
     private let daily = JobCreate(projectID: 123, timezone: "UTC", executorID: 456, spec: "0 0 9 * * *", data: "tea")
 
     @MainActor @Test func aTestAndItsHandlerCanUseTheMainActor() async throws {

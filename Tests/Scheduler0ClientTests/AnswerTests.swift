@@ -1,11 +1,12 @@
 import Foundation
 import Scheduler0API
 import Scheduler0Client
+import TestTraits
 import Testing
 import WireJSON
 
 /// What comes back: answers decoded as Go decodes them, refusals of every shape.
-struct AnswerTests {
+@Suite(.alone) struct AnswerTests {
     private func answered(_ status: Int, _ json: String) throws -> Scheduler0 {
         try client(ScriptedTransport([.init(status: status, json: json)]))
     }

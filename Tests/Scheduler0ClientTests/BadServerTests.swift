@@ -1,9 +1,11 @@
 import Scheduler0API
 import Scheduler0Client
+import SocketTesting
+import TestTraits
 import Testing
 
 /// Servers that are none, and URLs that lead nowhere: an error in plain words, in time.
-struct BadServerTests {
+@Suite(.alone) struct BadServerTests {
     private func error(_ url: String, timeout: Duration = .seconds(5)) async throws -> Scheduler0Error? {
         let client = try Scheduler0(baseURL: url, authentication: .key("a", secret: "b"), account: 1, timeout: timeout)
         return await #expect(throws: Scheduler0Error.self) { try await client.getHealth() }
@@ -11,8 +13,8 @@ struct BadServerTests {
 
     @Test(.timeLimit(.minutes(1))) func anAnswerThatNeverEndsIsGivenUp() async throws {
         let head = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 100000\r\n\r\n"
-        for ending in [OddServer.Ending.silence, .drip] {
-            try await OddServer.with(head, then: ending) { url in
+        for ending in [[], [ScriptedServer.Step.drip]] {
+            try await ScriptedServer.start([[.send(head)] + ending]).use { url, _ in
                 let limit = Duration.milliseconds(200)
                 let error = try await error(url, timeout: limit)
                 #expect(error == .timedOut(after: limit))
@@ -28,7 +30,7 @@ struct BadServerTests {
             "the connection was closed before the answer was complete"
         ),
     ]) func anInvalidResponseGivesAReadableError(bytes: String, words: String) async throws {
-        try await OddServer.with(bytes, then: .close) { url in
+        try await ScriptedServer.start([[.send(bytes), .close]]).use { url, _ in
             let description = try await error(url)?.description ?? ""
             #expect(description.hasPrefix("no response: \(words)"), "\(description)")
         }
@@ -45,7 +47,8 @@ struct BadServerTests {
     }
 
     @Test func aServerWithoutTLSGivesAReadableError() async throws {
-        try await OddServer.with("HTTP/1.1 400 Bad Request\r\n\r\n", then: .close) { url in
+        let response = "HTTP/1.1 400 Bad Request\r\n\r\n"
+        try await ScriptedServer.start([[.send(response), .close]], on: .anyBytes).use { url, _ in
             let description = try await error("https\(url.dropFirst(4))")?.description
             #expect(description == "no response: it does not speak TLS")
         }

@@ -2,10 +2,12 @@ import Foundation
 import MockServer
 import Scheduler0API
 import Scheduler0Client
+import SocketTesting
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite(.serialized) struct ConnectionFaultTests {
+@Suite(.alone) struct ConnectionFaultTests {
     private static let losingResponse = ["reset", "cut", "garbage", "stall"]
     private static let faults = losingResponse + ["drip", "closed-keep-alive"]
 
@@ -76,7 +78,7 @@ import WireJSON
     /// The server promises to keep the connection, and closes it at once.
     @Test func writesSucceedAgainstTheShortestKeepAlive() async throws {
         let response = "HTTP/1.1 200 OK\r\nConnection: keep-alive\r\nContent-Length: 11\r\n\r\n{\"data\":{}}"
-        try await OddServer.with(response, then: .close) { url in
+        try await ScriptedServer.start([[.send(response), .close]]).use { url, _ in
             let client = try Scheduler0(baseURL: url, transport: HTTPTransport())
             await #expect(throws: Never.self) {
                 for _ in 1...100 {

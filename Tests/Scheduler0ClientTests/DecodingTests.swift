@@ -3,11 +3,12 @@ import MockCore
 import MockServer
 import OpenAPIContract
 import Scheduler0Client
+import TestTraits
 import Testing
 import WireJSON
 
 /// The client passes the check that the mock offers to every SDK.
-struct DecodingTests {
+@Suite(.alone) struct DecodingTests {
     @Test(arguments: ["documented", "server"], ["1.0", "1.2"])
     func noOperationLosesAField(profile: String, level: String) async throws {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent("decoding-\(UUID())")

@@ -1,11 +1,12 @@
 import MockServer
 import Scheduler0API
 import Scheduler0Client
+import TestTraits
 import Testing
 import WireJSON
 
 /// What `createJobsAndWait` tells a caller who has to decide whether to create the jobs again.
-struct JobCreationTests {
+@Suite(.alone) struct JobCreationTests {
     @Test(arguments: ["createJobs", "getAsyncTask"])
     func aRefusalHasATaskOnlyIfTheJobsWereAccepted(operation: String) async throws {
         try await withFrozenWorld { world, client in

@@ -2,11 +2,12 @@ import MockCore
 import OpenAPIContract
 import Scheduler0API
 import Scheduler0Client
+import TestTraits
 import Testing
 import WireJSON
 
 /// The methods of the client and the operations of the document are the same list.
-struct OperationListTests {
+@Suite(.alone) struct OperationListTests {
     @Test func everyOperationIsAMethod() async throws {
         let document = try APIDocument.builtIn.get().contract
         var called: [String] = []

@@ -4,10 +4,12 @@ import MockCore
 import MockServer
 import Scheduler0API
 import Scheduler0Client
+import SocketTesting
+import TestTraits
 import Testing
 
 /// The client over real sockets.
-struct OverHTTPTests {
+@Suite(.alone) struct OverHTTPTests {
     private func withServer(_ body: (String) async throws -> Void) async throws {
         var options = ServerOptions(
             world: WorldOptions(), logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
@@ -53,8 +55,6 @@ struct OverHTTPTests {
     }
 
     @Test func closedPortThrowsUnreachable() async throws {
-        var closedURL = ""
-        try await withServer { closedURL = $0 }
         let client = try Scheduler0(baseURL: closedURL, timeout: .seconds(5))
         let error = await #expect(throws: Scheduler0Error.self) { try await client.getHealth() }
         guard case .unreachable = error else { return #expect(Bool(false), "\(error as Any)") }

@@ -1,9 +1,10 @@
 import Scheduler0API
 import Scheduler0Client
 import SeededTesting
+import TestTraits
 import Testing
 
-@Suite(.serialized) struct PagingTests {
+@Suite(.alone) struct PagingTests {
     @Test func deletingEachJobLeavesNone() async throws {
         try await withFrozenWorld { _, client in
             for _ in 1...5 { _ = try await client.createJobsAndWait(Array(repeating: dailyJob, count: 50)) }

@@ -1,9 +1,10 @@
 import Scheduler0API
 import Scheduler0Client
+import TestTraits
 import Testing
 
 /// Calls that take more than one request: retries, redirects, pages, tasks.
-struct PersistenceTests {
+@Suite(.alone) struct PersistenceTests {
     private static let job = ScriptedTransport.Step(status: 200, json: #"{"data":{"id":1},"success":true}"#)
     private static let busy = ScriptedTransport.Step(status: 503, json: #"{"data":"busy","success":false}"#)
     private static let quick = RetryPolicy(attempts: 3, firstDelay: .milliseconds(1))

@@ -1,10 +1,11 @@
 import Scheduler0API
 import Scheduler0Client
+import TestTraits
 import Testing
 import WireJSON
 
 /// What goes out.
-struct RequestTests {
+@Suite(.alone) struct RequestTests {
     private static let done = ScriptedTransport.Step(status: 200, json: #"{"data":{},"success":true}"#)
 
     private func request(

@@ -2,12 +2,14 @@ import Foundation
 import HTTPSyntax
 import NIOCore
 import NIOPosix
+import SocketTesting
 import Sockets
-import Synchronization
+import TestTraits
 import Testing
 
-@Suite(.serialized) struct HTTPClientTests {
+@Suite(.alone) struct HTTPClientTests {
     private static let ok = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"
+    private static let longHead = "HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n"
 
     private func send(
         _ request: HTTPClient.Request, by client: HTTPClient = HTTPClient(), within limit: Duration = .seconds(5)
@@ -19,32 +21,33 @@ import Testing
     /// Many servers close a connection just when the next request is on its way.
     @Test(arguments: ["POST", "PUT", "PATCH", "DELETE"])
     func onlyAReadIsSentAgainWhenItsConnectionCloses(write: String) async throws {
-        try await TestServer.with([Self.ok, "", Self.ok, ""]) { url, server async throws in
+        try await ScriptedServer.start(responses: [Self.ok, "", Self.ok, ""]).use { url, server async throws in
             let client = HTTPClient()
             #expect(try await send(.init("GET", url), by: client) == "200 ok")
             #expect(try await send(.init("GET", url), by: client) == "200 ok")
-            #expect(server.seen.withLock { $0.connections } == 2)
+            #expect(server.connectionCount == 2)
             await #expect(
                 throws: HTTPClient.Failure.unanswered("the connection was closed before the answer was complete")
             ) { try await client.send(.init(write, url), within: .seconds(5)) }
-            #expect(server.seen.withLock { $0.requests.count } == 4)
+            #expect(server.requests.count == 4)
         }
     }
 
     @Test func onlyA408ThatClosesAReusedConnectionRepeatsTheRead() async throws {
         let open = "HTTP/1.1 408 Request Timeout\r\nContent-Length: 4\r\n\r\nopen"
         let idle = "HTTP/1.1 408 Request Time-out\r\nConnection: close\r\nContent-Length: 4\r\n\r\nidle"
-        try await TestServer.with([Self.ok, idle, Self.ok, open, idle]) { url, server async throws in
+        let responses = [Self.ok, idle, Self.ok, open, idle]
+        try await ScriptedServer.start(responses: responses).use { url, server async throws in
             let client = HTTPClient()
             for expected in ["200 ok", "200 ok", "408 open", "408 idle"] {
                 #expect(try await send(.init("GET", url), by: client) == expected)
             }
-            #expect(server.seen.withLock { $0.requests.count } == 6)
+            #expect(server.requests.count == 6)
         }
     }
 
     @Test func aHeaderWithALineBreakIsNamedWithoutItsValue() async throws {
-        try await TestServer.with([Self.ok]) { url, _ async throws in
+        try await ScriptedServer.start(responses: [Self.ok]).use { url, _ async throws in
             let reason = "the request was not sent, because the header X-Key has a line break or a NUL character"
             await #expect(throws: HTTPClient.Failure.unanswered(reason)) {
                 try await send(.init("GET", url, headers: [("X-Key", "secret\n")]))
@@ -54,7 +57,7 @@ import Testing
 
     /// The end of a connection's idle time and the next request may be due at the same moment.
     @Test func aRequestIsNotLostWhenItsConnectionWasIdleForLong() async throws {
-        try await TestServer.with([Self.ok]) { url, _ async throws in
+        try await ScriptedServer.start(responses: [Self.ok]).use { url, _ async throws in
             let client = HTTPClient()
             #expect(try await send(.init("GET", url), by: client) == "200 ok")
             try await Task.sleep(for: .milliseconds(900))
@@ -69,19 +72,20 @@ import Testing
     }
 
     @Test func interimAnswersArePassedOver() async throws {
-        try await TestServer.with(["HTTP/1.1 103 Early Hints\r\nLink: <a>\r\n\r\n" + Self.ok]) { url, _ async throws in
+        let hints = "HTTP/1.1 103 Early Hints\r\nLink: <a>\r\n\r\n"
+        try await ScriptedServer.start(responses: [hints + Self.ok]).use { url, _ async throws in
             #expect(try await send(.init("GET", url)) == "200 ok")
         }
     }
 
     @Test func aHeadHasNoBodyToWaitFor() async throws {
-        try await TestServer.with(["HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n"]) { url, _ async throws in
+        try await ScriptedServer.start(responses: [Self.longHead]).use { url, _ async throws in
             #expect(try await send(.init("HEAD", url)) == "200 ")
         }
     }
 
     @Test func aPartialReadStopsAtItsSizeOrTimeLimit() async throws {
-        try await TestServer.with(["HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\npart"]) { url, _ async throws in
+        try await ScriptedServer.start(responses: [Self.longHead + "part"]).use { url, _ async throws in
             for reading in [
                 HTTPClient.Reading.beginning(limitBytes: 100, within: .milliseconds(100)),
                 .beginning(limitBytes: 3, within: .seconds(60)),
@@ -99,7 +103,7 @@ import Testing
     }
 
     @Test func aCancelledCallEndsAtOnce() async throws {
-        try await TestServer.with(["HTTP/1.1 200 OK\r\nContent-Length: 100\r\n\r\n"]) { url, _ async throws in
+        try await ScriptedServer.start(responses: [Self.longHead]).use { url, _ async throws in
             let call = Task { try await HTTPClient().send(.init("GET", url), within: .seconds(60)) }
             try await Task.sleep(for: .milliseconds(50))
             call.cancel()
@@ -108,7 +112,7 @@ import Testing
     }
 
     @Test func aCancelledTaskSendsNothing() async throws {
-        try await TestServer.with([Self.ok]) { url, server async throws in
+        try await ScriptedServer.start(responses: [Self.ok]).use { url, server async throws in
             let client = HTTPClient()
             _ = try await send(.init("GET", url), by: client)
             let call = Task {
@@ -117,12 +121,12 @@ import Testing
             }
             await #expect(throws: HTTPClient.Failure.cancelled) { try await call.value }
             _ = try await send(.init("GET", url), by: client)
-            #expect(server.seen.withLock { $0.requests.count } == 2)
+            #expect(server.requests.count == 2)
         }
     }
 
     @Test func lineBreaksCannotInjectHeaders() async throws {
-        try await TestServer.with([Self.ok]) { url, server async throws in
+        try await ScriptedServer.start(responses: [Self.ok]).use { url, server async throws in
             for request in [
                 HTTPClient.Request("GET / HTTP/1.1\r\nX: y", url), .init("GET", url, headers: [("X", "a\r\nY: b")]),
                 .init("GET", url, headers: [("X: a\r\nY", "b")]),
@@ -132,15 +136,15 @@ import Testing
                 }
             }
             _ = try await send(.init("GET", url + "/a b\r\nX: y?c=\u{e9}"))
-            #expect(server.seen.withLock { $0.requests.first?.split(separator: "\r\n").count } == 3)
+            #expect(server.requests.first?.split(separator: "\r\n").count == 3)
         }
     }
 
     @Test func aCertificateIsTrustedWhenItsRootIs() async throws {
         let roots = FileManager.default.temporaryDirectory.appendingPathComponent("roots-\(UUID().uuidString).pem").path
-        try Data(TestServer.certificate.utf8).write(to: URL(fileURLWithPath: roots))
+        try Data(TestCertificate.pem.utf8).write(to: URL(fileURLWithPath: roots))
         defer { try? FileManager.default.removeItem(atPath: roots) }
-        try await TestServer.with([Self.ok], usesTLS: true) { url, _ async throws in
+        try await ScriptedServer.start(responses: [Self.ok], usesTLS: true).use { url, _ async throws in
             #expect(try await send(.init("GET", url), by: HTTPClient(Dialer(trusting: roots))) == "200 ok")
             let words = "its certificate is not trusted, or not for this name"
             await #expect(throws: HTTPClient.Failure.unanswered(words)) {
@@ -165,9 +169,9 @@ import Testing
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent("roots-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
-        try Data(TestServer.certificate.utf8).write(to: folder.appendingPathComponent(file))
+        try Data(TestCertificate.pem.utf8).write(to: folder.appendingPathComponent(file))
         let client = HTTPClient(Dialer(environment: [name: folder.path + path]))
-        try await TestServer.with([Self.ok], usesTLS: true) { url, _ async throws in
+        try await ScriptedServer.start(responses: [Self.ok], usesTLS: true).use { url, _ async throws in
             let answer = try? await send(.init("GET", url), by: client)
             #expect(answer == (isTrusted ? "200 ok" : nil))
         }

@@ -1,10 +1,11 @@
 import CivilTime
 import SeededTesting
 import Suggestions
+import TestTraits
 import Testing
 import WireJSON
 
-@Suite("Anything at all as input")
+@Suite("Anything at all as input", .alone)
 struct SuggestionsFuzzTests {
     private static let pieces = [
         "I", "will", "I'll", "can you", "please", "not", "never", "remind me", "let's", "revisit", "talk", "later",

@@ -3,15 +3,15 @@ import Testing
 
 /// The style of the source, kept by a test.
 @Suite struct TidyTests {
-    private static let root = URL(fileURLWithPath: #filePath)
+    static let root = URL(fileURLWithPath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-    private struct Source {
+    struct Source {
         let path: String
         let lines: [Substring]
     }
 
-    private static func sources(under folder: String) throws -> [Source] {
+    static func sources(under folder: String) throws -> [Source] {
         let base = root.appendingPathComponent(folder)
         let files = FileManager.default.enumerator(at: base, includingPropertiesForKeys: nil)
         return try (files?.compactMap { $0 as? URL } ?? []).filter { $0.pathExtension == "swift" }.map { url in

@@ -3,6 +3,7 @@ import ContractProxy
 import ContractReport
 import Logging
 import OpenAPIContract
+import SocketTesting
 import Testing
 import WireJSON
 
@@ -28,10 +29,10 @@ enum TestDocument {
 
 /// Runs `body` against a proxy in front of a server that answers by `script`.
 func withProxy<Value>(
-    _ script: [[ScriptedUpstream.Step]], _ configure: (inout ProxyOptions) -> Void = { _ in },
-    _ body: (RunningProxy, ScriptedUpstream) async throws -> Value
+    _ script: [[ScriptedServer.Step]], _ configure: (inout ProxyOptions) -> Void = { _ in },
+    _ body: (RunningProxy, ScriptedServer) async throws -> Value
 ) async throws -> Value {
-    let upstream = try await ScriptedUpstream.start(script)
+    let upstream = try await ScriptedServer.start(script)
     let value = try await withProxy(to: upstream.url, configure) { try await body($0, upstream) }
     try await upstream.stop()
     return value
@@ -73,7 +74,7 @@ let getJobs = "GET /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\n\r\n"
 extension RunningProxy {
     /// Sends one request on a connection of its own, and waits for a response that ends with `end`.
     func exchange(_ request: String, until end: String = "}") async throws -> String {
-        let client = try await RawClient.open(port: port)
+        let client = try await RawConnection.open(port: port)
         try await client.send(request)
         let text = try await client.received(until: end)
         await client.close()

@@ -1,6 +1,7 @@
 import Logging
 import MockCore
 import MockServer
+import SocketTesting
 import Testing
 
 /// Runs `body` against a server of its own on a free port.

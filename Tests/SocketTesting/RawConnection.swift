@@ -9,8 +9,8 @@ import Synchronization
 #endif
 
 /// A client connection that sends exact bytes and exposes the bytes that it receives.
-final class RawConnection: Sendable {
-    struct TimedOut: Error { let waitingFor: String }
+package final class RawConnection: Sendable {
+    package struct TimedOut: Error { let waitingFor: String }
 
     private struct Received {
         var bytes: [UInt8] = []
@@ -49,11 +49,11 @@ final class RawConnection: Sendable {
         self.collector = collector
     }
 
-    static func open(port: Int) async throws -> RawConnection {
+    package static func open(port: Int) async throws -> RawConnection {
         try await open { try await $0.connect(host: "127.0.0.1", port: port).get() }
     }
 
-    static func open(unixSocket path: String) async throws -> RawConnection {
+    package static func open(unixSocket path: String) async throws -> RawConnection {
         try await open { try await $0.connect(unixDomainSocketPath: path).get() }
     }
 
@@ -66,30 +66,34 @@ final class RawConnection: Sendable {
         return RawConnection(channel: try await connect(bootstrap), collector: collector)
     }
 
-    func send(_ text: String) async throws { try await send(Array(text.utf8)) }
+    package func send(_ text: String) async throws { try await send(Array(text.utf8)) }
 
-    func send(_ bytes: [UInt8]) async throws { try await channel.writeAndFlush(ByteBuffer(bytes: bytes)) }
+    package func send(_ bytes: [UInt8]) async throws { try await channel.writeAndFlush(ByteBuffer(bytes: bytes)) }
 
     /// Tells the server that nothing more will be sent.
-    func closeOutput() async throws { try await channel.close(mode: .output) }
+    package func closeOutput() async throws { try await channel.close(mode: .output) }
 
-    func close() async { try? await channel.close() }
+    package func close() async { try? await channel.close() }
 
     /// Everything that has arrived and was not taken yet.
-    var text: String { collector.received.withLock { String(decoding: $0.bytes, as: UTF8.self) } }
+    package var bytes: [UInt8] { collector.received.withLock { $0.bytes } }
 
-    var isClosedByServer: Bool { collector.received.withLock { $0.isClosed } }
+    package var text: String { String(decoding: bytes, as: UTF8.self) }
+
+    package var isClosedByServer: Bool { collector.received.withLock { $0.isClosed } }
 
     /// Whether the server has ended the connection with a TCP reset.
-    var isResetByServer: Bool { collector.received.withLock { $0.isReset } }
+    package var isResetByServer: Bool { collector.received.withLock { $0.isReset } }
 
     /// Pauses or resumes reading from the socket.
-    func setReading(_ isReading: Bool) async throws { try await channel.setOption(.autoRead, value: isReading).get() }
+    package func setReading(_ isReading: Bool) async throws {
+        try await channel.setOption(.autoRead, value: isReading).get()
+    }
 
     /// Takes the next whole response.
     ///
     /// - Parameter hasBody: Pass false after a HEAD, whose response has a length but no body.
-    func response(hasBody: Bool = true, within limit: Duration = .seconds(10)) async throws -> RawResponse {
+    package func response(hasBody: Bool = true, within limit: Duration = .seconds(10)) async throws -> RawResponse {
         try await eventually("an answer; so far: \(text.prefix(200))", within: limit) {
             collector.received.withLock { received in
                 guard let (response, length) = RawResponse.parse(received.bytes, hasBody: hasBody) else { return nil }
@@ -99,14 +103,32 @@ final class RawConnection: Sendable {
         }
     }
 
+    /// Waits until the received text ends with `end`, and returns all of it.
+    package func received(until end: String) async throws -> String {
+        try await eventually("\(end); so far: \(text.prefix(500))") {
+            collector.received.withLock { $0.bytes.suffix(end.utf8.count).elementsEqual(end.utf8) } ? text : nil
+        }
+    }
+
+    package func received(atLeast count: Int) async throws {
+        try await eventually("\(count) bytes", within: .seconds(30)) { bytes.count >= count ? () : nil }
+    }
+
+    /// Waits until the server has closed the connection, closes this end too, and returns the received text.
+    package func receivedUntilClose(within limit: Duration = .seconds(10)) async throws -> String {
+        try await closedByServer(within: limit)
+        await close()
+        return text
+    }
+
     /// Waits until the server has closed the connection.
-    func closedByServer(within limit: Duration = .seconds(10)) async throws {
+    package func closedByServer(within limit: Duration = .seconds(10)) async throws {
         try await eventually("the end of the connection", within: limit) { isClosedByServer ? () : nil }
     }
 }
 
 /// Polls `look` until it returns a value, and throws after `limit`.
-func eventually<Value>(
+package func eventually<Value>(
     _ what: @autoclosure () -> String, within limit: Duration = .seconds(10), _ look: () async throws -> Value?
 ) async throws -> Value {
     let deadline = ContinuousClock.now + limit

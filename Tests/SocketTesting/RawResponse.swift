@@ -1,14 +1,14 @@
-import WireJSON
+package import WireJSON
 
 /// A response as it came off the socket.
-struct RawResponse: Equatable {
-    var status: Int
+package struct RawResponse: Equatable, Sendable {
+    package var status: Int
     /// The status line and the headers, as sent.
-    var head: String
-    var body: String
+    package var head: String
+    package var body: String
 
     /// The first header `name`, compared without case.
-    func header(_ name: String) -> String? {
+    package func header(_ name: String) -> String? {
         for line in head.split(separator: "\r\n").dropFirst() {
             let parts = line.split(separator: ":", maxSplits: 1)
             if parts.count == 2, parts[0].lowercased() == name.lowercased() {
@@ -18,7 +18,7 @@ struct RawResponse: Equatable {
         return nil
     }
 
-    var json: JSON? { try? JSON.parse(body) }
+    package var json: JSON? { try? JSON.parse(body) }
 
     /// Returns the first response and its length in bytes, or nil if it is incomplete.
     static func parse(_ bytes: [UInt8], hasBody: Bool) -> (RawResponse, length: Int)? {
