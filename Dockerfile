@@ -20,7 +20,9 @@ WORKDIR /data
 ENV TMPDIR=/data
 # Not in CMD, which the arguments of `docker run` replace.
 ENV SCHEDULER0_MOCK_HOST=0.0.0.0
+ENV SCHEDULER0_MOCK_PORT=7070
 EXPOSE 7070
-HEALTHCHECK --interval=10s --timeout=6s --start-period=2s CMD ["scheduler0-mock", "healthcheck"]
+# A fault such as `starting` must not make the container unhealthy.
+HEALTHCHECK --interval=10s --timeout=6s --start-period=2s CMD ["scheduler0-mock", "healthcheck", "--ignore-faults"]
 ENTRYPOINT ["scheduler0-mock"]
 CMD ["serve"]

@@ -49,7 +49,7 @@ PYTEST_FLAGS   = -p no:cacheprovider -ra --durations=10 "--junitxml=$(JUNIT)/pyt
 swift_test     = mkdir -p "$(JUNIT)" && BUILD=$(1) bash .ci/swift-test --xunit-output "$(JUNIT)/swift.xml"
 script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 
-LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go
+LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go lint-workflows
 
 .PHONY: help run build debug release swift check test test-all test-extra test-wheel test-e2e wheel debug-wheel environments \
 	logged-debug logged-release logged-environments test-and-go-on \
@@ -82,7 +82,7 @@ help:
 	@echo "make sweep-score    count the bugs that the sweep finds in IntegrationTests/sweep (slow)"
 	@echo "make bench          measure the figures in docs/performance.md, in turns with the last release"
 	@echo "make soak           check that memory stays flat under a long load"
-	@echo "make lint           run swift-format, ruff, mypy, deno lint, gofmt and go vet"
+	@echo "make lint           run swift-format, ruff, mypy, deno lint, gofmt, go vet and actionlint"
 	@echo "make swift ARGS=…   run SwiftPM with this Makefile's flags, as in ARGS='test --filter FiringTests'"
 	@echo "make format         format the Swift sources"
 
@@ -299,6 +299,13 @@ lint-go:
 	@bash .ci/packages go
 	@for module in $$(git ls-files '*go.mod'); do echo "go: $$module"; \
 		(cd "$$(dirname $$module)" && ! gofmt -l . | grep . && go vet ./...) || exit 1; done
+
+# Debian has no actionlint, so it comes from conda-forge.
+lint-workflows:
+	@tool=.venv/actionlint/bin/actionlint; \
+	if [ ! -x $$tool ] && ! command -v micromamba >/dev/null; then echo "actionlint: skipped, it needs micromamba"; exit; fi; \
+	[ -x $$tool ] || micromamba create --quiet --yes --prefix "$(CURDIR)/.venv/actionlint" --channel=conda-forge actionlint=1.7.12; \
+	$$tool -shellcheck= -pyflakes= .github/workflows/*.yml
 
 lint-swift:
 	swift format lint --strict --parallel --recursive $(SOURCES)

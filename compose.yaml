@@ -2,8 +2,8 @@
 services:
   scheduler0:
     build: .
-    # With --database the jobs are still there after a restart.
-    command: [serve, --database, /data/scheduler0.db]
+    # With --database the jobs are still there after a restart. The current SDKs need API level 1.2.
+    command: [serve, --database, /data/scheduler0.db, --api-level, "1.2"]
     volumes: [scheduler0:/data]
     # For you: the web UI, and the control API under /__admin.
     ports: ["127.0.0.1:7070:7070"]

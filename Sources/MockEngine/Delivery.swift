@@ -25,6 +25,8 @@ public struct Delivery: Sendable, Identifiable {
     package var isForHandler = false
     /// Whether it goes to a target of `deliver_to` or `--forward-to` instead of the executor's own URL.
     package var isForwarded = false
+    /// The addresses of its world, by which the server recognises its own sinks.
+    package var addresses: WorldAddresses?
     /// The copies that a fault adds.
     package var copies: WebhookCopies?
     /// Whether it is a copy that a fault added.
@@ -32,6 +34,9 @@ public struct Delivery: Sendable, Identifiable {
     /// Says whether a redirect may lead to a `host:port`; nil allows all.
     package var allowsRedirect: (@Sendable (String) -> Bool)?
     package static let secretHeader = "X-Webhook-Secret"
+
+    /// The URL to connect to. It differs from `url` for a sink under an address that only clients can reach.
+    package var insideURL: String { addresses?.insideURL(ofSink: url) ?? url }
 
     package var isForSink: Bool { url.contains("/__sink/") }
 

@@ -22,7 +22,8 @@ package final class Engine {
     /// When the world was made, by its own clock.
     package var createdAt: Instant
     /// This world's URL, such as `http://127.0.0.1:7070/worlds/a`. It is final only once the server listens.
-    package var baseURL: String
+    package var baseURL: String { didSet { addresses = WorldAddresses(baseURL: baseURL, hosts: addresses.hosts) } }
+    package var addresses: WorldAddresses
     /// Internal errors, such as a failed SQL statement. The server logs and removes them.
     package var failures: [String] = []
 
@@ -39,6 +40,7 @@ package final class Engine {
         clock = WorldClock(mode: .real, wall: wall)
         createdAt = wall
         self.baseURL = baseURL
+        addresses = WorldAddresses(baseURL: baseURL)
     }
 
     /// Registers an API's jobs for firing. The engine calls `open` for each batch of runs.

@@ -6,6 +6,8 @@ import UserInput
 /// It requests `/api/v1/healthcheck`, which needs neither credentials nor the control API.
 public struct HealthProbe: Sendable {
     public let baseURL: String
+    /// Whether to request a mock's OpenAPI document instead, which no fault affects and which needs no token either.
+    package var ignoresFaults = false
 
     /// Returns nil unless `baseURL` is an http or https URL, such as `http://127.0.0.1:7070`.
     public init?(baseURL: String) {
@@ -35,10 +37,10 @@ public struct HealthProbe: Sendable {
 
     private func ask(_ client: HTTPClient, within limit: Duration) async -> String? {
         let limit = max(.milliseconds(1), limit)
-        var url = "\(baseURL)/api/v1/healthcheck"
+        var url = baseURL + (ignoresFaults ? "/openapi.json" : "/api/v1/healthcheck")
         if await client.isLocalMockWithTLS(url, within: limit) { url = HTTPClient.withoutTLS(url) }
         do throws(HTTPClient.Failure) {
-            let answer = try await client.send(HTTPClient.Request("GET", url), within: limit)
+            let answer = try await client.send(HTTPClient.Request(ignoresFaults ? "HEAD" : "GET", url), within: limit)
             return answer.status == 200 ? nil : "it returned \(answer.status)"
         } catch {
             return "\(error)"

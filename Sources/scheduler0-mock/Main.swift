@@ -2,16 +2,30 @@ import ArgumentParser
 import CScheduler0Library
 import MockServer
 
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
+
 /// Runs the command line and turns its outcome into an exit code: 0 fine, 1 a check failed, 2 wrong use or cannot start.
 @main
 enum Main {
     static func main() {
         use_own_name_service()
         let_memory_grow()
+        endOnSignalsAsFirstProcess()
         let arguments = Array(CommandLine.arguments.dropFirst())
         // (`exec` must not have a second thread so early: see ChildProcess.)
         if arguments.first.map({ $0 == "serve" || $0.hasPrefix("-") }) ?? true { MockServer.prepare() }
         exit(outcome(of: arguments))
+    }
+
+    /// Linux ignores a signal for which a container's first process has no handler. A command that cleans up before it
+    /// ends replaces this handler with its own.
+    private static func endOnSignalsAsFirstProcess() {
+        guard getpid() == 1 else { return }
+        for number in [SIGINT, SIGTERM] { signal(number) { _exit(128 + $0) } }
     }
 
     private static func run(_ parsed: any ParsableCommand, _ arguments: [String]) throws {

@@ -21,6 +21,7 @@ def check(folder, command, expected):
     code, output = run(folder, *shlex.split(command), PYTHONDONTWRITEBYTECODE="1")
     lines = ["(?:.*\n)*?" if line == "…" else re.escape(line).replace("…", ".*") + "\n" for line in expected]
     assert re.fullmatch("".join(lines), output), f"{command}\n{output}"
+    assert "DeprecationWarning" not in output
     assert code == ("failed" in expected[-1]), output
 
 
@@ -40,3 +41,8 @@ def test_each_step_prints_what_the_page_shows(tmp_path, page, commands):
             file.write_text(text if verb == "Save this as" else f"{file.read_text()}\n{text}")
             verb = None
     assert commands == 0
+
+
+def test_the_tutorial_installs_packages_with_which_its_steps_are_tested():
+    (names,) = re.findall(r"^pip install (.*)", (ROOT / "docs/tutorial.md").read_text(), re.MULTILINE)
+    assert set(names.split()) <= set((ROOT / ".ci/requirements/e2e.txt").read_text().split())

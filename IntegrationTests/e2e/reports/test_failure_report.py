@@ -79,7 +79,11 @@ def test_an_application_on_the_wall_clock_is_pointed_out(scheduler0_mock):
     send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2020-01-02", "endDate": "2099-01-01"}])
     assert "clocks differ" not in report(world)
     assert "clocks differ" not in report(world, "?applicationTime=2020-01-01T00:00:30Z")
-    assert "the application's shows 2020-02-01T00:00:00Z" in report(world, "?applicationTime=2020-02-01T00:00:00Z")
+    *others, last = report(world, "?applicationTime=2020-06-01T00:00:00Z").splitlines()
+    assert "the application's shows 2020-06-01T00:00:00Z" in last and "clocks differ" not in "".join(others)
+    send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": "2020-06-02T00:00:00Z"}])
+    text = report(world, "?applicationTime=2020-06-01T00:00:00Z")
+    assert "sent 2020-06-02T00:00:00Z" in text.splitlines()[1] and text.count("clocks differ") == 1
     soon = (datetime.now(timezone.utc) + timedelta(hours=1)).strftime("%Y-%m-%dT%H:%M:%SZ")
     send(world, "POST", "/api/v1/jobs", [{**JOB, "startDate": soon}])
     assert f"sent {soon}, which is near the wall clock\n  Do this." in report(world, "?clockAdvice=Do%20this.")

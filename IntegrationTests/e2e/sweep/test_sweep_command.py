@@ -107,3 +107,8 @@ def test_a_name_and_not_the_wording_makes_a_hidden_error_a_finding(cli, words, i
 
 def test_the_page_of_rules_is_up_to_date(cli):
     assert cli("sweep", "--rules").stdout == (ROOT / "docs/sweep-rules.md").read_text()
+
+
+@pytest.mark.parametrize("limit, is_valid", [("20", True), ("20.5", True), ("2d", True), ("0", False)])
+def test_the_timeout_is_seconds_or_a_duration(cli, limit, is_valid):
+    assert ("is invalid for '--timeout" not in cli("sweep", "--timeout", limit, "--", "true").stderr) == is_valid

@@ -1,11 +1,10 @@
 import CivilTime
 import HTTPSyntax
+import OpenAPIContract
 import WireJSON
 
 /// The differences between a response and an SDK's value that lose no information.
 extension JSON {
-    private static let groupsOfUUID = [8, 4, 4, 4, 12]
-
     /// Whether this is one of the ways in which languages write "no value".
     var isUnset: Bool {
         switch self {
@@ -32,9 +31,7 @@ extension JSON {
             if sent.utf8.elementsEqual(own.utf8) || (try? JSON.parse(sent)) == decoded { return true }
             // A model may encode what it has parsed in its own way.
             if let parsed = parsedString { return decoded.parsedString.map { $0 == parsed } ?? false }
-            if sent.split(separator: "-").map(\.count) == Self.groupsOfUUID {
-                return sent.lowercased() == own.lowercased()
-            }
+            if UUIDText.matches(sent.utf8) { return sent.lowercased() == own.lowercased() }
             if let url = Self.normalisedURL(sent) { return url == Self.normalisedURL(own) }
             guard let instant = Instant(text: sent, in: .utc) else { return false }
             return instant == Instant(text: own, in: .utc)

@@ -32,7 +32,8 @@ public struct ControlDocument: Sendable {
         case .operation(let operation, let texts):
             return ControlCall(
                 operation: operation, parameters: try parameters(of: operation, texts, call),
-                body: try body(of: operation, call), rawBody: call.file.map(LongBody.file) ?? .bytes(call.body))
+                body: try body(of: operation, call), rawBody: call.file.map(LongBody.file) ?? .bytes(call.body),
+                host: call.header("Host"))
         }
     }
 
@@ -120,4 +121,6 @@ public struct ControlCall: Sendable {
     public let body: ControlValues
     /// The unparsed body, for operations whose body may be too large for memory (`x-long-body`).
     public let rawBody: LongBody
+    /// The request's `Host`. A call from inside the process has none.
+    package var host: String?
 }

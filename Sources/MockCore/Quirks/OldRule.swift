@@ -21,6 +21,12 @@ enum OldRule {
     case restoresForgetBackups
     /// The four quirks of reports and backups did not exist.
     case noReportOrBackupQuirks
+    /// A world knew its sinks only under the address at which its server listened.
+    case sinksHaveOneAddress
+    /// A time that Go reads and RFC 3339 does not, such as one with a decimal comma, was not read.
+    case noLenientGoTimes
+    /// A run by hand counted as a retry of a run that had failed at the same instant.
+    case runsOfOneInstantMerge
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -29,6 +35,7 @@ enum OldRule {
         case .controlMeetsJobFaults, .accountsShareOtherJobs, .earlyWebhooksLeaveNoTrace: 2
         case .reportsAreOnlyAdded, .reportsChangeAnyJob, .ownNodeStays: 2
         case .restoresForgetBackups, .noReportOrBackupQuirks: 2
+        case .sinksHaveOneAddress, .noLenientGoTimes, .runsOfOneInstantMerge: 3
         }
     }
 }

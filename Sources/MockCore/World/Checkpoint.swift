@@ -18,6 +18,8 @@ package struct Checkpoint: Sendable {
     var snapshots: [String: Snapshot] = [:]
     var forwarding: Forwarding?
     var lastWebhookID: Delivery.ID = 0
+    /// See `WorldAddresses.hosts`.
+    var hosts: [String] = []
 
     package var byteCount: Int { snapshots.values.reduce(state?.byteCount ?? 0) { $0 + $1.byteCount } }
 }
@@ -36,6 +38,7 @@ extension Checkpoint {
     /// - Parameter lastWebhookID: The last ID from before the reset, since a seed may send webhooks at once.
     package init(afterResetOf world: World, lastWebhookID: Delivery.ID) {
         self.init(snapshots: world.snapshots, forwarding: world.shared.forwarding, lastWebhookID: lastWebhookID)
+        hosts = world.engine.addresses.hosts
     }
 }
 
@@ -47,6 +50,7 @@ extension World {
         try self.init(unopened: options, databasePath: nil, document: document, wall: wall)
         snapshots = checkpoint.snapshots
         shared.forwarding = checkpoint.forwarding
+        for host in checkpoint.hosts { noteAddress(host: host) }
         engine.deliveries = ActiveDeliveries(lastID: checkpoint.lastWebhookID)
         if let state = checkpoint.state { try state.restore(into: self) } else { try open(wall: wall) }
         if checkpoint.isUntouched { noteSeeded() }

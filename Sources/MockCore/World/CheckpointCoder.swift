@@ -31,6 +31,7 @@ package final class CheckpointCoder {
             "lastWebhookId": .int(checkpoint.lastWebhookID), "untouched": .bool(checkpoint.isUntouched),
         ]
         if let forwarding = checkpoint.forwarding { object["forwarding"] = forwarding.json }
+        if !checkpoint.hosts.isEmpty { object["hosts"] = .array(checkpoint.hosts.map(JSON.string)) }
         if let state = checkpoint.state { object["world"] = try json(state) }
         var snapshots: [JSON] = []
         for (name, snapshot) in checkpoint.snapshots.sorted(by: { $0.key < $1.key }) {
@@ -78,6 +79,7 @@ package final class CheckpointCoder {
         var checkpoint = Checkpoint(
             isUntouched: json["untouched"] == true, lastWebhookID: try count("lastWebhookId", of: json))
         if let forwarding = json["forwarding"] { checkpoint.forwarding = try Forwarding(ControlValues(forwarding)) }
+        checkpoint.hosts = json["hosts"]?.arrayValue?.compactMap(\.stringValue) ?? []
         checkpoint.state = try json["world"].map(snapshot)
         for row in try field("snapshots", of: json, \.arrayValue) {
             let name = try field("name", of: row, \.stringValue)

@@ -153,8 +153,9 @@ extension World {
     /// Passes a webhook directly to a sink of this world. Returns nil if it has a fault or must be sent over HTTP.
     public func handToSink(_ delivery: Delivery, wall: Instant) -> SinkResponse? {
         let sinks = baseURL + "/__sink/"
-        guard delivery.fault == nil, delivery.url.hasPrefix(sinks) else { return nil }
-        let name = String(delivery.url.dropFirst(sinks.count).prefix { $0 != "/" })
+        let target = delivery.url.hasPrefix(sinks) ? delivery.url : delivery.insideURL
+        guard delivery.fault == nil, target.hasPrefix(sinks) else { return nil }
+        let name = String(target.dropFirst(sinks.count).prefix { $0 != "/" })
         let isPlain = name.utf8.allSatisfy { byte in
             byte | 0x20 &- UInt8(ascii: "a") < 26 || byte &- UInt8(ascii: "0") < 10 || "-_.".utf8.contains(byte)
         }

@@ -18,8 +18,8 @@ extension World {
         var values = entry.parameters, rule = FaultRule()
         for (key, value) in parameters { values[key] = value }
         values["injected"] = JSON.bool(true)
-        // The redirect must lead back here, not to another server.
-        if fault == "follower" { values["leader"] = JSON.string(baseURL) }
+        // The redirect must lead back here, under an address that the client can reach.
+        if fault == "follower" { values["leader"] = JSON.string(engine.addresses.latestURL) }
         if fault == "drip" { values["delay"] = JSON.string("PT0.001S") }
         (rule.times, rule.after) = (1, Int64(after))
         if let operation, entry.conditions.contains(.operation) { rule.place[.operation] = JSON.string(operation) }

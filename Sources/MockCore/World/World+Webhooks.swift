@@ -28,6 +28,14 @@ extension World {
         }
     }
 
+    /// Remembers the `Host` under which a client has reached this world. A reset does not forget it.
+    package func noteAddress(host: String?) {
+        if let host, !options.usesOldRule(.sinksHaveOneAddress) { engine.addresses.add(host: host) }
+    }
+
+    /// This world's URL for a client that sends this `Host`.
+    package func url(at host: String?) -> String { engine.addresses.url(at: host) }
+
     /// The base URL of `PUT forwarding`, or else of `--forward-to`.
     package var forwardingBase: String? { shared.forwarding?.base ?? options.forwardTo }
 

@@ -21,6 +21,7 @@ struct DeliveryRequest: Sendable {
     var url: String
     var headers: Headers
     var body: [UInt8]
+    var addresses: WorldAddresses?
 
     /// Returns the request that follows a redirect, or nil if the response is final.
     ///
@@ -30,7 +31,8 @@ struct DeliveryRequest: Sendable {
         guard [301, 302, 303, 307, 308].contains(status), let location, !location.isEmpty else { return nil }
         let resolved = URLParts(url).resolving(location)
         var next = self
-        next.url = resolved.origin + resolved.target
+        let nextURL = resolved.origin + resolved.target
+        next.url = addresses?.insideURL(ofSink: nextURL) ?? nextURL
         guard let base = HTTPAddress(url), let target = HTTPAddress(next.url)?.server else {
             throw .badLocation(location)
         }
@@ -61,6 +63,8 @@ extension DeliveryRequest {
     }
 
     init(_ delivery: Delivery) {
-        self.init(method: delivery.method, url: delivery.url, headers: delivery.headers, body: delivery.body)
+        self.init(
+            method: delivery.method, url: delivery.insideURL, headers: delivery.headers, body: delivery.body,
+            addresses: delivery.addresses)
     }
 }

@@ -25,8 +25,19 @@ extension Recording.Action {
     }
 }
 
+extension WorldInput.Kind {
+    /// The `Host` of a client's request. A world learns its addresses only from what a replay repeats.
+    var recordedHost: String? {
+        switch self {
+        case .api(let request): request.header("Host")
+        case .control(let call, let properties): properties.isRecorded ? call.host : nil
+        case .sink, .webhook, .tick: nil
+        }
+    }
+}
+
 extension HTTPRequest {
-    /// The request that leads to this control call. Headers are left out: one of them is the admin token.
+    /// The request that leads to this control call. Of its headers only `Host` is kept: another is the admin token.
     fileprivate init(repeating call: ControlCall) {
         var path = call.operation.pathTemplate
         var query: [(name: String, value: String)] = []
@@ -39,6 +50,7 @@ extension HTTPRequest {
             }
         }
         self.init(method: call.operation.method, path: path, query: query)
+        if let host = call.host { headers.append(("Host", host)) }
         switch call.rawBody {
         case .bytes(let bytes): body = bytes
         case .file(let long): file = long

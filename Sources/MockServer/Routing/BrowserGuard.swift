@@ -6,7 +6,7 @@ import MockCore
 /// Browsers identify the page in `Origin` and the server in `Host`. Other clients send no `Origin`, and may use any
 /// host name that a third party cannot register.
 struct BrowserGuard: Sendable {
-    /// Further host names to accept. IP addresses and names without a dot are always accepted.
+    /// Further host names to accept, on any port. IP addresses and names without a dot are always accepted.
     var allowedHosts: Set<String> = []
     /// Origins whose pages may call the Flask-APScheduler API.
     var allowedOrigins: Set<String> = []
@@ -36,11 +36,11 @@ struct BrowserGuard: Sendable {
 
     private func isOwn(_ name: String) -> Bool {
         !name.contains(".") || Self.isAddress(name) || name.hasSuffix(".localhost") || name == "host.docker.internal"
-            || allowedHosts.contains(name)
+            || allowedHosts.contains { ServerOptions.hostName(in: $0) == name }
     }
 
     /// Returns a host name in lower case, without its port or trailing dot.
-    private static func name(_ host: String) -> String {
+    fileprivate static func name(_ host: String) -> String {
         guard !host.hasPrefix("[") else { return host }
         let name = host.lowercased().prefix { $0 != ":" }
         return String(name.hasSuffix(".") ? name.dropLast() : name)
@@ -49,5 +49,12 @@ struct BrowserGuard: Sendable {
     private static func isAddress(_ name: String) -> Bool {
         let parts = name.split(separator: ".", omittingEmptySubsequences: false)
         return name.hasPrefix("[") || (parts.count == 4 && parts.allSatisfy { UInt8($0) != nil })
+    }
+}
+
+extension ServerOptions {
+    /// The name in an entry of `allowedHosts`, which may be written with a port or as a URL.
+    package static func hostName(in entry: String) -> String {
+        BrowserGuard.name(URLParts(entry).hostAndPort ?? URLParts("//\(entry)").hostAndPort ?? entry)
     }
 }

@@ -13,18 +13,24 @@ extension FailureReport {
             }
     }
 
+    /// Whether the application's clock may differ from the world's. Only some test runners can tell.
+    private var mayHaveOtherClock: Bool { applicationTime.map { $0.distance(from: facts.now) > .minutes(1) } ?? true }
+
+    private var adviceOnClock: String { clockAdvice ?? "Give the application the world's time: GET /__admin/clock." }
+
+    /// Leads the report if a request has a date from the application's own clock.
     var otherClock: [String] {
-        let evidence: String
-        if let applicationTime {
-            guard applicationTime.distance(from: facts.now) > .minutes(1) else { return [] }
-            evidence = "the application's shows \(applicationTime)"
-        } else if let date = requests.lazy.compactMap({ $0.row.date(near: facts.wall) }).first {
-            evidence = "the application sent \(date), which is near the wall clock"
-        } else {
-            return []
-        }
-        let advice = clockAdvice ?? "Give the application the world's time: GET /__admin/clock."
-        return ["the clocks differ: \(evidence)", "  \(advice)"]
+        guard mayHaveOtherClock else { return [] }
+        let time = applicationTime ?? facts.wall
+        guard let date = requests.lazy.compactMap({ $0.row.date(near: time) }).first else { return [] }
+        let clock = applicationTime == nil ? "the wall clock" : "its own clock"
+        return ["the clocks differ: the application sent \(date), which is near \(clock)", "  \(adviceOnClock)"]
+    }
+
+    /// Ends the report otherwise, because most applications with another clock never use it for a job.
+    var unusedOtherClock: [String] {
+        guard let applicationTime, mayHaveOtherClock, otherClock.isEmpty else { return [] }
+        return ["note: the clocks differ, and the application's shows \(applicationTime). \(adviceOnClock)"]
     }
 }
 

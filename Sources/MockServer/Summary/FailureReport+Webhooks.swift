@@ -8,7 +8,8 @@ extension FailureReport {
     var webhooks: [String] {
         var arrived = Groups(), failed = Groups()
         for delivery in deliveries {
-            var place = delivery.maskedURL.replacing("\(facts.url)/__sink/", with: "the sink ")
+            var place = delivery.maskedURL
+            for url in [facts.url, facts.insideURL] { place.replace("\(url)/__sink/", with: "the sink ") }
             if let redirect = delivery.delivered.redirects.last { place += " (redirected, as \(redirect.method))" }
             let outcome = delivery.delivered.outcome
             if outcome.succeeded {

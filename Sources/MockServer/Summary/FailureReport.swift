@@ -26,7 +26,7 @@ struct FailureReport {
             clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, unsentWebhooks, faults,
             ignored, differences, quirks,
         ]
-        return parts.flatMap(\.self)
+        return parts.flatMap(\.self) + unusedOtherClock
     }
 
     private var quota: [String] {

@@ -9,7 +9,7 @@ enum TestSummary {
         guard let world = context.worlds.find(context.name) else {
             return AdminProblem.unknownWorld(context.name.text).response
         }
-        let lines = await report(of: world, context.call.parameters)
+        let lines = await report(of: world, context.call.parameters, host: context.call.host)
         let accepted = (try? world.test.setUp())?.strictMode.acceptedDifferences ?? []
         let strictMode = StrictMode(rules: [.strict], acceptedDifferences: accepted)
         let failures = strictMode.failures(in: world.reports.own.report).map(\.finding.line)
@@ -17,9 +17,9 @@ enum TestSummary {
     }
 
     /// The lines of the failure report, not escaped yet. `runner` has `applicationTime` and `clockAdvice`.
-    static func report(of world: ServedWorld, _ runner: ControlValues) async -> [String] {
+    static func report(of world: ServedWorld, _ runner: ControlValues, host: String?) async -> [String] {
         await LongWork.run {
-            let facts = await world.withTurn { WorldFacts($0) }
+            let facts = await world.withTurn { WorldFacts($0, host: host) }
             let report = FailureReport(
                 facts: facts, requests: world.requests.rows.all.map(MaskedRequest.init),
                 deliveries: world.deliveries.rows.all, pending: world.pending.rows,

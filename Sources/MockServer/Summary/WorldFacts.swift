@@ -3,7 +3,9 @@ import MockCore
 
 /// What the failure report needs from the core, read in one turn.
 struct WorldFacts: Sendable {
+    /// The world's URL for the test runner, and for the server itself.
     let url: String
+    let insideURL: String
     let now: Instant
     let wall: Instant
     let clockMode: String
@@ -18,11 +20,12 @@ struct WorldFacts: Sendable {
     /// The active quirks about unset dates. They affect nearly every response, so `metQuirks` does not track them.
     let dateQuirks: [Quirk]
 
-    init(_ turn: WorldTurn) {
+    init(_ turn: WorldTurn, host: String?) {
         let world = turn.world
         // This loads a seed that is still awaited, and runs what has fallen due.
         world.tick(wall: turn.wall)
-        url = world.baseURL
+        url = world.url(at: host)
+        insideURL = world.baseURL
         now = turn.now
         wall = turn.wall
         clockMode = world.clockMode

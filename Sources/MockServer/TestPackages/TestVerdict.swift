@@ -1,7 +1,7 @@
 import CivilTime
 import MockCore
-import SweepPlanner
 import Secrets
+import SweepPlanner
 import WireJSON
 
 /// `POST test/verdict`: whether a test has failed, and everything that its package has to print and do.
@@ -28,7 +28,7 @@ enum TestVerdict {
         let hasFailed = body.text("outcome") == "failed" || !failure.isEmpty
         var report: [String] = []
         if hasFailed || isUnfinished {
-            report = await TestSummary.report(of: world, body)
+            report = await TestSummary.report(of: world, body, host: context.call.host)
             report += body.list("handlerErrors").flatMap(describe)
         }
         let now = await world.withTurn { $0.now }

@@ -121,6 +121,7 @@ actor WorldActor {
 
     private func begin(_ kind: WorldInput.Kind) -> WorldInput {
         if case .webhook = kind {} else { readClock() }
+        world.noteAddress(host: kind.recordedHost)
         return hooks.begin(kind, in: turn)
     }
 

@@ -1,15 +1,5 @@
-/// UUIDs, JSON pointers and base64.
+/// JSON pointers and base64.
 enum IdentifierFormats {
-    static func isUUID(_ bytes: Bytes) -> Bool {
-        guard bytes.count == 36 else { return false }
-        return zip(0..., bytes).allSatisfy { place, byte in
-            switch place {
-            case 8, 13, 18, 23: byte == UInt8(ascii: "-")
-            default: byte.isHexDigit
-            }
-        }
-    }
-
     /// RFC 6901.
     static func isJSONPointer(_ bytes: Bytes) -> Bool {
         guard bytes.isEmpty || bytes.first == UInt8(ascii: "/") else { return false }

@@ -51,7 +51,7 @@ enum StringFormat: String, CaseIterable, Sendable {
         case .uriReference: URIFormats(isInternational: false).isReference(bytes)
         case .iri: URIFormats(isInternational: true).isURI(bytes)
         case .iriReference: URIFormats(isInternational: true).isReference(bytes)
-        case .uuid: IdentifierFormats.isUUID(bytes)
+        case .uuid: UUIDText.matches(bytes)
         case .jsonPointer: IdentifierFormats.isJSONPointer(bytes)
         case .relativeJSONPointer: IdentifierFormats.isRelativeJSONPointer(bytes)
         case .byte: IdentifierFormats.isBase64(bytes)

@@ -9,7 +9,7 @@ import WireJSON
 struct RemoteFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The server's base URL. (default: SCHEDULER0_BASE_URL, else http://127.0.0.1:7070)", valueName: "url"))
+            "The server's base URL. (default: SCHEDULER0_BASE_URL, else where serve listens)", valueName: "url"))
     var url: String?
 
     @Option(help: ArgumentHelp("The world to use. (default: the one in the URL)", valueName: "name"))
@@ -28,7 +28,7 @@ struct RemoteFlags: ParsableArguments {
         -> ControlClient
     {
         let exported = environment.variables["SCHEDULER0_BASE_URL"].flatMap { $0.isEmpty ? nil : $0 }
-        let text = try environment.value(url, "url") ?? exported ?? "http://127.0.0.1:7070"
+        let text = try environment.value(url, "url") ?? exported ?? environment.localServerURL
         let base: String
         do { base = try BaseURL(text).root } catch { throw CommandFailure.cannotStart("--url: \(error)") }
         let parts = base.split(separator: "/worlds/", maxSplits: 1).map(String.init)

@@ -89,6 +89,17 @@ struct Seconds: ExpressibleByArgument {
     }
 }
 
+/// A number of seconds, or a duration of any length.
+struct TimeLimit: ExpressibleByArgument {
+    let duration: Duration
+
+    init?(argument: String) {
+        let period = Period(argument: argument).map { Duration.milliseconds($0.span.milliseconds) }
+        guard let duration = period ?? Seconds(argument: argument)?.duration else { return nil }
+        self.duration = duration
+    }
+}
+
 /// A number of requests a second, greater than 0.
 struct Rate: ExpressibleByArgument {
     let number: Double

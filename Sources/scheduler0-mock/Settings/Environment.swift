@@ -39,6 +39,35 @@ struct Environment: Sendable {
         throw .cannotStart("\(name): '\(text)' is not valid\(Self.choices(of: Value.self))")
     }
 
+    /// The values of a repeatable flag, or else those of its variable, in which commas separate them.
+    func list(_ given: [String], _ flag: String) throws(CommandFailure) -> [String] {
+        guard given.isEmpty else { return given }
+        return Self.items(of: try value(nil, flag) ?? "")
+    }
+
+    /// Splits a list at its commas, and drops the white space around each item.
+    static func items(of list: String) -> [String] {
+        let items = list.split { $0 == "," }.map { (item: Substring) -> String in
+            var rest = item.drop { $0.isWhitespace }
+            while rest.last?.isWhitespace == true { rest.removeLast() }
+            return String(rest)
+        }
+        return items.filter { !$0.isEmpty }
+    }
+
+    /// The URL at which `serve` listens under these variables. Commands use it if they are given no other.
+    var localServerURL: String {
+        var host = variables[Self.variable(for: "host")] ?? ""
+        if ["", "0.0.0.0", "::"].contains(host) { host = host == "::" ? "::1" : "127.0.0.1" }
+        var port = 7070
+        do {
+            if let given: Port = try value(nil, "port"), given.number > 0 { port = given.number }
+        } catch {
+            Standard.error.write("scheduler0-mock: warning: \(error.message ?? ""); using port \(port)\n")
+        }
+        return host.contains(":") && !host.hasPrefix("[") ? "http://[\(host)]:\(port)" : "http://\(host):\(port)"
+    }
+
     /// Whether a boolean flag is given, or its variable says so: `1`, `true`, `yes`; `0`, `false`, `no`.
     func isSet(_ given: Bool, _ flag: String) throws(CommandFailure) -> Bool {
         if given { return true }

@@ -26,7 +26,7 @@ struct GivenOptions {
             throw CommandFailure.cannotStart("\(name) is given to both --quirk and --no-quirk")
         }
         if values["no-admin"] != nil { warn(["admin-token"], "with --no-admin") }
-        if command is Replay, values["list"] != nil { warn(["until", "serve", "port"], "with --list") }
+        if command is Replay, values["list"] != nil { warn(["until", "serve", "host", "port"], "with --list") }
         guard command is Contract else { return }
         if values["list"] != nil { return warn(values.keys.filter { $0 != "list" }, "with --list") }
         guard try environment.value(values["har"]?.first, "har") != nil else {

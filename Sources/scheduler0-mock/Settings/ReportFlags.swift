@@ -26,10 +26,8 @@ struct ReportFlags: ParsableArguments {
     func destinations(_ environment: Environment, createsFolders: Bool = true) throws(CommandFailure)
         -> [ReportDestination]
     {
-        let variable: String? = try environment.value(nil, "report")
-        let texts = texts.isEmpty ? (variable ?? "").split(separator: ",").map(String.init) : texts
         var destinations: [ReportDestination] = []
-        for text in texts {
+        for text in try environment.list(texts, "report") {
             do {
                 destinations.append(try ReportDestination(parsing: text))
             } catch {

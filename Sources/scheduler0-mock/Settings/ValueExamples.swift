@@ -9,6 +9,7 @@ enum ValueExamples {
             (Moment.self, ["date", "rfc3339"], "a date such as \(Instant.inputExamples)"),
             (Period.self, ["duration"], "a positive duration such as \(Span.inputExamples)"),
             (TimeoutArgument.self, ["duration|none"], WebhookTimeout.expected),
+            (TimeLimit.self, ["seconds|duration"], "seconds or a positive duration, such as 30, 0.5 or 2m"),
             (Count.self, ["count"], "a whole number of at least 1"),
             (QuotaArgument.self, ["runs"], "a whole number up to 1000000000, or unlimited"),
             (Seconds.self, ["seconds"], "seconds or a duration of up to a day, such as 30, 0.5 or 2m"),

@@ -128,9 +128,7 @@ struct WorldFlags: ParsableArguments {
     private func quirks(_ environment: Environment) throws(CommandFailure) -> [String: Bool] {
         var switches: [String: Bool] = [:]
         for (flag, given, isOn) in [("quirk", quirk, true), ("no-quirk", noQuirk, false)] {
-            let listed: String = try environment.value(nil, flag) ?? ""
-            let names = given.isEmpty ? listed.split(separator: ",").map(String.init) : given
-            for name in names {
+            for name in try environment.list(given, flag) {
                 guard Quirk(name: name) != nil else {
                     let guess = Spelling.nearest(to: name, among: Quirk.allCases.map(\.name)).map {
                         "did you mean \($0)? "

@@ -30,6 +30,9 @@ struct Replay: ParsableCommand {
     @Flag(help: "Keep the world open in the web UI until interrupted.")
     var serve = false
 
+    @Option(help: "The address for --serve to listen on. (default: 127.0.0.1)")
+    var host: String?
+
     @Option(help: "The port for --serve. (default: any free port)")
     var port: Port?
 
@@ -48,6 +51,11 @@ struct Replay: ParsableCommand {
         let serves = try environment.isSet(serve, "serve")
         var options = ServerOptions(world: WorldOptions(), logger: try log.logger(environment, default: .error))
         options.port = try serves ? environment.value(port, "port")?.number ?? 0 : 0
+        if serves, let host = try environment.value(host, "host") {
+            options.host = host
+            // The variable that opens `serve` to the network must not open a replay without the same protection.
+            try options.limitAccess(environment)
+        }
         let verdict = try Self.replay(recording, steps: count, options) { server, verdict in
             for line in Self.lines(verdict, recording, count) { Standard.output.write(PlainText.oneLine(line) + "\n") }
             if serves { try await Self.serve(server) } else { try await server.stop() }

@@ -103,15 +103,7 @@ struct Serve: ParsableCommand {
         options.unixSocketPath = try environment.value(unixSocket, "unix-socket")
         options.databasePath = try environment.value(database, "database")
         guard options.databasePath != "" else { throw .cannotStart("--database: the path is empty") }
-        let hosts = try environment.value(nil as String?, "allowed-host")?.split(separator: ",").map(String.init) ?? []
-        options.allowedHosts = Set((allowedHost.isEmpty ? hosts : allowedHost).map { $0.lowercased() })
-        let token = try environment.value(adminToken, "admin-token")
-        if try environment.isSet(noAdmin, "no-admin") {
-            options.admin = .nobody
-        } else if let token {
-            guard !token.isEmpty else { throw .cannotStart("--admin-token: the token is empty") }
-            options.admin = .token(token)
-        }
+        try options.limitAccess(environment, noAdmin: noAdmin, adminToken: adminToken, hosts: allowedHost)
         try https.apply(to: &options, environment)
         return options
     }

@@ -27,8 +27,8 @@ struct Sweep: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Time limit of each run. (default: 10s plus five times the passing run)", valueName: "duration"))
-    var timeout: Period?
+            "Time limit of each run. (default: 10s plus five times the passing run)", valueName: "seconds|duration"))
+    var timeout: TimeLimit?
 
     @Option(help: ArgumentHelp("Accept a known finding, such as webhook-twice. Repeatable.", valueName: "cause"))
     var accept: [String] = []
@@ -95,7 +95,7 @@ struct Sweep: ParsableCommand {
         var runner = SweepRunner(
             command: command, flags: world, options: options, environment: environment, keepsRecordings: folder != nil)
         runner.api = try api.given(environment)
-        runner.limit = try environment.value(timeout, "timeout").map { .milliseconds($0.span.milliseconds) }
+        runner.limit = try environment.value(timeout, "timeout")?.duration
         do {
             if let id = try environment.value(variant, "variant") {
                 return try reproduce(Variant(id: id, .builtIn), runner, folder)
@@ -113,8 +113,7 @@ struct Sweep: ParsableCommand {
 
     private func sweep(_ runner: SweepRunner, _ folder: RecordingFolder?, _ environment: Environment) throws {
         func causes(_ given: [String], _ option: String) throws -> [String] {
-            let listed: String = try environment.value(nil, option) ?? ""
-            return (given.isEmpty ? [listed] : given).flatMap { $0.split(separator: ",") }.map(String.init)
+            try environment.list(given, option).flatMap(Environment.items)
         }
         let accepted = try causes(accept, "accept"), skipped = try causes(skip, "skip")
         try FaultCatalogue.builtIn.validate(accepted: accepted, skipped: skipped)

@@ -5,9 +5,13 @@ from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any, NamedTuple
 
+from .overrides import Use, use_of_arguments
+
 INTERFACES = {"function": "a function", "wsgi": "a WSGI application", "asgi": "an ASGI application"}
 #: The usual names of the first and the second parameter.
 _USUAL_NAMES = {"wsgi": [{"environ", "env"}, {"start_response"}], "asgi": [{"scope"}, {"receive"}]}
+#: Other names of the last parameter, which a function's parameter may have too.
+_LAST_NAMES = {"wsgi": ("respond", "start", "sr"), "asgi": ("send",)}
 
 
 class Parameters(NamedTuple):
@@ -29,21 +33,33 @@ def parameters_of(target: Any) -> Parameters:
 
     Some built-in functions have no signature, and get the defaults.
     """
-    signatures = []
+    methods, signatures = [], []
     for each in _callables(target):
         with suppress(ValueError, TypeError):
             signatures.append(inspect.signature(each))
-    found = [_read(each) for each in signatures if each is signatures[0] or _can_stand_for(each, signatures[0])]
+            methods.append(each)
+    found = [
+        _read(each)
+        for place, each in enumerate(signatures)
+        if place == 0 or _can_stand_for(each, signatures[0], overrides=methods[1:place])
+    ]
     return next((each for each in found if each.required or each.has_headers), found[0] if found else Parameters())
 
 
-def _can_stand_for(inherited: inspect.Signature, own: inspect.Signature) -> bool:
+def _can_stand_for(inherited: inspect.Signature, own: inspect.Signature, overrides: list[Any]) -> bool:
     """A subclass may supply arguments itself, so the number of inherited parameters alone makes no application."""
     parameters = _read(inherited)
-    if parameters.required > 1:
-        places = zip(inherited.parameters, _USUAL_NAMES.get(parameters.interface, []))
-        return any(name.strip("_") in usual for name, usual in places)
-    return not parameters.has_headers or any(each.kind is each.VAR_KEYWORD for each in own.parameters.values())
+    if parameters.required <= 1:
+        return not parameters.has_headers or any(each.kind is each.VAR_KEYWORD for each in own.parameters.values())
+    if parameters.interface == "function":
+        return False
+    names = [name.strip("_") for name in inherited.parameters]
+    if any(name in usual for name, usual in zip(names, _USUAL_NAMES[parameters.interface])):
+        return True
+    uses = {use_of_arguments(each, parameters.required) for each in overrides}
+    if not uses or Use.NEEDS_FEWER in uses:
+        return False
+    return Use.UNKNOWN not in uses or names[parameters.required - 1].startswith(_LAST_NAMES[parameters.interface])
 
 
 def _callables(target: Any) -> Iterator[Any]:

@@ -26,8 +26,8 @@ struct ExecutionQuery {
         }
         let limit = try Self.number(call, "limit", invalid: "limit")
         self.limit = limit ?? (request.has(.fiftyExecutionsAPage) ? 50 : 10)
-        let start = try Self.date(call, "startDate")
-        let end = try Self.date(call, "endDate")
+        let start = try Self.date(request, "startDate")
+        let end = try Self.date(request, "endDate")
         let project = try Self.number(call, "projectId", invalid: "projectId")
         let job = try Self.number(call, "jobId", invalid: "jobId")
         let state = try Self.state(call)
@@ -59,9 +59,9 @@ struct ExecutionQuery {
         arguments.append(value)
     }
 
-    private static func date(_ call: HTTPRequest, _ name: String) throws -> Instant? {
-        guard let text = call.query(name) else { return nil }
-        guard let instant = Instant(rfc3339: text) else {
+    private static func date(_ request: Request, _ name: String) throws -> Instant? {
+        guard let text = request.call.query(name) else { return nil }
+        guard let instant = Instant(rfc3339: GoTime.normalized(text, request.api.options)) else {
             throw Problem.queryInvalid("\(name) (expected RFC3339)")
         }
         return instant

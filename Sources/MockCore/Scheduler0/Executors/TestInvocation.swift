@@ -16,7 +16,7 @@ enum TestInvocation {
         }
         if executor.type == .local { throw Problem.localExecutorNotInvocable }
         let age = try age(fields)
-        let executionTime = try fields.date("executionTime", in: .utc) ?? request.now
+        let executionTime = try fields.date("executionTime", in: .utc, request.api.options) ?? request.now
         var job = try job(fields, request, executor: id)
         if let age { job.dateCreated = executionTime - age }
         let payload = Payload(api: request.api, db: request.db).single(
@@ -68,8 +68,8 @@ enum TestInvocation {
         let zone = Zone(identifier: body.timezone ?? "UTC") ?? .utc
         var values = JobValues(unchecked: body)
         values.executorID = body.executorID ?? executor
-        values.startDate = try given.date("startDate", in: zone)
-        values.endDate = try given.date("endDate", in: zone)
+        values.startDate = try given.date("startDate", in: zone, request.api.options)
+        values.endDate = try given.date("endDate", in: zone, request.api.options)
         values.timezone = body.timezone ?? "UTC"
         values.retryMax = body.retryMax ?? 0
         return StoredJob(

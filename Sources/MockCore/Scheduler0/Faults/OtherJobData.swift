@@ -1,4 +1,5 @@
 import CivilTime
+import OpenAPIContract
 import Secrets
 import UserInput
 import WireJSON
@@ -28,7 +29,7 @@ struct OtherJobData {
         let text = secret.value
         // A time is never altered, and so stays under the name that gets it masked.
         if isTime(text) { return nil }
-        if isUUID(text[...]) { return blankUUID }
+        if UUIDText.matches(text.utf8) { return blankUUID }
         if let scheme = scheme(of: text) { return "\(scheme)://other.invalid/" }
         return secret.isAddress ? "other@example.com" : String(repeating: "1", count: text.utf8.count)
     }
@@ -74,7 +75,7 @@ struct OtherJobData {
         let rest = token.dropFirst(label.count)
         let kept = rest.count >= (rest.contains(where: \.isLetter) ? shortestGeneratedID : 7) ? label : ""
         var blank = Array(kept) + token.dropFirst(kept.count).map { $0 == "-" ? $0 : "0" }
-        if isUUID(uuid), let version = uuid.dropFirst(14).first, version != "0" {
+        if UUIDText.matches(uuid.utf8), let version = uuid.dropFirst(14).first, version != "0" {
             let start = blank.count - uuid.count
             (blank[start + 14], blank[start + 19]) = (version, "8")
         }
@@ -95,10 +96,6 @@ struct OtherJobData {
             return (1..<10).contains(text.count) && text.allSatisfy(\.isLowercase)
         }
         return !text[dot...].contains(where: \.isNumber)
-    }
-
-    private static func isUUID(_ text: Substring) -> Bool {
-        text.count == blankUUID.count && zip(text, blankUUID).allSatisfy { $1 == "-" ? $0 == $1 : $0.isHexDigit }
     }
 
     /// Dates, times of day and time zones identify nobody, and have to parse.

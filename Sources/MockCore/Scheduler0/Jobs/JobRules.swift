@@ -147,7 +147,9 @@ struct JobRules {
     private func date(_ text: String?, _ name: String, isSent: Bool, in zone: Zone, _ sent: SentFields) throws
         -> Instant?
     {
-        guard let text, let instant = try Fields.date(text, field: "Job.\(name)", in: zone) else { return nil }
+        guard let text = text.map({ GoTime.normalized($0, api.options) }),
+            let instant = try Fields.date(text, field: "Job.\(name)", in: zone)
+        else { return nil }
         let place = "\(sent.place)/\(name)"
         guard Instant(rfc3339: text) != nil else {
             try api.refuse(.datesNeedOffset, .dateWithoutOffset(text), at: place)

@@ -6,7 +6,7 @@ import CivilTime
 /// milliseconds, and a world that never shows them has no cost.
 struct PastRuns {
     private enum Column: Int, SelectedColumn {
-        case id, jobID, state, lastExecution, dateCreated
+        case id, jobID, state, lastExecution, dateCreated, uniqueID
     }
 
     /// The runs by job ID, each list in order of time.
@@ -26,31 +26,57 @@ struct PastRuns {
             // A result without a time counts for the moment of its report.
             let time: Instant? = row[.lastExecution]
             if time == nil, options.usesOldRule(.reportsAreOnlyAdded) { return }
-            let at = time ?? row[.dateCreated] as Instant
-            add(row[.jobID], at, succeeded: row[.state] as Int64 == Outcome.success.rawValue)
+            let job: Int64 = row[.jobID], logged: Instant = row[.dateCreated]
+            let succeeded = row[.state] as Int64 == Outcome.success.rawValue
+            let entry = PastRun(at: time ?? logged, succeeded: succeeded, attempts: 1)
+            let isReported = (row[.uniqueID] as String?) != nil
+            let isNew =
+                try options.usesOldRule(.runsOfOneInstantMerge)
+                ? Self.addByOldRule(entry, to: &jobs[job, default: []])
+                : Self.add(entry, to: &jobs[job, default: []]) {
+                    // The mock logs a first attempt at its run's own instant, also that of a run by hand.
+                    try isReported || logged != entry.at || Self.retriesAtOnce(job, db, options)
+                }
+            if isNew { count += 1 }
         }
         if count > Self.most { forgetOldest() }
     }
 
-    private mutating func add(_ job: Int64, _ at: Instant, succeeded: Bool) {
-        if Self.add(PastRun(at: at, succeeded: succeeded, attempts: 1), to: &jobs[job, default: []]) { count += 1 }
+    /// Whether a retry of this job has no pause before it: see `RealRetries`.
+    private static func retriesAtOnce(_ job: Int64, _ db: Database, _ options: WorldOptions) throws -> Bool {
+        guard options.chosenQuirks.contains(.retriesOfRetries) else { return false }
+        return try db.count(
+            """
+            SELECT COUNT(*) FROM jobs LEFT JOIN executors ON executors.id = executor_id
+            WHERE jobs.id = ? AND retry_max > 0 AND (executors.type <> 'webhook_url' OR executors.date_deleted NOTNULL)
+            """, [job]) > 0
     }
 
-    /// Returns false if the entry is merged into the last run as a retry: that run has the same time and has failed.
-    private static func add(_ entry: PastRun, to runs: inout [PastRun]) -> Bool {
-        let last = runs.count - 1
-        guard last >= 0, runs[last].at >= entry.at else {
+    /// Returns false if the entry is merged into a failed run of the same time, as its retry.
+    private static func add(_ entry: PastRun, to runs: inout [PastRun], mayBeRetry: () throws -> Bool) rethrows -> Bool
+    {
+        guard let last = runs.last, last.at >= entry.at else {
             runs.append(entry)
             return true
         }
-        if runs[last].at == entry.at, !runs[last].succeeded {
-            runs[last].succeeded = entry.succeeded
-            runs[last].attempts = min(runs[last].attempts, 254) + 1
+        // The entry may be out of order, as after the clock was set back.
+        let sameTime =
+            firstIndex(in: runs, from: entry.at)..<firstIndex(in: runs, from: entry.at + Span(milliseconds: 1))
+        if let failed = runs[sameTime].firstIndex(where: { !$0.succeeded }), try mayBeRetry() {
+            runs[failed].addAttempt(succeeded: entry.succeeded)
             return false
         }
-        // The run is out of order, as after the clock was set back.
-        runs.insert(entry, at: firstIndex(in: runs, from: entry.at))
+        runs.insert(entry, at: sameTime.upperBound)
         return true
+    }
+
+    private static func addByOldRule(_ entry: PastRun, to runs: inout [PastRun]) -> Bool {
+        guard let last = runs.last, last.at == entry.at, !last.succeeded else {
+            runs.insert(entry, at: firstIndex(in: runs, from: entry.at))
+            return true
+        }
+        runs[runs.count - 1].addAttempt(succeeded: entry.succeeded)
+        return false
     }
 
     private mutating func forgetOldest() {
@@ -72,5 +98,12 @@ struct PastRuns {
             if runs[middle].at < instant { low = middle + 1 } else { high = middle }
         }
         return low
+    }
+}
+
+extension PastRun {
+    fileprivate mutating func addAttempt(succeeded: Bool) {
+        self.succeeded = succeeded
+        attempts = min(attempts, 254) + 1
     }
 }

@@ -32,6 +32,7 @@ struct WebhookCall {
         delivery.isInProcess = isInProcess
         delivery.isForHandler = isForwarded
         delivery.isForwarded = isForwarded || api.options.forwardTo != nil
+        delivery.addresses = api.engine.addresses
         return delivery
     }
 

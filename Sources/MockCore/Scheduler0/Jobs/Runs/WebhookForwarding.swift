@@ -35,12 +35,11 @@ extension Scheduler0 {
         return "\(scheme)://\(host)"
     }
 
-    /// Whether a URL leads to a sink on this machine, in any world and under any of that world's names.
+    /// Whether a URL leads to a sink of this server under any of its addresses, or to another sink on this machine.
     private func isSink(_ url: String) -> Bool {
-        if url.hasPrefix(engine.absolute("/__sink/")) { return true }
-        let parts = URLParts(url), segments = parts.path.split(separator: "/")
-        let inWorld = segments.dropFirst(segments.first == "worlds" ? 2 : 0)
-        guard inWorld.first == "__sink", inWorld.count > 1, let host = parts.host else { return false }
+        if url.hasPrefix(engine.absolute("/__sink/")) || engine.addresses.insideURL(ofSink: url) != nil { return true }
+        let parts = URLParts(url)
+        guard parts.isSinkPath, let host = parts.host else { return false }
         return host == URLParts(engine.absolute("/")).host || ["localhost", "127.0.0.1", "[::1]"].contains(host)
     }
 }
