@@ -42,6 +42,16 @@ type Options struct {
 	Accept []string
 	// LeaseTTL is how long a local executor counts as alive after a pull; by default 5 minutes.
 	LeaseTTL time.Duration
+	// FlaskPrefix is the path of the Flask-APScheduler API; by default "/scheduler".
+	FlaskPrefix string
+	// FlaskTimezone is the IANA time zone of its scheduler; by default UTC.
+	FlaskTimezone string
+	// FlaskAuth is the "USER:PASSWORD" that its requests must send.
+	FlaskAuth string
+	// FlaskJobDefaults may have "misfireGraceTime" (nil for no limit), "maxInstances" and "coalesce".
+	FlaskJobDefaults map[string]any
+	// FlaskJobStores and FlaskExecutors name those besides "default".
+	FlaskJobStores, FlaskExecutors []string
 }
 
 // body has the options as the server takes them. The server reads null as "not given".
@@ -72,7 +82,26 @@ func (o Options) body() (object, error) {
 	if o.LeaseTTL != 0 {
 		body["leaseTtl"] = duration(o.LeaseTTL)
 	}
+	o.addFlaskSettings(body)
 	return body, nil
+}
+
+// addFlaskSettings leaves out what is not set, because an older server refuses even the names.
+func (o Options) addFlaskSettings(body object) {
+	texts := map[string]string{"flaskPrefix": o.FlaskPrefix, "flaskTimezone": o.FlaskTimezone, "flaskAuth": o.FlaskAuth}
+	for name, text := range texts {
+		if text != "" {
+			body[name] = text
+		}
+	}
+	for name, list := range map[string][]string{"flaskJobStores": o.FlaskJobStores, "flaskExecutors": o.FlaskExecutors} {
+		if list != nil {
+			body[name] = list
+		}
+	}
+	if o.FlaskJobDefaults != nil {
+		body["flaskJobDefaults"] = o.FlaskJobDefaults
+	}
 }
 
 func nilIfEmpty(text string) any {

@@ -11,6 +11,7 @@ const { date, duration, World } = require("./world.js");
 const OPTIONS = [
   "seed", "now", "clock", "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout", "faults",
   "strict", "acceptDifferences", "variant", "accept", "name", "leaseTtl",
+  "flaskPrefix", "flaskTimezone", "flaskAuth", "flaskJobDefaults", "flaskJobStores", "flaskExecutors",
 ];
 
 /**

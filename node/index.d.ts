@@ -42,6 +42,18 @@ export interface Options {
   webhookTimeout?: string | number;
   /** How long a local executor counts as alive after a pull: `"2h"` or milliseconds. By default 5 minutes. */
   leaseTtl?: string | number;
+  /** The path of the Flask-APScheduler API; by default "/scheduler". */
+  flaskPrefix?: string;
+  /** The IANA time zone of its scheduler; by default UTC. */
+  flaskTimezone?: string;
+  /** The "USER:PASSWORD" that its requests must send. */
+  flaskAuth?: string;
+  /** The options of its jobs that give none. The grace time is in seconds, or null for no limit. */
+  flaskJobDefaults?: { misfireGraceTime?: number | null; maxInstances?: number; coalesce?: boolean };
+  /** Its job stores besides "default". */
+  flaskJobStores?: string[];
+  /** Its executors besides "default". */
+  flaskExecutors?: string[];
   /** The faults that are on from the start, by name. */
   faults?: Record<string, Fault>;
   /** By default "1.2". */
@@ -110,6 +122,11 @@ export interface World extends Record<AsyncDispose, () => Promise<void>> {
   ): Promise<Delivery[]>;
   /** A built-in webhook receiver. The default seed's executor 456 calls `"quickstart"`. */
   sink(name: string): Sink;
+
+  /** Sets what a function of Flask-APScheduler jobs does, such as `"tasks:tea"`. */
+  function(name: string, behaviour?: FunctionBehaviour): Promise<void>;
+  /** The calls of one function, or of all, oldest first. */
+  functionCalls(name?: string): Promise<FunctionCall[]>;
 
   /** Rejects if `value`, an SDK's result, lacks or changes a field of the latest successful response. */
   checkDecoded(value: unknown, options?: DecodedOptions): Promise<void>;
@@ -226,6 +243,23 @@ export interface Delivery {
   outcome: "success" | "failed";
   reason: string | null;
   fault: string | null;
+}
+
+export interface FunctionBehaviour {
+  /** By default "success". A "missing" function cannot be imported. */
+  result?: "success" | "raises" | "missing";
+  /** The message of the exception that it raises. */
+  message?: string;
+  /** How long a call takes on the world's clock: `"90s"` or milliseconds. */
+  delay?: string | number;
+}
+
+export interface FunctionCall {
+  at: string;
+  func: string;
+  jobId: JobId;
+  args: unknown[];
+  kwargs: Record<string, unknown>;
 }
 
 export interface Received {

@@ -103,6 +103,14 @@ class World {
     };
   }
 
+  async function(name, behaviour = {}) {
+    await this.call("PUT", `functions/${encodeURIComponent(name)}`, { ...behaviour, delay: duration(behaviour.delay) });
+  }
+
+  functionCalls(name) {
+    return this.#list(name === undefined ? "functions" : `functions/${encodeURIComponent(name)}`, "calls");
+  }
+
   async fault(name, parameters = {}) {
     await this.call("PUT", `faults/${encodeURIComponent(name)}`, parameters);
   }

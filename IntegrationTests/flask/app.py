@@ -2,7 +2,7 @@
 
 The scheduler does not run in a thread of its own: it looks for due jobs after each request that woke it and at each
 instant of an advance at which it would have woken, so that the same requests give the same answers in every run.
-Beside the API, `POST /__reset` makes everything new (its body may hold `flaskTimezone` and `flaskAuth`) and
+Beside the API, `POST /__reset` makes everything new (its body may hold the mock's `flask…` settings) and
 `POST /__advance` with a number of seconds moves the clock.
 `GET /__calls` has the calls of the functions in `tasks.py`.
 
@@ -52,7 +52,7 @@ class SteppedScheduler(BaseScheduler):
         self.settle()
 
     def settle(self):
-        while sum(self._executors["default"]._instances.values()) > len(tasks.sleepers):
+        while sum(sum(executor._instances.values()) for executor in self._executors.values()) > len(tasks.sleepers):
             time.sleep(0.0002)
 
 
@@ -71,6 +71,10 @@ class App:
         tasks.calls.clear()
         app = Flask(__name__)
         app.config.update(SCHEDULER_API_ENABLED=True, SCHEDULER_TIMEZONE=settings.get("flaskTimezone", "Etc/UTC"))
+        app.config.update(
+            SCHEDULER_JOB_DEFAULTS=settings.get("flaskJobDefaults"),
+            SCHEDULER_JOBSTORES={name: {"type": "memory"} for name in settings.get("flaskJobStores", [])},
+            SCHEDULER_EXECUTORS={name: {"type": "threadpool"} for name in settings.get("flaskExecutors", [])})
         if "flaskAuth" in settings:
             app.config.update(SCHEDULER_AUTH=HTTPBasicAuth())
         self.scheduler = SteppedScheduler()

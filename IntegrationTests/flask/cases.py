@@ -5,7 +5,7 @@ line below it, `= STATUS body`, is what the real Flask-APScheduler answered. A b
 on the wire but that text, as `text/html`. The other lines:
 
     POST /__advance SECONDS     moves the clock, which begins at 2031-01-01T00:00:00Z and moves no other way
-    PUT /__settings JSON        as the first line of a case, sets `flaskTimezone` or `flaskAuth`
+    PUT /__settings JSON        as the first line of a case, sets any of the `flask…` settings but the prefix
     GET /__calls                the functions that were called meanwhile
     ! REASON                    the mock is expected to differ on the next request; it is a failure if it does not
 

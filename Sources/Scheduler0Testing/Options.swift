@@ -16,6 +16,8 @@ extension TestWorld {
         public var webhookTimeout: Limit<Span>?
         /// How long a local executor counts as alive after a pull. Set it after `init`.
         public var leaseTTL: Span?
+        /// The configuration of the Flask-APScheduler API. Set it after `init`.
+        public var flask = FlaskOptions()
         public var faults: [Fault]
         /// Fails a test that violates the OpenAPI document or meets a difference from the real server.
         public var strict: Bool?
@@ -47,6 +49,22 @@ extension TestWorld {
             self.variant = variant
             self.accept = accept
         }
+    }
+
+    /// What a Flask application configures for its scheduler.
+    public struct FlaskOptions: Sendable {
+        /// The API's path; by default `/scheduler`.
+        public var prefix: String?
+        /// An IANA name; by default UTC.
+        public var timezone: String?
+        /// The `USER:PASSWORD` that requests must send.
+        public var auth: String?
+        /// An object such as `["misfireGraceTime": 3600, "maxInstances": 3, "coalesce": false]`.
+        public var jobDefaults: JSON?
+        /// The job stores besides `default`.
+        public var jobStores: [String]?
+        /// The executors besides `default`.
+        public var executors: [String]?
     }
 
     public enum Seed: Sendable {
@@ -98,6 +116,12 @@ extension TestWorld.Options {
             "executionQuota": executionQuota?.json(JSON.number, unlimited: "unlimited"),
             "webhookTimeout": webhookTimeout?.json(JSON.duration, unlimited: "none"),
             "leaseTtl": leaseTTL.map(JSON.duration),
+            "flaskPrefix": flask.prefix.map(JSON.string),
+            "flaskTimezone": flask.timezone.map(JSON.string),
+            "flaskAuth": flask.auth.map(JSON.string),
+            "flaskJobDefaults": flask.jobDefaults,
+            "flaskJobStores": flask.jobStores.map(JSON.strings),
+            "flaskExecutors": flask.executors.map(JSON.strings),
             "faults": .object(faultsByName),
             "strict": strict.map(JSON.bool),
             "acceptDifferences": .strings(acceptDifferences),

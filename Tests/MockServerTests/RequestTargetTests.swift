@@ -48,7 +48,7 @@ struct RequestTargetTests {
         #expect(Destination(path: "/worlds/a/scheduler/jobs") == .flask(a, path: "/scheduler/jobs"))
         #expect(Destination(path: "/scheduler") == .flask(.default, path: "/scheduler"))
         #expect(Destination(path: "/schedulers") == .nowhere(.default, path: "/schedulers"))
-        #expect(Destination(path: "/api/s/jobs", flaskPrefix: "/api/s") == .flask(.default, path: "/scheduler/jobs"))
+        #expect(Destination(path: "/api/s/jobs") { _ in "/api/s" } == .flask(.default, path: "/scheduler/jobs"))
         #expect(Destination(path: "/openapi.json") == .document)
         #expect(Destination(path: "/worlds/a/page.js") == .page(.script))
         #expect(Destination(path: "/worlds/a") == .pageWithoutSlash)

@@ -33,6 +33,20 @@ import Testing
         }
     }
 
+    @Test func aFunctionIsStubbedAndItsCallsAreListed() async throws {
+        let job: JSON = ["id": "tea", "func": "tasks:tea", "trigger": "cron", "hour": 12, "kwargs": ["cup_size": 2]]
+        var options = TestWorld.Options(seed: .document(["flaskJobs": [job]]))
+        options.flask.timezone = "Asia/Tokyo"
+        options.flask.jobDefaults = ["maxInstances": 2]
+        try await withWorld(options) { world in
+            try await world.function("tasks:tea", result: .raises, message: "no water", delay: .hours(36))
+            #expect(try await world.advance(by: .days(2)).failed == 2)
+            let call = try #require(try await world.functionCalls("tasks:tea").first)
+            #expect(call.at == "2026-01-01T03:00:00Z" && call.kwargs == ["cup_size": 2])
+            #expect(try await world.functionCalls().map(\.jobID.description) == ["flask:tea", "flask:tea"])
+        }
+    }
+
     @Test func anAdvanceWaitsForAWorker() async throws {
         let seed: JSON = [
             "extends": "quickstart", "executors": [["id": 457, "name": "laptop", "command": "true"]],

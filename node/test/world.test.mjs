@@ -38,6 +38,18 @@ test("an advance waits for a worker", async (t) => {
   await assert.rejects(world.advance("1h", { waitForWorker: true }), /did you mean waitForWorkers/);
 });
 
+test("a function is stubbed and its calls are listed", async (t) => {
+  const flaskJobs = [{ id: "tea", func: "tasks:tea", trigger: "cron", hour: 12, kwargs: { cup_size: 2 } }];
+  const options = { flaskPrefix: "/cron", flaskTimezone: "Asia/Tokyo", flaskJobDefaults: { maxInstances: 2 } };
+  const world = await newWorld(t, { seed: { flaskJobs }, ...options });
+  await world.function("tasks:tea", { result: "raises", message: "no water", delay: 36 * 3_600_000 });
+  assert.equal((await world.advance("2d")).failed, 2);
+  const [{ at, jobId, kwargs }] = await world.functionCalls("tasks:tea");
+  assert.deepEqual([at, jobId, kwargs], ["2026-01-01T03:00:00Z", "flask:tea", { cup_size: 2 }]);
+  assert.equal((await world.functionCalls()).length, 2);
+  assert.equal((await fetch(`${world.url}/cron/jobs/tea`)).status, 200);
+});
+
 test("checkDecoded reads a class as its users do", async (t) => {
   const world = await newWorld(t, { seed: { extends: "full" } });
   class Executor {

@@ -107,6 +107,18 @@ class Job:
 
 
 @dataclass(frozen=True)
+class FunctionCall:
+    """One call of a Flask-APScheduler job's function."""
+
+    at: datetime
+    #: A reference such as `tasks:tea`.
+    func: str
+    job_id: JobID
+    args: List[Any] = field(default_factory=list)
+    kwargs: Dict[str, Any] = field(default_factory=dict)
+
+
+@dataclass(frozen=True)
 class Difference:
     """Something that the real server does otherwise, met by a request."""
 

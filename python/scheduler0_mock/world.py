@@ -16,7 +16,7 @@ from .files import read_bytes, real_files
 from .forwarding import RECEIVERS, forward
 from .printing import warn
 from .rows import (
-    Advance, Clock, Delivery, Difference, Fault, Job, JobID, Received, Request, Run, RunNow, Schedule, read,
+    Advance, Clock, Delivery, Difference, Fault, FunctionCall, Job, JobID, Received, Request, Run, RunNow, Schedule, read,
 )
 from .sdk import import_sdk, sdk_level
 
@@ -254,6 +254,11 @@ class World:
         """Where requests met something that the real server does otherwise."""
         return [read(Difference, row) for row in self.call("GET", "differences")["differences"]]
 
+    def function_calls(self, name: Optional[str] = None) -> List[FunctionCall]:
+        """The calls that Flask-APScheduler's jobs made of one function, such as `tasks:tea`, or of all; oldest first."""
+        path = "functions" if name is None else f"functions/{_segment(name)}"
+        return [read(FunctionCall, row) for row in _log(self.call("GET", path + query(limit=ALL)), "calls", ALL)]
+
     def sink(self, name: str) -> "Sink":
         """A receiver for webhooks that keeps what arrives."""
         return Sink(self, name)
@@ -301,6 +306,17 @@ class World:
     def end_outcomes(self, executor: Any) -> None:
         """Sends the executor's webhooks again. `outcomes(…, then="live")` does so when its results are used up."""
         self.call("DELETE", f"executors/{_id(executor)}/outcomes")
+
+    def function(
+        self, name: str, result: str = "success", message: Optional[str] = None, delay: Optional[Duration] = None,
+    ) -> None:
+        """Sets what a function of Flask-APScheduler's jobs does: `success`, `raises` (with `message`) or `missing`.
+
+        `delay` is how long a call takes on the world's clock.
+        """
+        stub = self.call("PUT", f"functions/{_segment(name)}", members({"result": result, "message": message, "delay": delay}))
+        if stub.get("warning"):
+            warn(stub["warning"], stacklevel=2)
 
     def tasks(self, mode: str, delay: Optional[Duration] = None) -> None:
         """How async tasks move: `immediate`, `after` (a delay in each state) or `manual`."""

@@ -21,6 +21,10 @@ struct JobSummary {
     var executorID: Int64?
     var executor: String?
     var schedule: Schedules.Entry?
+    /// For a job that has no executor and sends no webhooks: what it does instead, as strings by their headings.
+    var details: JSONObject?
+    /// Why a job that is not paused itself has no next run, such as "the scheduler is paused".
+    var blockedBy: String?
 
     var json: JSON {
         func date(_ instant: Instant?) -> JSON { instant.map { .string($0.rfc3339()) } ?? .null }
@@ -36,6 +40,8 @@ struct JobSummary {
         if let schedule, schedule.hasBegun {
             row["unfinished"] = ["at": date(schedule.runAt), "failedAttempts": .int(schedule.failedAttempts)]
         }
+        if let details { row["details"] = .object(details) }
+        if let blockedBy { row["blockedBy"] = .string(blockedBy) }
         return .object(row)
     }
 }

@@ -55,6 +55,8 @@ protocol MockedAPI: AnyObject {
     var jobSource: Int64 { get }
     /// The engine's number for a job ID of the control API, or nil if this API has no such job.
     func jobNumber(_ id: JSON, _ db: Database) throws -> Int64?
+    /// The control API's ID for a job that this API's own clients know by another.
+    func controlID(ofJobNamed name: String, _ db: Database) throws -> String?
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary])
     /// Returns nil if the change removed the job.
     func changeJob(_ job: Int64, _ change: ControlValues, _ db: Database) throws -> JobSummary?
@@ -67,6 +69,16 @@ protocol MockedAPI: AnyObject {
     /// The finished runs of every job between two instants, inclusive.
     func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory]
     func timeZones(_ db: Database) throws -> [String]
+    /// Why none of its jobs can run now, in one sentence; nil if they can.
+    var stateNotice: String? { get }
+    /// What its jobs have done instead of sending webhooks, for the report of a failed test.
+    func unsentWebhookNotices(_ db: Database) throws -> [String]
+}
+
+extension MockedAPI {
+    func controlID(ofJobNamed name: String, _ db: Database) throws -> String? { nil }
+    var stateNotice: String? { nil }
+    func unsentWebhookNotices(_ db: Database) throws -> [String] { [] }
 }
 
 /// Validating access to the top-level fields of a state document. Both functions return nil for an absent field.

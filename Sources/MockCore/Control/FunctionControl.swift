@@ -4,7 +4,7 @@ import WireJSON
 /// Handles `/functions`, which stubs the functions of Flask-APScheduler's jobs and lists their calls.
 package enum FunctionControl {
     package static func listFunctionCalls(_ request: ControlRequest) throws -> HTTPResponse {
-        try request.access { db in ControlResponse.json(["calls": try calls(of: nil, request, db)]) }
+        try request.access { db in ControlResponse.json(.object(try calls(of: nil, request, db))) }
     }
 
     package static func getFunction(_ request: ControlRequest) throws -> HTTPResponse {
@@ -26,11 +26,11 @@ package enum FunctionControl {
 
     private static func overview(_ request: ControlRequest, _ db: Database) throws -> HTTPResponse {
         var object = (request.world.flask.behaviours[request.name] ?? .usual).json.objectValue ?? [:]
-        object["calls"] = try calls(of: request.name, request, db)
+        for (key, value) in try calls(of: request.name, request, db) { object[key] = value }
         return ControlResponse.json(.object(object))
     }
 
-    private static func calls(of name: String?, _ request: ControlRequest, _ db: Database) throws -> JSON {
-        try request.world.flask.calls(of: name, limit: request.parameters.number("limit") ?? 100, db)
+    private static func calls(of name: String?, _ request: ControlRequest, _ db: Database) throws -> JSONObject {
+        try request.world.flask.callLog(of: name, limit: request.parameters.number("limit") ?? 100, db)
     }
 }

@@ -6,9 +6,12 @@ package enum JobListControl {
         let limit = request.parameters.number("limit") ?? 0
         let lists = try request.access { db in try request.world.apis.map { try $0.listJobs(limit: limit, db) } }
         let jobs = lists.flatMap(\.jobs).prefix(Int(limit)).map(\.json)
-        return ControlResponse.json([
+        var list: JSONObject = [
             "total": .int(lists.reduce(0) { $0 + $1.total }), "jobs": .array(JobLabels.added(to: jobs)),
-        ])
+        ]
+        let notices = request.world.apis.compactMap(\.stateNotice)
+        if !notices.isEmpty { list["notices"] = .array(notices.map(JSON.string)) }
+        return ControlResponse.json(.object(list))
     }
 
     package static func makeJob(_ request: ControlRequest) throws -> HTTPResponse {

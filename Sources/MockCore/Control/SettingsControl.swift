@@ -31,6 +31,9 @@ package struct SettingsControl {
 
     /// Changes only the given settings. It fails if a stored job's spec would be invalid under the new quirks.
     private func change(_ change: ControlValues) throws {
+        guard change.text("flaskPrefix")?.split(separator: "/").first != "__admin" else {
+            throw ControlError.body("flaskPrefix would hide the control API", hint: "use a path such as /api/scheduler")
+        }
         let before = api.options, isUntouched = world.isUntouched
         try world.use(before.changed(by: change))
         do {

@@ -10,6 +10,7 @@ extension World {
             "job \(job) was copied into this world and fell due during the test's set-up"
         }
         let simulated = scheduler0.options.deliveries == .simulated ? ["the setting deliveries is simulated"] : []
-        return simulated + scripted + muted
+        let ofAPIs = try? engine.store.access { db in try apis.flatMap { try $0.unsentWebhookNotices(db) } }
+        return simulated + scripted + muted + (ofAPIs ?? [])
     }
 }

@@ -29,7 +29,11 @@ extension FlaskAPScheduler: MockedAPI {
 
     func jobNumber(_ id: JSON, _ db: Database) throws -> Int64? {
         guard let name = id.stringValue, name.hasPrefix(FlaskRuns.prefix) else { return nil }
-        return try FlaskJob.find(String(name.dropFirst(FlaskRuns.prefix.count)), db)?.number
+        return try FlaskPlanner(api: self, db: db).find(String(name.dropFirst(FlaskRuns.prefix.count)))?.number
+    }
+
+    func controlID(ofJobNamed name: String, _ db: Database) throws -> String? {
+        try FlaskPlanner(api: self, db: db).find(name).map { FlaskRuns.prefix + $0.id }
     }
 
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary]) {
@@ -41,10 +45,12 @@ extension FlaskAPScheduler: MockedAPI {
         let trigger = (try? JSON.parse(job.trigger)) ?? .null
         let reason = try FlaskRuns(api: self, db: db).reason(job.number)
         let schedule = try Schedules(engine: engine, db: db, source: jobSource).find(job: job.number)
+        let isWaiting = state != .running && (job.nextRun != nil || job.state == .pending)
         return JobSummary(
             id: .string(FlaskRuns.prefix + job.id), data: job.name, spec: job.function,
             words: SpecWords.words(trigger: trigger), timezone: trigger["timezone"]?.stringValue ?? "UTC",
-            isActive: reason != "inactive", next: schedule?.dueAt, reason: reason, last: schedule?.last)
+            isActive: reason != "inactive", next: schedule?.dueAt, reason: reason, last: schedule?.last,
+            details: job.details, blockedBy: isWaiting ? "the scheduler is \(state.rawValue)" : nil)
     }
 
     /// Pauses or resumes the job. Resuming a job that has no further run removes it.
@@ -57,7 +63,7 @@ extension FlaskAPScheduler: MockedAPI {
         }
         let request = FlaskRequest(api: self, db: db, id: id, body: .none)
         _ = try status == "active" ? FlaskJobs.resume(request) : FlaskJobs.pause(request)
-        return try FlaskJob.find(id, db).map { try summary($0, db) }
+        return try FlaskJob.find(number: job, db).map { try summary($0, db) }
     }
 
     func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant]) {
@@ -70,11 +76,27 @@ extension FlaskAPScheduler: MockedAPI {
     func checkManualRun(of job: Int64, _ db: Database) {}
 
     func failureReason(of job: Int64, _ db: Database) throws -> String {
-        let function = try db.first("SELECT func FROM flask_jobs WHERE number = ?", [job]) { $0[0] as String }
-        guard case .raises(let message)? = function.flatMap({ behaviours[$0]?.result }) else {
-            return "its function could not be found"
+        try FlaskJob.find(number: job, db).flatMap { behaviours[$0.function]?.failure } ?? "its function failed"
+    }
+
+    var stateNotice: String? {
+        guard state != .running else { return nil }
+        let action = state == .paused ? "resume" : "start"
+        return "the Flask-APScheduler scheduler is \(state.rawValue): its jobs do not run until "
+            + "POST \(settings.prefix)/\(action)"
+    }
+
+    func unsentWebhookNotices(_ db: Database) throws -> [String] {
+        let calls = try callCounts(db).map {
+            "\($0.function) was called \($0.count == 1 ? "once" : "\($0.count) times")"
         }
-        return "its function raised an exception: \(message)"
+        guard shared.forwarding != nil, try !calls.isEmpty || db.count("SELECT COUNT(*) FROM flask_jobs") > 0 else {
+            return calls
+        }
+        let advice =
+            "Flask-APScheduler jobs send no webhooks, so the handler is not called for them; "
+            + "function_calls (GET /__admin/functions) lists their calls"
+        return [advice] + calls
     }
 
     func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory] {
@@ -90,5 +112,25 @@ extension FlaskAPScheduler: MockedAPI {
     func timeZones(_ db: Database) throws -> [String] {
         let triggers = try db.all("SELECT DISTINCT trigger FROM flask_jobs") { try JSON.parse($0[0] as String) }
         return triggers.compactMap { $0["timezone"]?.stringValue }
+    }
+}
+
+extension FlaskJob {
+    /// What the terminal and the web UI show of this job.
+    fileprivate var details: JSONObject {
+        func text(_ json: JSON) -> JSON {
+            .string(String(decoding: json.serialized(escapingHTML: false), as: UTF8.self))
+        }
+        var details: JSONObject = ["Function": .string(function)]
+        if args.isTruthy { details["Args"] = text(args) }
+        if kwargs.isTruthy { details["Kwargs"] = text(kwargs) }
+        var options = [
+            "misfire_grace_time \(misfireGraceTime.text)", "max_instances \(maxInstances.text)",
+            "coalesce \(coalesces)",
+        ]
+        if jobStore != FlaskSettings.defaultAlias { options.append("jobstore \(jobStore)") }
+        if executor != FlaskSettings.defaultAlias { options.append("executor \(executor)") }
+        details["Options"] = .string(options.joined(separator: ", "))
+        return details
     }
 }

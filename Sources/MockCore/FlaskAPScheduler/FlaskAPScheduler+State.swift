@@ -15,7 +15,7 @@ extension FlaskAPScheduler {
 
     func loadRows(_ input: StateInput) throws -> Planning {
         let reader = input.reader
-        try input.rows(of: .flaskJobs) { row, pointer in
+        try input.rows(of: .flaskJobs, except: FlaskSeedJobs.isInAPIForm) { row, pointer in
             row["name"] = row["name"] ?? row["id"]
             try reader.check(row["state"], at: "\(pointer)/state", among: FlaskJob.State.allCases.map(\.rawValue))
             if let trigger = row["trigger"]?.objectValue {
@@ -35,7 +35,10 @@ extension FlaskAPScheduler {
             try input.insert(row, into: .flaskFunctions, pointer: pointer)
         }
         try input.rows(of: .flaskCalls) { try input.insert($0, into: .flaskCalls, pointer: $1) }
-        return { try FlaskPlanner(api: self, db: input.db).planMissing() }
+        return {
+            try FlaskPlanner(api: self, db: input.db).planMissing()
+            try FlaskSeedJobs(api: self, input: input).add(rowsOf: .flaskJobs)
+        }
     }
 }
 
@@ -48,8 +51,8 @@ extension StateTable {
             column("args", .json, .null), column("kwargs", .json, .null), column("trigger", .json),
             column("nextRun", .text, .null), column("misfireGraceTime", .json, .null),
             column("maxInstances", .json, .text("1")), column("coalesce", .bool, .one),
-            column("executor", .text, .text(FlaskJob.onlyExecutor)),
-            column("jobStore", .text, .text(FlaskJob.onlyJobStore)), column("replaces", .bool, .no),
+            column("executor", .text, .text(FlaskSettings.defaultAlias)),
+            column("jobStore", .text, .text(FlaskSettings.defaultAlias)), column("replaces", .bool, .no),
             column("state", .text, .text(FlaskJob.State.taken.rawValue)),
         ], order: "number")
 

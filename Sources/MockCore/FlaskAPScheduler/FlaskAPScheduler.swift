@@ -19,6 +19,7 @@ final class FlaskAPScheduler {
     var zone = Zone.utc
     /// The `user:password` that requests must send; empty for no authentication.
     var login = ""
+    var settings = FlaskSettings()
     private(set) var state = State.running
     /// Whether the scheduler has ever been shut down. After that, the real one calls functions only for manual runs.
     private(set) var hasStopped = false
@@ -165,8 +166,9 @@ struct FlaskRequest {
         return object
     }
 
-    func job() throws -> FlaskJob {
-        guard let job = try FlaskJob.find(id, db) else { throw FlaskProblem.unknownJob(id) }
+    /// - Parameter store: The only job store to search. By default all are searched.
+    func job(in store: String? = nil) throws -> FlaskJob {
+        guard let job = try planner.find(id, in: store) else { throw FlaskProblem.unknownJob(id) }
         return job
     }
 }

@@ -61,8 +61,8 @@ extension FlaskJob {
         state = State(rawValue: row[.state]) ?? .taken
     }
 
-    static func find(_ id: String, _ db: Database) throws -> FlaskJob? {
-        try db.first("SELECT \(columns) FROM flask_jobs WHERE id = ? ORDER BY number LIMIT 1", [id], FlaskJob.init)
+    static func find(number: Int64, _ db: Database) throws -> FlaskJob? {
+        try db.first("SELECT \(columns) FROM flask_jobs WHERE number = ?", [number], FlaskJob.init)
     }
 
     /// Writes the job; a new one gets its number.

@@ -22,16 +22,14 @@ struct FlaskJobChanges {
         rest["jobstore"] = nil
         FlaskJobOptions.flattenTrigger(&rest)
         let trigger = try takeTrigger(from: &rest)
-        var job = try request.job()
-        guard jobStore.isNull || jobStore.pythonText == FlaskJob.onlyJobStore || job.state != .taken else {
-            throw FlaskProblem.unknownJob(request.id)
-        }
+        var job = try request.job(in: jobStore.isNull ? nil : jobStore.pythonText)
         if let trigger = try trigger ?? documentedTrigger(of: job, from: &rest) {
             job.trigger = JSON.object(trigger).text
             try request.set(nextRun: request.planner.firstRun(of: job), of: &job)
         }
         do { try change(&job, rest) } catch let problem as FlaskProblem where trigger != nil { return problem.response }
-        return .flask(request.json(job))
+        // The library reads the job again without naming its store, so another store's job may be in the response.
+        return .flask(request.json(try request.job()))
     }
 
     private func takeTrigger(from rest: inout JSONObject) throws -> JSONObject? {

@@ -86,14 +86,16 @@ struct NewFlaskJob {
         let kwargs = try keywords(body["kwargs"] ?? .null)
         let id = try id()
         let function = try FlaskJobOptions.function(body["func"] ?? .null, request.api)
+        let defaults = request.api.settings.jobDefaults, defaultAlias = JSON.string(FlaskSettings.defaultAlias)
         var job = FlaskJob(
             id: id, name: try name(of: function), function: function, args: args, kwargs: kwargs,
             trigger: JSON.object(trigger).text, nextRun: nil,
-            misfireGraceTime: try FlaskJobOptions.misfireGraceTime(body["misfire_grace_time"] ?? 1),
-            maxInstances: try FlaskJobOptions.maxInstances(body["max_instances"] ?? 1),
-            coalesces: body["coalesce"]?.isTruthy ?? true,
-            executor: try FlaskJobOptions.executor(body["executor"] ?? "default"),
-            jobStore: (body["jobstore"] ?? "default").pythonText,
+            misfireGraceTime: try FlaskJobOptions.misfireGraceTime(
+                body["misfire_grace_time"] ?? defaults.misfireGraceTime),
+            maxInstances: try FlaskJobOptions.maxInstances(body["max_instances"] ?? defaults.maxInstances),
+            coalesces: body["coalesce"]?.isTruthy ?? defaults.coalesce,
+            executor: try FlaskJobOptions.executor(body["executor"] ?? defaultAlias),
+            jobStore: (body["jobstore"] ?? defaultAlias).pythonText,
             replaces: body["replace_existing"]?.isTruthy ?? false, state: .pending)
         if let next = body["next_run_time"] {
             job.nextRun = try FlaskJobOptions.nextRun(next, in: request.api.zone)

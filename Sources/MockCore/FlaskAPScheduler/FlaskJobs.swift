@@ -4,26 +4,29 @@ import WireJSON
 /// Handles `/scheduler/jobs` and the paths below it.
 enum FlaskJobs {
     static let handlers: [String: FlaskAPScheduler.Handler] = [
-        "getJobs": list, "addJob": add, "getJob": { request in .flask(request.json(try request.job())) },
+        "getJobs": list, "addJob": { request in .flask(request.json(try add(request))) },
+        "getJob": { request in .flask(request.json(try request.job())) },
         "updateJob": update, "deleteJob": delete, "pauseJob": pause, "resumeJob": resume, "runJob": run,
     ]
 
-    /// Jobs are ordered by next run and then ID, with paused jobs last.
+    /// Jobs are ordered by job store, next run and then ID, with paused jobs last.
     /// A stopped scheduler lists them in creation order.
     private static func list(_ request: FlaskRequest) throws -> HTTPResponse {
         var jobs = try request.planner.jobs()
         if request.api.state != .stopped {
-            let order = jobs.map {
-                (job: $0, next: $0.nextRun.flatMap(FlaskJob.moment)?.microsecondsSinceEpoch ?? .max)
+            let order = jobs.map { job in
+                let next: Int64 = job.nextRun.flatMap(FlaskJob.moment)?.microsecondsSinceEpoch ?? .max
+                return (job: job, rank: (request.planner.storeRank(of: job), next))
             }
             jobs = order.sorted {
-                $0.next != $1.next ? $0.next < $1.next : $0.job.id.utf8.lexicographicallyPrecedes($1.job.id.utf8)
+                $0.rank != $1.rank ? $0.rank < $1.rank : $0.job.id.utf8.lexicographicallyPrecedes($1.job.id.utf8)
             }.map(\.job)
         }
         return .flask(.array(jobs.map(request.json)))
     }
 
-    private static func add(_ request: FlaskRequest) throws -> HTTPResponse {
+    /// Adds the job that the request's body describes.
+    static func add(_ request: FlaskRequest) throws -> FlaskJob {
         var job = try NewFlaskJob(request).job()
         if request.api.state == .stopped {
             // The library checks for a duplicate ID or an unknown job store only when the scheduler starts.
@@ -31,7 +34,7 @@ enum FlaskJobs {
         } else {
             try request.planner.take(&job, conflict: .jobExists(job.id))
         }
-        return .flask(request.json(job))
+        return job
     }
 
     private static func update(_ request: FlaskRequest) throws -> HTTPResponse {

@@ -16,17 +16,30 @@ struct FlaskPlanner {
         try db.all("SELECT \(FlaskJob.columns) FROM flask_jobs ORDER BY number", [], FlaskJob.init)
     }
 
+    /// The job with this ID in the first job store that has one. A stopped scheduler has no stores, so it finds the job
+    /// that was added first.
+    func find(_ id: String, in store: String? = nil) throws -> FlaskJob? {
+        let jobs = try db.all(
+            "SELECT \(FlaskJob.columns) FROM flask_jobs WHERE id = ? ORDER BY number", [id], FlaskJob.init)
+        guard api.state != .stopped else { return jobs.first }
+        return jobs.filter { store == nil || $0.jobStore == store }.min { storeRank(of: $0) < storeRank(of: $1) }
+    }
+
+    /// The place of the job's store in the library's order. A store that is no longer configured comes last.
+    func storeRank(of job: FlaskJob) -> Int { api.settings.jobStores.firstIndex(of: job.jobStore) ?? .max }
+
     /// The trigger's first run from now, ignoring the job's stored next run.
     func firstRun(of job: FlaskJob) -> String? {
         api.trigger(job.trigger)?.first(from: now, chance: api.chance(of: job.id, at: now)).map { "\($0)" }
     }
 
-    /// Moves a new or pending job into the job store and plans it. It throws `conflict` if the ID is in use, unless the
-    /// job has `replace_existing`.
+    /// Moves a new or pending job into the job store and plans it. It throws `conflict` if that store has the
+    /// ID, unless the job has `replace_existing`.
     func take(_ job: inout FlaskJob, conflict: FlaskProblem) throws {
-        guard job.jobStore == FlaskJob.onlyJobStore else { throw FlaskProblem.unknownJobStore(job.jobStore) }
+        guard api.settings.jobStores.contains(job.jobStore) else { throw FlaskProblem.unknownJobStore(job.jobStore) }
         let taken = try db.first(
-            "SELECT \(FlaskJob.columns) FROM flask_jobs WHERE id = ? AND state = 'taken'", [job.id], FlaskJob.init)
+            "SELECT \(FlaskJob.columns) FROM flask_jobs WHERE id = ? AND job_store = ? AND state = 'taken'",
+            [job.id, job.jobStore], FlaskJob.init)
         if let taken {
             guard job.replaces else { throw conflict }
             try remove(taken.number)
@@ -86,9 +99,6 @@ struct FlaskPlanner {
 }
 
 extension FlaskJob {
-    static let onlyJobStore = "default"
-    static let onlyExecutor = "default"
-
     /// Parses a stored `next_run`.
     static func moment(_ text: String) -> ZonedTime? { try? ZonedTime(reading: text, clock: .zone(.utc)) }
 }

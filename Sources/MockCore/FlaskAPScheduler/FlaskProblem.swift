@@ -48,7 +48,7 @@ extension FlaskProblem {
 extension FlaskProblem {
     private static let realm = "Authentication Required"
     static let accessDenied = FlaskProblem(
-        "Access Denied", plainly: "send the login of --flask-auth with HTTP Basic authentication",
+        "Access Denied", plainly: "send the login of the setting flaskAuth with HTTP Basic authentication",
         HTTPResponse(
             status: 401,
             headers: [
@@ -69,7 +69,10 @@ extension FlaskProblem {
             "'Job identifier (\(id)) conflicts with an existing job'",
             plainly: "two jobs \(id) were added while the scheduler was stopped: delete one")
     }
-    static func unknownJobStore(_ name: String) -> FlaskProblem { FlaskProblem("'No such job store: \(name)'") }
+    static func unknownJobStore(_ name: String) -> FlaskProblem {
+        FlaskProblem(
+            "'No such job store: \(name)'", plainly: "the job store \"\(name)\" is not in the setting flaskJobStores")
+    }
     static func functionRaised(_ message: String) -> FlaskProblem {
         FlaskProblem(message, plainly: "the function is stubbed to raise an exception")
     }

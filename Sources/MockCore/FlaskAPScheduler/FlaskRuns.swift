@@ -85,9 +85,7 @@ final class FlaskRuns: JobSource {
 
     /// A missing job counts as completed, because a job is deleted after its last run.
     func reason(_ job: Int64) throws -> String? {
-        let columns = FlaskJob.columns
-        let stored = try db.first("SELECT \(columns) FROM flask_jobs WHERE number = ?", [job], FlaskJob.init)
-        guard let stored else { return "completed" }
+        guard let stored = try FlaskJob.find(number: job, db) else { return "completed" }
         if api.state == .running, stored.state == .taken, stored.nextRun != nil { return nil }
         return FlaskPlanner(api: api, db: db).firstRun(of: stored) == nil ? "ended" : "inactive"
     }
@@ -110,15 +108,48 @@ final class FlaskRuns: JobSource {
     /// Skips a run that has misfired or would exceed `max_instances`, and plans the job's next one.
     func begins(_ run: Run<Job>) throws -> Bool {
         if run.isManual { return true }
-        guard run.job.executor == FlaskJob.onlyExecutor else {
+        guard api.settings.hasExecutor(run.job.executor) else {
+            noteSkipped(
+                run, "removed, because its executor \"\(run.job.executor)\" is not in the setting flaskExecutors")
             try retire(run)
             return false
         }
-        if isInTime(run.job), api.callsFunctions, try instances(of: run) < run.job.maxInstances { return true }
+        guard let reason = try reasonToSkip(run) else {
+            if isCoalesced(run) { noteSkipped(run, "overdue runs were merged into one call, because coalesce is true") }
+            return true
+        }
+        noteSkipped(run, reason)
         let next = following(run.runAt, of: run.job, now: api.engine.clock.latest)
         try schedules.end(run, next: next, lastRun: run.lastRun, lastOutcome: run.lastOutcome)
         if let next { try planned(next, after: run) } else { try retire(run) }
         return false
+    }
+
+    private func reasonToSkip(_ run: Run<Job>) throws -> String? {
+        guard isInTime(run.job) else {
+            return "missed, because it was later than its misfire_grace_time of \(run.job.graceTime ?? 0) s"
+        }
+        guard api.callsFunctions else {
+            return "skipped, because the scheduler has been shut down before (quirk scheduler-never-recovers)"
+        }
+        guard try instances(of: run) < run.job.maxInstances else {
+            return "skipped, because max_instances is \(run.job.maxInstances) and its function was still running"
+        }
+        return nil
+    }
+
+    /// Whether the job's following run is overdue too, and gets no call of its own.
+    private func isCoalesced(_ run: Run<Job>) -> Bool {
+        guard run.job.coalesces, run.runAt < api.engine.clock.latest, let time = run.job.next,
+            let next = run.job.trigger?.next(after: time, notBefore: .min, chance: 0)
+        else { return false }
+        return next.microsecondsSinceEpoch > time.microsecondsSinceEpoch && next.microsecondsSinceEpoch <= now
+    }
+
+    private func noteSkipped(_ run: Run<Job>, _ reason: String) {
+        api.shared.failedRuns.add(
+            job: .string(Self.prefix + run.job.id), because: reason, at: run.job.next?.due ?? run.runAt, isSkipped: true
+        )
     }
 
     /// Whether the run is within its grace time. With `coalesce`, the latest of the missed runs decides.
@@ -152,10 +183,7 @@ final class FlaskRuns: JobSource {
         let call = FunctionCall(
             function: run.job.function, jobID: run.job.id, args: run.job.args, kwargs: run.job.kwargs,
             at: api.engine.clock.latest)
-        if try call.make(api, db) == .success { return .ends(.success, after: .zero) }
-        let job = try name(of: run.jobID)
-        api.shared.failedRuns.add(job: job, because: "its function failed", at: run.attemptAt)
-        return .ends(.failure, after: .zero)
+        return .ends(try call.make(api, db) == .success ? .success : .failure, after: .zero)
     }
 
     func delivery(_ id: Delivery.ID, of runs: [Run<Job>]) throws -> Delivery {

@@ -1,4 +1,5 @@
 import CivilTime
+import Secrets
 import WireJSON
 
 /// The behaviour of a stubbed function. The mock never runs a job's Python code.
@@ -15,23 +16,32 @@ struct FunctionBehaviour {
     let result: Result
     /// How long a call takes on the world's clock.
     let delay: Span
+    /// Why a call fails, for logs and reports; nil if it succeeds.
+    let failure: String?
 
     static let usual = FunctionBehaviour(result: .success, delay: .zero)
 
     private init(result: Result, delay: Span) {
         self.result = result
         self.delay = delay
+        failure =
+            switch result {
+            case .success: nil
+            case .raises(""): "its function raised an exception"
+            case .raises(let message): "its function raised an exception: \(SecretWalk.masked(message))"
+            case .missing: "its function could not be found"
+            }
     }
 
     /// Reads a value of the control API's schema `FunctionBehaviour`, such as `{"result":"success","delay":"PT90S"}`.
     init(_ setting: ControlValues) {
-        delay = setting.span("delay") ?? .zero
-        result =
+        let result: Result =
             switch setting.text("result") {
             case "raises": .raises(setting.text("message") ?? "")
             case "missing": .missing
             default: .success
             }
+        self.init(result: result, delay: setting.span("delay") ?? .zero)
     }
 
     var json: JSON {
@@ -63,16 +73,16 @@ struct FunctionCall {
     let kwargs: String
     let at: Instant
 
-    /// The newest calls are kept, so that a world does not grow with the time it runs.
-    private static let mostKept: Int64 = 10_000
-
     /// Logs the call and returns its stubbed result.
     func make(_ api: FlaskAPScheduler, _ db: Database) throws -> FunctionBehaviour.Result {
         let behaviour = api.behaviours[function] ?? .usual
         let id = try db.insert(
             "INSERT INTO flask_calls (at, func, job_id, args, kwargs, ends_at, failed) VALUES (?, ?, ?, ?, ?, ?, ?)",
             [at, function, jobID, args, kwargs, at + behaviour.delay, behaviour.result != .success])
-        try db.prune("flask_calls", newest: id, keeping: Self.mostKept)
+        try api.evictCalls(newest: id, db)
+        if let failure = behaviour.failure {
+            api.shared.failedRuns.add(job: .string(FlaskRuns.prefix + jobID), because: failure, at: at)
+        }
         return behaviour.result
     }
 }

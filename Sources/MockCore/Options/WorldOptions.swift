@@ -64,6 +64,7 @@ public struct WorldOptions: Sendable {
     public var flaskTimezone = Zone.utc
     /// The `user:password` that the Flask-APScheduler API requires; empty for no authentication.
     public var flaskAuth = ""
+    package var flask = FlaskSettings()
     /// Host and port of this server, for the health check.
     public var address = "127.0.0.1:7070"
     /// Base URL of this world, for the built-in sinks: `http://127.0.0.1:7070`.
@@ -91,6 +92,7 @@ extension WorldOptions {
         if let leaseTTLSetting { settings["leaseTtl"] = .string(leaseTTLSetting.iso8601) }
         if flaskTimezone != .utc { settings["flaskTimezone"] = .string(flaskTimezone.identifier) }
         if !flaskAuth.isEmpty { settings["flaskAuth"] = .string(flaskAuth) }
+        for (name, value) in flask.json { settings[name] = value }
         return .object(settings)
     }
 
@@ -126,6 +128,7 @@ extension WorldOptions {
         guard options.flaskAuth.isEmpty || options.flaskAuth.contains(":") else {
             throw ControlError.body("flaskAuth has no colon", hint: "use USER:PASSWORD, or \"\" for no authentication")
         }
+        try options.flask.apply(settings)
         guard let switches = settings.json["quirks"] else { return options }
         guard let object = switches.objectValue else { throw ControlError.body("quirks is not an object") }
         for (name, value) in object {

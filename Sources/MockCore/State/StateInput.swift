@@ -12,14 +12,17 @@ struct StateInput {
     /// Calls `each` with every row of the table's list. Null fields are left out, and a missing ID is filled in.
     ///
     /// - Parameter extraKeys: Fields that a row may have besides the table's columns.
+    /// - Parameter isInOtherForm: Selects the rows to skip, which the caller reads from `source` itself.
     func rows(
         of table: StateTable, allowing extraKeys: [String] = [],
+        except isInOtherForm: (JSONObject) -> Bool = { _ in false },
         _ each: (_ row: inout JSONObject, _ pointer: String) throws -> Void
     ) throws {
         var lastID: Int64?
         let isList = try source.rows(of: table.name) { index, json in
             let pointer = "/\(table.name)/\(index)"
             guard let given = json.objectValue else { throw reader.fail(pointer, "is not an object") }
+            if isInOtherForm(given) { return }
             for (key, value) in given where !table.keys.contains(key) && !extraKeys.contains(key) {
                 // What follows the comma in `{spec: 0 0 9,17 * * *}` is a key to YAML.
                 if value.isNull, Spelling.nearest(to: key, among: table.keys) == nil {

@@ -26,7 +26,7 @@ extension World {
             try apis.flatMap { try $0.listJobs(limit: Int64(count), db).jobs }
         }
         return (jobs ?? []).prefix(count).compactMap { job in
-            job.reason.map { IdleJob(id: job.id, spec: job.spec, reason: $0) }
+            job.reason.map { IdleJob(id: job.id, spec: job.spec, reason: job.blockedBy ?? $0) }
         }
     }
 

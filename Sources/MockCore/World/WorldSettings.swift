@@ -30,6 +30,9 @@ enum WorldSettings {
 }
 
 extension World {
+    /// The path prefix under which the server offers this world's Flask-APScheduler API.
+    package var flaskPrefix: String { flask.settings.prefix }
+
     /// The options of the world that a state document is read into.
     ///
     /// - Parameter overrides: Settings, as JSON text, that take precedence over the document's.
@@ -57,7 +60,7 @@ extension World {
         shared.quirks = options.chosenQuirks
         scheduler0.use(options)
         shared.differences.switches = options.quirks
-        (flask.zone, flask.login) = (options.flaskTimezone, options.flaskAuth)
+        (flask.zone, flask.login, flask.settings) = (options.flaskTimezone, options.flaskAuth, options.flask)
     }
 
     /// Applies the world's options, overridden by the stored settings.

@@ -86,6 +86,7 @@ enum ControlTable {
         "forgetRequests": .init(.turn(RequestLog.clear)),
         "listDeliveries": .init(.world(DeliveryLog.list), isRecorded: false),
         "listPendingDeliveries": .init(.turn(PendingDeliveries.list), isObserved: false),
+        "listFailures": .init(.turn(FailureLog.list), isObserved: false),
         "getDelivery": .init(.turn(DeliveryLog.find), isRecorded: false),
         "sendDelivery": .init(.world(DeliveryLog.sendAgain)),
         "listDifferences": .init(.core(StateControl.listDifferences), isRecorded: false),

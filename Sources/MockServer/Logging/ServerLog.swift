@@ -26,7 +26,10 @@ struct ServerLog: WorldObserver {
     }
 
     func didFail(_ run: FailedRun) {
-        guard let line = repeats.line("run failed: \(run.reason)", times: Int(run.count)) else { return }
+        guard
+            let line = repeats.line(
+                "run \(run.isSkipped ? "not started" : "failed"): \(run.reason)", times: Int(run.count))
+        else { return }
         logger.warning("\(line)", metadata: metadata(jobs: [run.job]))
     }
 

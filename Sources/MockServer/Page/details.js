@@ -18,7 +18,7 @@ async function openRun(id, at, isPlanned) {
   try {
     const { deliveries } = await call("GET", `deliveries?job=${encodeURIComponent(id)}&near=${iso(Math.round(at))}`);
     const key = deliveries.length ? `delivery-${deliveries.at(-1).id}` : `job-${id}`;
-    if (!deliveries.length) { state.said = ["The delivery log has no webhook for this run"]; drawSay(); }
+    if (!deliveries.length && !state.jobs.find(job => job.id === id)?.details) { state.said = ["The delivery log has no webhook for this run"]; drawSay(); }
     if (state.open !== key) open(key);
   } catch (error) { fail(error); }
 }
@@ -95,21 +95,26 @@ const DETAILS = {
     const job = state.jobs.find(job => job.id === id);
     if (!job) throw new Error(`There is no job ${id}`);
     const path = `jobs/${encodeURIComponent(id)}`, { next } = await call("GET", `${path}/schedule?count=5`);
-    const isPaused = job.status === "inactive" && job.reason === "inactive", { last } = job, isFlask = id.startsWith("flask:");
+    const { failures } = await call("GET", `failures?job=${encodeURIComponent(id)}`);
+    const isPaused = job.status === "inactive" && job.reason === "inactive" && !job.blockedBy, { last, details } = job;
+    const action = details ? Object.entries(details).map(([name, text]) => [name, h("code", {}, text)]) : [["Spec", job.spec && h("code", {}, job.spec)]];
+    const causes = failures.slice(-3).reverse().map(row => [capital(row.state),
+      h("span", { class: row.state === "failed" ? "bad" : "odd" }, `${fullText(Date.parse(row.last))}: ${row.reason}${row.count > 1 ? ` (${many(row.count, "time")})` : ""}`)]);
     const wish = Object.fromEntries(["spec", "data", "timezone", "startDate", "endDate", "retryMax", "executorId"]
       .filter(name => job[name]).map(name => [name, job[name]]));
     const pause = () => call("PUT", path, { status: isPaused ? "active" : "inactive" }).then(() => load("jobs", "timeline", "journal"), fail);
-    return [nameOf(job), [runButton(job), job.next || isPaused ? button(isPaused ? "Resume" : "Pause", pause) : "",
-      isFlask ? "" : copy(curl("POST", `${home}/__admin/jobs`, { body: wish }))],
-      facts(["Runs", capital(job.words)], [isFlask ? "Function" : "Spec", job.spec && h("code", {}, job.spec)], ["Time zone", job.timezone],
+    return [nameOf(job), [runButton(job), job.next || job.blockedBy || isPaused ? button(isPaused ? "Resume" : "Pause", pause) : "",
+      details ? "" : copy(curl("POST", `${home}/__admin/jobs`, { body: wish }))],
+      facts(["Runs", capital(job.words)], ...action, ["Time zone", job.timezone],
         ["From", job.startDate && fullText(Date.parse(job.startDate))], ["Until", job.endDate && fullText(Date.parse(job.endDate))],
         ["Data", job.data !== job.label ? job.data : ""],
         ["Note", ranAhead(job) ? "The clock was set back after its last run. Runs are not repeated, so it continues from there." : ""],
         ["Executor", job.executor], ["Retries", job.retryMax ? `up to ${job.retryMax}` : ""],
-        ["Logs", h("span", {}, ["deliveries", "requests"].map(log => [button(TABS[log], () => searchIn(log, `job:${id}`), "link"), "\u2003"]))],
+        ["Logs", h("span", {}, [...details ? [] : ["deliveries"], "requests"].map(log => [button(TABS[log], () => searchIn(log, `job:${id}`), "link"), "\u2003"]))],
         ["Last run", last && button(`${fullText(Date.parse(last.at))} ${OUTCOMES[last.state]}`, () => openRun(id, Date.parse(last.at)), "link")],
+        ...causes,
         ["Next runs", next.length ? h("ol", {}, ...next.map(t => h("li", {}, button(fullText(Date.parse(t)), () => online && aim(Date.parse(t), true), "link"))))
-          : job.reason === "quota" ? "None: the execution quota stopped this job" : REASONS[job.reason] || "None"])];
+          : job.reason === "quota" ? "None: the execution quota stopped this job" : whyNoRun(job) || "None"])];
   },
   async delivery(id) {
     const row = await call("GET", `deliveries/${id}`), job = row.jobIds[0];

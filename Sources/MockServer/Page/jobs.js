@@ -13,6 +13,7 @@ const nameOf = job => job.label || job.words;
 /** It ran at a time that is still to come, because the clock was set back since. */
 const ranAhead = job => !!job.last && Date.parse(job.last.at) > now() + 1000;
 const numberOf = job => job.id.startsWith("flask:") ? "" : job.id;   // jobs of Flask-APScheduler are known by name
+const whyNoRun = job => job.blockedBy ? capital(job.blockedBy) : REASONS[job.reason] || job.reason;
 const jobName = id => { const job = state.jobs.find(job => job.id === String(id)); return job ? nameOf(job) : `job ${id}`; };
 /** "every 5 minutes between 08:00 and 17:59 on weekdays" is long for a column. */
 const shortly = words => capital(evenly(words).replace(/ between (\S+) and (\S+)/g, " $1–$2").replace("0 minutes past the hour", "every hour")
@@ -90,14 +91,14 @@ function drawComing() {
     if (!li.isConnected) continue;
     const count = chosen?.runs?.get(job.id) || 0, at = job.next && Date.parse(job.next);
     const isHandled = state.pending.some(row => row.jobIds.some(id => String(id) === job.id));
-    const key = isHandled ? "handled" : chosen ? `${count} runs` : `${job.next} ${job.reason} ${at && span(at - now())} ${state.zone}`;
+    const key = isHandled ? "handled" : chosen ? `${count} runs` : `${job.next} ${whyNoRun(job)} ${at && span(at - now())} ${state.zone}`;
     if (next.dataset.key === key) continue;
     next.dataset.key = key;
     next.classList.toggle("would", !!chosen && !isHandled);
     next.replaceChildren(...isHandled ? [h("span", { class: "reason odd" }, "Being handled")] : chosen ? [h("span", { class: "count" }, count ? many(count, "run") : "")]
       : at ? [h("span", {}, sameDay(at, now()) ? "" : dateText(at)), h("span", {}, minuteText(at)),
         h("span", { class: "soft" }, at > now() ? `in ${span(at - now())}` : "now"), runButton(job, -1)]
-        : [h("span", { class: job.reason === "quota" ? "reason bad" : "reason" }, REASONS[job.reason] || job.reason), runButton(job, -1)]);
+        : [h("span", { class: job.reason === "quota" ? "reason bad" : "reason" }, whyNoRun(job)), runButton(job, -1)]);
   }
 }
 const runButton = (job, tabindex) =>

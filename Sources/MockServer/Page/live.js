@@ -4,7 +4,9 @@
 const LOAD = {
   async clock() { takeClock(await call("GET", "clock")); },
   async jobs() {
-    const { jobs, total } = await call("GET", `jobs?limit=${MOST_ROWS}`);
+    const { jobs, total, notices = [] } = await call("GET", `jobs?limit=${MOST_ROWS}`);
+    $("notices").hidden = !notices.length;
+    put($("notices"), notices.map(capital).join(". "));
     state.jobs = jobs.map(job => ({ ...job, id: String(job.id), last: heldRun(job) ?? job.last }));
     state.jobsTotal = total;
     chooseZone();

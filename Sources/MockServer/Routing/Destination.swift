@@ -23,10 +23,10 @@ enum Destination: Equatable {
     /// None of these; `path` is what follows the world's prefix.
     case nowhere(WorldName, path: Substring)
 
-    /// - Parameter flaskPrefix: The path prefix of the Flask-APScheduler API.
-    init(path: Substring, flaskPrefix: String = "/scheduler") {
+    /// - Parameter flaskPrefix: Returns the path prefix of a world's Flask-APScheduler API.
+    init(path: Substring, flaskPrefix: (WorldName) -> String = { _ in "/scheduler" }) {
         guard let world = path.after("/worlds/") else {
-            self = Self.within(.default, path, flaskPrefix)
+            self = Self.within(.default, path, flaskPrefix(.default))
             return
         }
         let text = world.prefix { $0 != "/" }
@@ -36,7 +36,7 @@ enum Destination: Equatable {
         }
         self =
             text.endIndex == world.endIndex
-            ? .pageWithoutSlash : Self.within(name, world[text.endIndex...], flaskPrefix)
+            ? .pageWithoutSlash : Self.within(name, world[text.endIndex...], flaskPrefix(name))
     }
 
     private static func within(_ world: WorldName, _ path: Substring, _ flaskPrefix: String) -> Destination {

@@ -12,8 +12,6 @@ struct Router: Sendable {
     /// Whether a response that violates the contract becomes a 500.
     let isStrict: Bool
     let document: APIDocument
-    /// Where the second API is.
-    let flaskPrefix: String
     let statistics: Statistics
     let clock: WallClock
     let logger: Logger
@@ -33,7 +31,7 @@ struct Router: Sendable {
 
     private func route(_ request: HTTPRequest) async -> HTTPResponse {
         if let clean = URLParts.cleaned(path: request.path) { return moved(request, to: clean) }
-        switch Destination(path: request.path[...], flaskPrefix: flaskPrefix) {
+        switch Destination(path: request.path[...], flaskPrefix: worlds.flaskPrefix) {
         case .api(let name, let path): return await callAPI(request.routed(to: path), world: name)
         case .flask(let name, let path):
             // This API requires no key, so web pages are kept out unless their origin is allowed.
@@ -85,7 +83,7 @@ struct Router: Sendable {
             return await logged(ClientLogin.response, hint: ClientLogin.advice, to: call, world: name)
         }
         let response = slashInName(call.path, world: name) ?? .pageNotFound
-        guard let meant = MisdirectedRequest(call, flaskPrefix: flaskPrefix) else { return response }
+        guard let meant = MisdirectedRequest(call, flaskPrefix: worlds.flaskPrefix(of: name)) else { return response }
         return await logged(response, hint: meant.hint, to: call, meantFor: meant.api, world: name)
     }
 
@@ -142,7 +140,7 @@ struct Router: Sendable {
 
     /// Each API has its own way to say that a path has empty segments.
     private func moved(_ request: HTTPRequest, to path: String) -> HTTPResponse {
-        guard case .flask = Destination(path: path[...], flaskPrefix: flaskPrefix) else {
+        guard case .flask = Destination(path: path[...], flaskPrefix: worlds.flaskPrefix) else {
             return .moved(to: path + request.queryText)
         }
         return .flaskRedirect(to: request.origin + path + request.queryText)

@@ -17,6 +17,7 @@ struct Opened {
         var world = options.world
         world.address = Listener.Address.tcp(host: options.host, port: port).description
         world.baseURL = baseURL
+        if options.flaskPrefix != FlaskSettings.defaultPrefix { world.flask.prefix = options.flaskPrefix }
         let document: APIDocument
         switch APIDocument.builtIn {
         case .success(let builtIn): document = builtIn
@@ -49,7 +50,7 @@ struct Opened {
                 pages: BrowserGuard(allowedHosts: options.allowedHosts, allowedOrigins: options.allowedOrigins),
                 worlds: worlds),
             isStrict: options.world.strictContract,
-            document: document, flaskPrefix: options.flaskPrefix, statistics: statistics, clock: clock,
+            document: document, statistics: statistics, clock: clock,
             logger: options.logger)
     }
 

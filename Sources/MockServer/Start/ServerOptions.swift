@@ -20,7 +20,7 @@ public struct ServerOptions: Sendable {
     public var allowedHosts: Set<String> = []
     /// Origins, such as `http://localhost:5173`, whose web pages may call the Flask-APScheduler API.
     public var allowedOrigins: Set<String> = []
-    /// The path prefix of each world's Flask-APScheduler API.
+    /// The path prefix of the Flask-APScheduler API, in each world whose settings name no other.
     public var flaskPrefix = "/scheduler"
     /// A PEM file with certificate authorities to trust for webhooks, in addition to the system's.
     public var caFile: String?

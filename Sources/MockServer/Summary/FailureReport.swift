@@ -15,6 +15,7 @@ struct FailureReport {
     let requests: [MaskedRequest]
     let deliveries: [CompletedDelivery]
     let pending: [PendingDeliveries.Row]
+    let failedRuns: [FailedRun]
     /// What the application's clock shows, if the test runner knows.
     let applicationTime: Instant?
     /// How to make the application follow the world's clock, in the test runner's terms.
@@ -23,7 +24,7 @@ struct FailureReport {
     /// The lines contain users' text, so pass them through `TestSummary.printable` before printing.
     var lines: [String] {
         let parts = [
-            clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, unsentWebhooks, faults,
+            clock, otherClock, quota, workers, lastRequests, webhooks, pendingWebhooks, runs, unsentWebhooks, faults,
             ignored, differences, quirks,
         ]
         return parts.flatMap(\.self) + unusedOtherClock
@@ -35,6 +36,15 @@ struct FailureReport {
     }
 
     private var workers: [String] { section("workers:", facts.workerNotices.map { ["  \($0)"] }) }
+
+    /// Runs of one job with the same cause share a line, which has the time of the first.
+    private var runs: [String] {
+        let items = failedRuns.map { run in
+            let times = run.count > 1 ? " (\(run.count) times)" : ""
+            return ["  \(run.at.rfc3339()) job \(run.job.shown): \(run.reason)\(times)"]
+        }
+        return section("runs that failed or were skipped:", items, limit: 2 * Self.longList)
+    }
 
     private var faults: [String] {
         let items = facts.faults.map { fault in

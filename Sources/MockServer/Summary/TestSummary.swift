@@ -22,7 +22,7 @@ enum TestSummary {
             let facts = await world.withTurn { WorldFacts($0, host: host) }
             let report = FailureReport(
                 facts: facts, requests: world.requests.rows.all.map(MaskedRequest.init),
-                deliveries: world.deliveries.rows.all, pending: world.pending.rows,
+                deliveries: world.deliveries.rows.all, pending: world.pending.rows, failedRuns: world.failures.rows,
                 applicationTime: runner.instant("applicationTime"), clockAdvice: runner.text("clockAdvice"))
             return report.lines
         }

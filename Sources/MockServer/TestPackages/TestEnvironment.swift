@@ -21,6 +21,12 @@ struct TestEnvironment: Sendable {
         case profile = "PROFILE"
         case executionQuota = "EXECUTION_QUOTA"
         case webhookTimeout = "WEBHOOK_TIMEOUT"
+        case flaskPrefix = "FLASK_PREFIX"
+        case flaskTimezone = "FLASK_TIMEZONE"
+        case flaskAuth = "FLASK_AUTH"
+        case flaskJobDefaults = "FLASK_JOB_DEFAULTS"
+        case flaskJobStores = "FLASK_JOB_STORES"
+        case flaskExecutors = "FLASK_EXECUTORS"
         case strict = "STRICT"
         case failOnIgnored = "FAIL_ON_IGNORED"
         case failOnHazards = "FAIL_ON_HAZARDS"
@@ -31,6 +37,9 @@ struct TestEnvironment: Sendable {
 
     private static let settingNames: [(variable: Variable, setting: String)] = [
         (.profile, "profile"), (.executionQuota, "executionQuota"), (.webhookTimeout, "webhookTimeout"),
+        (.flaskPrefix, "flaskPrefix"), (.flaskTimezone, "flaskTimezone"), (.flaskAuth, "flaskAuth"),
+        (.flaskJobDefaults, "flaskJobDefaults"), (.flaskJobStores, "flaskJobStores"),
+        (.flaskExecutors, "flaskExecutors"),
     ]
 
     /// What `exec` or `sweep` says of its server in SCHEDULER0_EXEC.
@@ -112,8 +121,7 @@ struct TestEnvironment: Sendable {
         }
         for (variable, setting) in Self.settingNames {
             guard let text = source[variable.name] else { continue }
-            let number = variable == .executionQuota ? Int64(text) : nil
-            layers.append(try validated([setting: number.map(JSON.int) ?? .string(text)], from: variable.name))
+            layers.append(try validated(SettingText.settings(setting, text), from: variable.name))
         }
         return SettingsLayers.resolve(layers)
     }

@@ -9,6 +9,7 @@ struct TestSetUp: Sendable {
     private static let defaultStart: JSON = "2026-01-01T00:00:00Z"
     private static let settingNames = [
         "profile", "quirks", "apiLevel", "deliveries", "executionQuota", "webhookTimeout", "leaseTtl",
+        "flaskPrefix", "flaskTimezone", "flaskAuth", "flaskJobDefaults", "flaskJobStores", "flaskExecutors",
     ]
 
     let environment: TestEnvironment

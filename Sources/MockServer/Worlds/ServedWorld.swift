@@ -7,6 +7,8 @@ final class ServedWorld: Sendable {
     let requests: RequestLog
     let deliveries: DeliveryLog
     let pending: PendingDeliveries
+    let failures = FailureLog()
+    let flaskPrefix: WorldPrefix
     let reports: WorldReports
     let events: WorldEvents
     let recorder: Recorder
@@ -31,6 +33,7 @@ final class ServedWorld: Sendable {
             world = try World(options: chosen, databasePath: path, document: recipe.document, wall: began)
         }
 
+        flaskPrefix = WorldPrefix(world.awaitsSeed ? chosen.initialFlaskPrefix : world.flaskPrefix)
         requests = RequestLog(in: recipe.logBudget)
         deliveries = DeliveryLog(in: recipe.logBudget)
         reports = WorldReports(of: name, server: recipe.statistics)
@@ -43,7 +46,9 @@ final class ServedWorld: Sendable {
         replay = replayed.map { _ in ReplayClient(isReplaying: true) }
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
-        var observers: [any WorldObserver] = [sweep, recorder, requests, deliveries, pending, reports, events, log]
+        var observers: [any WorldObserver] = [
+            sweep, recorder, requests, deliveries, pending, failures, flaskPrefix, reports, events, log,
+        ]
         var client = recipe.deliveryClient
         if instruments.replay != nil { client = replay ?? ReplayClient(isReplaying: false) }
         if let replay { observers.append(replay) }

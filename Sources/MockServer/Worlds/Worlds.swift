@@ -72,6 +72,11 @@ final class Worlds: Sendable {
     /// The world of that name, if there is one.
     func find(_ name: WorldName) -> ServedWorld? { registry.withLock { $0.places[$0.aliases[name] ?? name] }?.world }
 
+    /// The prefix of a world's Flask-APScheduler API, or the one that it would get if there is no such world yet.
+    func flaskPrefix(of name: WorldName) -> String {
+        find(name)?.flaskPrefix.current ?? recipe.options.initialFlaskPrefix
+    }
+
     /// The name that an alias leads to. Any other name is returned as it is.
     func resolve(_ name: WorldName) -> WorldName { registry.withLock { $0.aliases[name] ?? name } }
 

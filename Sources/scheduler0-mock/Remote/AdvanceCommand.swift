@@ -51,8 +51,9 @@ struct AdvanceCommand: ParsableCommand {
         var json = result.json.objectValue ?? [:]
         json["continued"] = .int(result.continued)
         json["retrying"] = .int(result.retrying)
+        if !result.skipped.isEmpty { json["skipped"] = .array(result.skipped) }
         let table = RunTable(result: result), stopped = Self.lines(stopped: result.json.rows("stopped"))
-        client.print(.object(json), or: table.lines + stopped + table.totals)
+        client.print(.object(json), or: table.lines + table.skipped + stopped + table.totals)
     }
 
     /// On a terminal, many jobs with the same reason share a line.

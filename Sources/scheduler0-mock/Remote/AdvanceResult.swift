@@ -21,6 +21,8 @@ struct AdvanceResult {
     let rows: [Row]
     /// The number of runs that had begun before the advance.
     let continued: Int64
+    /// The rows of `GET failures` for the runs that this advance skipped.
+    let skipped: [JSON]
 
     var retrying: Int64 { Int64(rows.count(where: \.job.isRetrying)) }
     var succeeded: Int64 { json.number("succeeded") + Int64(held.count { $0["state"] != "failed" }) }
@@ -38,11 +40,15 @@ struct AdvanceResult {
         // There are runs after the start already if the clock was set back.
         let latest = before.compactMap { $0.last.instant("at") }.reduce(start, max)
         let earlier = try Self.counts(of: before, from: from, to: latest, client)
+        let earlierFailures = client.failures()
 
         let response = try advance()
+        let failures = Self.added(to: earlierFailures, in: client.failures())
         let after = try client.jobList().rows("jobs").map { ListedJob($0) }
         let counts = try Self.counts(of: after, from: from, to: max(latest, response.instant("to") ?? start), client)
+        let causes = failures.filter { $0["state"] == "failed" }.map { ($0["jobId"] ?? .null, $0.shown("reason")) }
         let reasons = try Self.failureReasons(of: after, since: lastDelivery, waitsForWorkers, client)
+            .merging(Dictionary(causes) { $1 }) { detailed, _ in detailed }
         let open: JSON = response["cutShort"] == true ? client.openWebhooks : [:]
         let deleted = Self.deletedJobs(Set(counts.keys).subtracting(after.map(\.id)), before: before)
         rows = (after.map(\.json) + deleted).map { row -> Row in
@@ -56,6 +62,19 @@ struct AdvanceResult {
         }.filter { $0.runs > 0 }
         json = response
         continued = Int64(unfinished.count)
+        skipped = failures.filter { $0["state"] == "skipped" }
+    }
+
+    /// The rows of `GET failures` that have grown, each with the count that is new.
+    private static func added(to before: [JSON], in after: [JSON]) -> [JSON] {
+        func key(_ row: JSON) -> [JSON?] { [row["jobId"], row["reason"]] }
+        let counts = Dictionary(before.map { (key($0), $0.number("count")) }) { $1 }
+        return after.compactMap { row -> JSON? in
+            let count = row.number("count") - counts[key(row), default: 0]
+            guard count > 0, var fields = row.objectValue else { return .none }
+            fields["count"] = .int(count)
+            return .object(fields)
+        }
     }
 
     /// A handler may delete jobs, and Flask-APScheduler removes one after its last run.

@@ -70,6 +70,11 @@ struct ControlClient: Sendable {
         try call("GET", "\(log)?limit=1").rows(log).last?.number("id") ?? 0
     }
 
+    /// The runs that failed or were skipped without a webhook. A server of an earlier release does not list them.
+    func failures(matching query: String = "") -> [JSON] {
+        (try? call("GET", "failures\(query)"))?.rows("failures") ?? []
+    }
+
     func jobList() throws -> JSON { try call("GET", "jobs?limit=\(Self.mostRows)") }
 
     /// A server of an earlier release does not tell.

@@ -5,6 +5,8 @@ import WireJSON
 
 /// What `jobs ID` prints.
 struct JobDescription {
+    private typealias Section = (heading: String, lines: [String])
+
     private static let runCount = 3
     private static let bodyCharacters = 200
 
@@ -15,6 +17,8 @@ struct JobDescription {
     /// These and the webhooks have the newest first.
     private var lastRuns: [JSON] = []
     private let webhooks: [JSON]
+    /// The runs that failed or were skipped without a webhook, by cause.
+    private let failures: [JSON]
 
     init(_ job: ListedJob, _ client: ControlClient) throws {
         self.job = job
@@ -26,6 +30,7 @@ struct JobDescription {
         nextRuns = try client.call("GET", "jobs/\(id)/schedule?count=\(Self.runCount)").rows("next")
         let logged = try client.call("GET", "deliveries?job=\(id)&limit=\(Self.runCount)").rows("deliveries")
         webhooks = try logged.reversed().map { try client.call("GET", "deliveries/\($0.number("id"))") }
+        failures = client.failures(matching: "?job=\(id)").suffix(Self.runCount).reversed()
         // The delivery log is empty after a restart, and not every run sends a webhook.
         guard let last = job.last.instant("at") else { return }
         let timeline = try client.call("GET", "timeline?jobs=\(id)&from=\(last - Span.days(90))&to=\(last)&step=1000")
@@ -38,29 +43,45 @@ struct JobDescription {
     var json: JSON {
         [
             "job": job.json, "executor": executor, "pending": job.pending ?? .null, "nextRuns": .array(nextRuns),
-            "lastRuns": .array(lastRuns), "webhooks": .array(webhooks),
+            "lastRuns": .array(lastRuns), "webhooks": .array(webhooks), "failures": .array(failures),
             "forwardedTo": forwardedURL.map(JSON.string) ?? .null,
         ]
     }
 
     var lines: [String] {
-        let row = job.json, retries = row.number("retryMax")
+        let row = job.json
         let next = nextRuns.map { JSON.object(["at": $0]).date("at") }
         let last = lastRuns.map { "\($0.date("at"))  \(ListedJob.outcome(of: $0))" }
-        let sections: KeyValuePairs<String, [String]> = [
-            "Job": [row.shown("id")], "Status": [status], "Data": [row.masked("data")],
-            "Schedule": ["\(row.shown("words")) (\(row.shown("timezone")))", row.shown("spec")],
-            "From": [row.date("startDate")], "Until": [row.date("endDate")], "Project": [row.shown("projectId")],
-            "Executor": executorLines, "Retries": [retries > 0 ? "up to \(retries)" : "none"],
-            "Next runs": next.isEmpty ? [job.noNextRun ?? "none"] : next, "Last runs": last.isEmpty ? ["never"] : last,
+        var sections: [Section] = [("Job", [row.shown("id")]), ("Status", [status])] + definition
+        sections.append(("Next runs", next.isEmpty ? [job.noNextRun ?? "none"] : next))
+        sections.append(("Last runs", last.isEmpty ? ["never"] : last))
+        sections += failures.map { ($0["state"] == "skipped" ? "Skipped" : "Failed", [Self.line(ofFailure: $0)]) }
+        sections += webhooks.map { ("Webhook \($0.shown("id"))", Self.lines(ofWebhook: $0)) }
+        return Table(rows: sections.flatMap { Table.rows($0.heading, $0.lines.filter { !$0.isEmpty }) }).lines()
+    }
+
+    /// When the job runs, and what it does then.
+    private var definition: [Section] {
+        let row = job.json, retries = row.number("retryMax")
+        let schedule = "\(row.shown("words")) (\(row.shown("timezone")))"
+        if let details = row["details"], let headings = details.objectValue?.keys {
+            let common: [Section] = [("Name", [row.masked("data")]), ("Schedule", [schedule])]
+            return common + headings.map { ($0, [details.masked($0)]) }
+        }
+        return [
+            ("Data", [row.masked("data")]), ("Schedule", [schedule, row.shown("spec")]),
+            ("From", [row.date("startDate")]), ("Until", [row.date("endDate")]), ("Project", [row.shown("projectId")]),
+            ("Executor", executorLines), ("Retries", [retries > 0 ? "up to \(retries)" : "none"]),
         ]
-        var rows = sections.flatMap { Table.rows($0.key, $0.value.filter { !$0.isEmpty }) }
-        rows += webhooks.flatMap { Table.rows("Webhook \($0.shown("id"))", Self.lines(ofWebhook: $0)) }
-        return Table(rows: rows).lines()
+    }
+
+    private static func line(ofFailure row: JSON) -> String {
+        let times = row.number("count") > 1 ? " (\(row.number("count")) times)" : ""
+        return "\(row.date("last"))  \(row.masked("reason"))\(times)"
     }
 
     private var status: String {
-        let stored = job.json.shown("status")
+        let stored = job.status
         if let pending = job.pending {
             return "\(stored); being handled by \(pending.shown("url")) for \(pending.waitingTime)"
         }

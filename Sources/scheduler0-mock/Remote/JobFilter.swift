@@ -34,7 +34,7 @@ struct JobFilter: ParsableArguments {
     private func hasStatus(_ job: ListedJob) -> Bool {
         switch status {
         case nil: true
-        case .active, .inactive: job.json.shown("status") == status?.rawValue
+        case .active, .inactive: job.status == status?.rawValue
         case .running: job.isRunning
         case .retrying: job.isRetrying
         }

@@ -26,8 +26,10 @@ struct JobsCommand: ParsableCommand {
         let jobs = list.rows("jobs").map { ListedJob($0, open: open) }.filter(filter.matches)
         if let id {
             guard let job = jobs.first(where: { ($0.id.stringValue ?? $0.id.text) == id }) else {
+                let meant = jobs.compactMap(\.id.stringValue).first { $0.drop { $0 != ":" }.dropFirst() == id }
+                let advice = meant.map { "did you mean \($0)?" }
                 throw CommandFailure.cannotStart(
-                    "there is no job \(id); 'scheduler0-mock jobs' lists them, and --search finds text")
+                    "there is no job \(id); \(advice ?? "'scheduler0-mock jobs' lists them, and --search finds text")")
             }
             let description = try JobDescription(job, client)
             client.print(description.json, or: description.lines)
@@ -62,7 +64,7 @@ struct JobsCommand: ParsableCommand {
         let counts: KeyValuePairs<String, Int> = [
             "jobs": jobs.count, "failed": jobs.count(where: { $0.last["state"] == "failed" }),
             "running": jobs.count(where: \.isRunning), "retrying": jobs.count(where: \.isRetrying),
-            "inactive": jobs.count(where: { $0.json["status"] == "inactive" }),
+            "inactive": jobs.count(where: { $0.status == "inactive" }),
         ]
         return counts.filter { $0.value > 0 }.map { "\($0.value) \($0.key)" }.joined(separator: ", ") + "."
     }

@@ -36,7 +36,10 @@ struct ListedJob {
     var isRunning: Bool { pending != .none || unfinishedRun != nil && !isRetrying && !isHeld }
 
     private var reason: String { json.shown("reason") }
-    var noNextRun: String? { reason.isEmpty ? nil : "none: \(Self.reasons[reason]?.0 ?? reason)" }
+    /// Set if the job is not paused itself, but cannot run.
+    private var blockedBy: String? { json["blockedBy"]?.stringValue }
+    var status: String { blockedBy == nil ? json.shown("status") : "active" }
+    var noNextRun: String? { reason.isEmpty ? nil : "none: \(blockedBy ?? Self.reasons[reason]?.0 ?? reason)" }
 
     static func outcome(of run: JSON) -> String {
         run["state"] == "retried" ? "success after a retry" : run.shown("state")
@@ -70,6 +73,7 @@ struct ListedJob {
     private func nextRunCell(now: Instant) -> Table.Cell {
         if isRunning { return Table.Cell(pending.map { "running \($0.waitingTime)" } ?? "running", colour: .yellow) }
         if isHeld { return Table.Cell("after others") }
+        if let blockedBy { return Table.Cell(blockedBy, colour: .yellow) }
         guard let next = json.instant("next") else {
             return Table.Cell(Self.reasons[reason]?.1 ?? reason, colour: reason == "quota" ? .red : nil)
         }

@@ -17,6 +17,17 @@ struct RunTable {
             + Terminal.fitted("The table counts only the \(counted) finished runs that are still in the history.")
     }
 
+    /// The runs that never began, which the table and the totals leave out.
+    var skipped: [String] {
+        let shown = result.skipped.prefix(Terminal.current == nil ? .max : Self.mostFailures)
+        let lines = shown.flatMap { row in
+            let times = row.number("count") > 1 ? " (\(row.number("count")) times)" : ""
+            return Terminal.fitted("Job \(row.shown("jobId")): \(row.shown("reason"))\(times).")
+        }
+        let rest = result.skipped.count - shown.count
+        return rest > 0 ? lines + ["And \(rest) more like these; --json lists them."] : lines
+    }
+
     var totals: [String] {
         let json = result.json, succeeded = result.succeeded, failed = result.failed
         let runs = json.number("fired") + result.continued, rest = runs - succeeded - failed - result.retrying

@@ -16,6 +16,7 @@ struct StatusCommand: ParsableCommand {
         status["faults"] = try client.call("GET", "faults")["faults"]
         status["pending"] = .array(client.pendingWebhooks)
         status["forwarding"] = client.forwarding
+        status["notices"] = .array(try client.call("GET", "jobs?limit=1").rows("notices"))
         client.print(.object(status), or: Table(rows: Self.rows(.object(status), url: url)).lines())
         client.warnOfQuota()
     }
@@ -25,6 +26,7 @@ struct StatusCommand: ParsableCommand {
         let forwarding: [String] = [status["forwarding"]?.shown("to") ?? ""].filter { !$0.isEmpty }
         return [["Web UI", url]] + connection(url: url, login: status["login"] ?? .null, settings: settings)
             + [["Clock", ClockCommand.description(status["clock"] ?? .null)], ["Profile", settings.shown("profile")]]
+            + Table.rows("Note", status.rows("notices").compactMap(\.stringValue))
             + Table.rows("Forward to", forwarding)
             + Table.rows("Faults", faults.isEmpty ? ["none"] : faults)
             + Table.rows("Quota", QuotaCommand.lines(status["quota"] ?? .null))

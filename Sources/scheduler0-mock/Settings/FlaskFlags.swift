@@ -1,9 +1,12 @@
 import ArgumentParser
 import MockCore
-import WireJSON
 
 /// The options that configure the Flask-APScheduler API.
 struct FlaskFlags: ParsableArguments {
+    @Option(
+        help: ArgumentHelp("The path prefix of the Flask-APScheduler API. (default: /scheduler)", valueName: "path"))
+    var flaskPrefix: String?
+
     @Option(help: ArgumentHelp("The time zone of the Flask-APScheduler scheduler. (default: UTC)", valueName: "zone"))
     var flaskTimezone: String?
 
@@ -11,11 +14,27 @@ struct FlaskFlags: ParsableArguments {
         help: ArgumentHelp("Require this HTTP Basic login for the Flask-APScheduler API.", valueName: "user:password"))
     var flaskAuth: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "Flask-APScheduler's job defaults, such as max_instances=3,coalesce=false.", valueName: "name=value,…"))
+    var flaskJobDefaults: String?
+
+    @Option(help: ArgumentHelp("Flask-APScheduler's job stores besides default.", valueName: "name,…"))
+    var flaskJobStores: String?
+
+    @Option(help: ArgumentHelp("Flask-APScheduler's executors besides default.", valueName: "name,…"))
+    var flaskExecutors: String?
+
     func apply(to options: inout WorldOptions, _ environment: Environment) throws(CommandFailure) {
-        let flags = [("flask-timezone", "flaskTimezone", flaskTimezone), ("flask-auth", "flaskAuth", flaskAuth)]
+        let flags = [
+            ("flask-prefix", "flaskPrefix", flaskPrefix), ("flask-timezone", "flaskTimezone", flaskTimezone),
+            ("flask-auth", "flaskAuth", flaskAuth), ("flask-job-defaults", "flaskJobDefaults", flaskJobDefaults),
+            ("flask-job-stores", "flaskJobStores", flaskJobStores),
+            ("flask-executors", "flaskExecutors", flaskExecutors),
+        ]
         for (flag, setting, given) in flags {
             guard let value: String = try environment.value(given, flag) else { continue }
-            do throws(ControlError) { try options.choose([setting: .string(value)]) } catch {
+            do throws(ControlError) { try options.choose(SettingText.settings(setting, value)) } catch {
                 throw .cannotStart("--\(flag): \(error.error); \(error.hint)")
             }
         }

@@ -10,10 +10,6 @@ struct NetworkFlags: ParsableArguments {
 
     @OptionGroup var trust: TrustFlags
 
-    @Option(
-        help: ArgumentHelp("The path prefix of the Flask-APScheduler API. (default: /scheduler)", valueName: "path"))
-    var flaskPrefix: String?
-
     @OptionGroup var cors: OriginFlags
 
     func apply(to options: inout ServerOptions, _ environment: Environment) throws(CommandFailure) {
@@ -28,13 +24,6 @@ struct NetworkFlags: ParsableArguments {
                 throw .cannotStart("--forward-to: \(error)")
             }
             options.world.forwardTo = base.withLogin
-        }
-        if let prefix: String = try environment.value(flaskPrefix, "flask-prefix") {
-            guard prefix.hasPrefix("/"), prefix.count > 1, !prefix.hasSuffix("/") else {
-                throw .cannotStart(
-                    "--flask-prefix: \"\(prefix)\" must start with a slash and not end with one, as in /api/scheduler")
-            }
-            options.flaskPrefix = prefix
         }
     }
 }

@@ -20,6 +20,16 @@ MARKER = ["now", "clock", "seed", "faults", "strict", "sync_time", "variant", "a
 SETTINGS = ["api_level", "profile", "quirks", "deliveries", "execution_quota", "webhook_timeout", "lease_ttl"]
 CLOCKS = ["frozen", "ticking", "real"]
 
+_FLASK_OPTIONS = {
+    "flask_prefix": "the path of the Flask-APScheduler API (default: /scheduler)",
+    "flask_timezone": "the time zone of the Flask-APScheduler scheduler (default: UTC)",
+    "flask_auth": "the USER:PASSWORD that the Flask-APScheduler API requires",
+    "flask_job_defaults": "Flask-APScheduler's job defaults, such as max_instances=3,coalesce=false",
+    "flask_job_stores": "Flask-APScheduler's job stores besides default, separated by commas",
+    "flask_executors": "Flask-APScheduler's executors besides default, separated by commas",
+}
+SETTINGS += _FLASK_OPTIONS
+
 OPTIONS = {
     "url": "use the server at this URL instead of starting one; each test still gets a new world",
     "token": "the admin token of that server",
@@ -32,6 +42,7 @@ OPTIONS = {
     "profile_file": "read the profile, API level and quirks from a file written by scheduler0-mock calibrate",
     "execution_quota": "the runs that an account may make in a month: a number, or unlimited",
     "webhook_timeout": "how long a webhook handler may take: a duration such as 2m, or none (default: 30s)",
+    **_FLASK_OPTIONS,
     "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
     "fail_on_hazards": "fail a test for an old path, an unknown route, a lost write or a missing webhook handler",
     "sync_time": "make datetime.now() and time.time() return the time of the test's world; needs time-machine",
@@ -93,7 +104,8 @@ def detect_exec(config: pytest.Config) -> None:
 
 def read_run_settings(config: pytest.Config) -> None:
     """Reads the environment and the profile file before any test can change them."""
-    fields: Dict[str, Any] = run_variables(config, ["profile_file", "profile", "execution_quota", "webhook_timeout"])
+    names = ["profile_file", "profile", "execution_quota", "webhook_timeout", *_FLASK_OPTIONS]
+    fields: Dict[str, Any] = run_variables(config, names)
     for name, value in os.environ.items():
         if name.startswith(_PREFIX) and name not in _OWN_VARIABLES:
             fields["environment"].setdefault(name, value)
