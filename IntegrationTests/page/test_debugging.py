@@ -34,6 +34,15 @@ class DebuggingTests(InBrowser):
         self.world.call("PUT", "forwarding", forwarding)
         return app.resume
 
+    def test_a_404_for_the_sample_executors_path_names_the_option(self):
+        self.world = self.enterContext(Server(now="2026-01-01", forward_to=f"{self.world.url}/app"))
+        self.world.job("tea", "0 0 9 * * *")
+        page = self.live()
+        page.click("[data-move=next]")
+        expect(page.locator("#say")).to_contain_text("--forward-path")
+        page.click("[data-key=delivery-1]")
+        expect(page.locator("#details")).to_contain_text("--forward-path")
+
     def test_a_pending_webhook_is_shown_and_then_its_exact_response(self):
         resume, page = self.paused_handler(), self.live()
         page.click("[data-move=next]")

@@ -27,6 +27,8 @@ public struct Delivery: Sendable, Identifiable {
     package var isForwarded = false
     /// The addresses of its world, by which the server recognises its own sinks.
     package var addresses: WorldAddresses?
+    /// What to do if the receiver does not know the path.
+    package var hintForUnknownPath: String?
     /// The copies that a fault adds.
     package var copies: WebhookCopies?
     /// Whether it is a copy that a fault added.

@@ -29,6 +29,7 @@ package enum SecretName: Sendable {
     private static let plurals = words("tokens cookies credential credentials")
     /// These also end ordinary words, such as `bypass`.
     private static let lastWords = words("sig pass")
+    private static let optionWords = words("key keys dsn")
     private static let environments = words("prod production staging dev test live")
     /// The beginnings of ordinary words that contain one of the parts.
     private static let lookalikes = words("secretary secretari secretion passwordless")
@@ -103,6 +104,21 @@ package enum SecretName: Sendable {
     /// Whether a field of this name hides everything that is inside it.
     package static func hidesContents(_ name: some Collection<UInt8>) -> Bool {
         SecretName(name).map { $0 != .plural } ?? false
+    }
+
+    /// Whether a command-line option may have a secret, given the option and its values.
+    ///
+    /// It is stricter than the masks, because a command that lacks an option is harmless: any word of a name counts,
+    /// such as `token` in `--token-value`, and so do `key` and `dsn`.
+    package static func mayBeIn(option arguments: [String]) -> Bool {
+        let text = arguments.joined(separator: "=")
+        let pieces = text.utf8.split(omittingEmptySubsequences: false) { $0.isOne(of: "=:") }
+        let isNamed = pieces.dropLast().contains { piece in
+            let name = piece.split { $0.isOne(of: " /?&,") }.last.map { Word($0) } ?? []
+            return Self(name) != nil || words(in: name[...]).contains { Self($0) != nil || optionWords.contains($0) }
+        }
+        let hasLogin = text.contains(#/://[^/]*@|(?i:\b(?:bearer|basic)\s)/#)
+        return isNamed || hasLogin || arguments.contains { SecretWalk.masked($0) != $0 }
     }
 
     var isCertain: Bool { self != .doubtful && self != .plural }

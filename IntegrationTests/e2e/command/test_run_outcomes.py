@@ -1,6 +1,8 @@
 """What the terminal says of a run: whether it was a retry, why a worker missed it, and the receiver's response."""
 
 import pytest
+from support.calls import api, executor
+from support.receivers import receiver
 
 DAILY = {"spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
 
@@ -35,3 +37,24 @@ def test_so_is_a_retry_without_a_pause(scheduler0_mock):
     scheduler0_mock.call("PUT", "executors/1/outcomes", {"outcomes": [{"result": "failure"}]})
     scheduler0_mock.advance(days=1)
     assert last_run(scheduler0_mock) == ("retried", 2)
+
+
+@pytest.mark.scheduler0_mock(seed={
+    "extends": "quickstart", "executors": [{"id": 457, "command": "./export.sh"}],
+    "jobs": [{**DAILY, "executorId": 457}]})
+def test_an_advance_past_a_workers_lease_names_the_option_that_waits(scheduler0_mock, cli):
+    assert "--wait-for-workers" not in cli("advance", "1d", "--url", scheduler0_mock.url).stdout
+    assert api(scheduler0_mock, "GET", "/api/v1/local-executors/457/jobs").ok
+    assert "--wait-for-workers" in cli("advance", "1d", "--url", scheduler0_mock.url).stdout
+
+
+def test_the_lines_of_a_response_and_of_data_are_indented(scheduler0_mock, cli):
+    with receiver(lambda request: request.reply(500, b"Traceback:\r\n  no tea\x1b[2J\rx\n::error::forged\n")) as app:
+        job = {**DAILY, "executorId": executor(scheduler0_mock, app.url), "data": "a\nb"}
+        scheduler0_mock.call("POST", "jobs", job)
+        scheduler0_mock.advance(days=1)
+    text = cli("jobs", "1", "--url", scheduler0_mock.url).stdout
+    indent = "\n" + " " * len("Webhook 1  ")
+    assert f"{indent}Traceback:{indent}  no tea\\u{{1b}}[2J\\u{{d}}x{indent}" in text
+    assert f" a{indent}b\n" in text
+    assert not any(line.strip().startswith("::") for line in text.splitlines())

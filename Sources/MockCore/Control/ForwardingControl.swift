@@ -8,8 +8,7 @@ package enum ForwardingControl {
     package static func setForwarding(_ request: ControlRequest) throws -> HTTPResponse {
         let forwarding = try Forwarding(request.body)
         if forwarding.path != nil || forwarding.secret != nil {
-            let query = "SELECT COUNT(*) FROM executors WHERE id = ?"
-            guard try request.access({ db in try db.count(query, [Forwarding.executorID]) }) > 0 else {
+            guard try request.access(request.world.hasSampleExecutor) else {
                 throw ControlError(
                     status: 409, error: "this world has no executor \(Forwarding.executorID) for a path or a secret",
                     hint: "leave them out: other executors keep their own path and secret")

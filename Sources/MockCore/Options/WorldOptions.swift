@@ -54,6 +54,8 @@ public struct WorldOptions: Sendable {
     var leaseTTLSetting: Span?
     /// The origin that receives all webhooks in place of their own, without a trailing slash.
     package var forwardTo: String?
+    /// The path under `forwardTo` that receives the webhooks of the sample executor.
+    package var forwardPath: String?
     /// The most events one advance of the clock may run.
     public var maxEvents = 10_000_000
     /// Whether a response with a contract violation is replaced by a 500.

@@ -40,6 +40,7 @@ extension World {
                     shared.hints.append("the seed \(name) has no effect: the database already has data")
                 }
             }
+            try checkForwardPath(db)
             return isNew
         }
         if !isNew { resumedCheckpoint = Result { try Checkpoint(of: self) } }

@@ -36,6 +36,19 @@ extension World {
     /// This world's URL for a client that sends this `Host`.
     package func url(at host: String?) -> String { engine.addresses.url(at: host) }
 
+    /// Whether the executor exists to which a forwarding's path and secret apply.
+    func hasSampleExecutor(_ db: Database) throws -> Bool {
+        try db.count("SELECT COUNT(*) FROM executors WHERE id = ?", [Forwarding.executorID]) > 0
+    }
+
+    /// Warns of a `--forward-path` that has no executor to apply to.
+    func checkForwardPath(_ db: Database) throws {
+        guard options.forwardPath != nil, try !hasSampleExecutor(db) else { return }
+        shared.hints.append(
+            "--forward-path has no effect: there is no executor \(Forwarding.executorID), and others keep their own path"
+        )
+    }
+
     /// The base URL of `PUT forwarding`, or else of `--forward-to`.
     package var forwardingBase: String? { shared.forwarding?.base ?? options.forwardTo }
 

@@ -115,6 +115,7 @@ enum ControlTable {
         "reportDependency": .init(.turn(SweepControl.noteDependency), isObserved: false),
         "planSweep": .init(.server(SweepControl.plan)),
         "judgeSweepVariant": .init(.server(SweepControl.judge)),
+        "findSecretOptions": .init(.server(SweepControl.findSecrets)),
         "summarizeSweep": .init(.server(SweepControl.summarize)),
     ]
 

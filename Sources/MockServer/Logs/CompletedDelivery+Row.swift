@@ -26,6 +26,12 @@ extension CompletedDelivery: LogRow {
     /// The names of the faults that affected the webhook, separated by commas.
     var faultNames: String? { delivery.cause.faults.isEmpty ? nil : delivery.cause.faults.joined(separator: ", ") }
 
+    /// What to do about the webhook's failure, if the mock knows its likely cause.
+    var hint: String? {
+        guard case .answered(let status) = outcome, status == 404 || status == 405 else { return nil }
+        return delivery.fault?.end == nil ? delivery.hintForUnknownPath : nil
+    }
+
     var summary: JSONObject {
         let cause = delivery.cause
         var status = JSON.null
@@ -39,6 +45,7 @@ extension CompletedDelivery: LogRow {
             "milliseconds": .double((took / .microseconds(10)).rounded() / 100),
         ]
         if delivery.fault?.end != nil { row["injected"] = true }
+        if let hint { row["hint"] = .string(hint) }
         return row
     }
 

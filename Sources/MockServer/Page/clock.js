@@ -121,7 +121,8 @@ async function move(to = state.aim?.at) {
   try {
     const setUp = await readSetUp();
     await call("PUT", UNDO);
-    state.undo = { setUp, after: await newestDelivery() };
+    const after = await newestDelivery();
+    state.undo = { setUp, after };
     if (state.clock.mode !== "frozen") takeClock(await call("PUT", "clock", { mode: "frozen" }));
     const sum = await call("POST", "clock/advance", { to: iso(Math.max(to, now())) });
     if (state.undo) state.undo.setUp = setUpAfter(sum, setUp);
@@ -130,7 +131,8 @@ async function move(to = state.aim?.at) {
     const trouble = [sum.failed && `${sum.failed.toLocaleString("en")} failed`, unfinished > 0 && `${unfinished.toLocaleString("en")} not finished`, stopped && `the quota stopped ${many(stopped, "job")}`].filter(Boolean).join(", ");
     const result = (sum.fired ? `Ran ${many(sum.fired, "run")}` : "Nothing ran") + (trouble ? "," : sum.fired ? ", all succeeded" : "");
     const failed = trouble && h("span", { class: "bad" }, trouble);
-    state.said = [(sum.cutShort ? "Stopped. " : "") + result, failed];
+    const hinted = sum.failed && (await call("GET", `deliveries?outcome=failed&since=${after}&limit=100`)).deliveries.find(row => row.hint);
+    state.said = [(sum.cutShort ? "Stopped. " : "") + result, failed, hinted && `(${hinted.hint})`];
     speak(`The clock is at ${fullText(Date.parse(sum.to))}. ${result} ${trouble}`);
   } catch (error) { fail(error); }
   state.moving = null;

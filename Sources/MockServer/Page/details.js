@@ -126,7 +126,7 @@ const DETAILS = {
       }, i && other.attempt <= deliveries[i - 1].attempt ? `Sent again ${minuteText(Date.parse(other.at))}` : `Attempt ${other.attempt}`))) : "",
       facts(["Sent", `${fullText(Date.parse(row.at))} to ${row.url}`],
         ["Result", h("span", { class: row.reason ? "bad" : "" }, `${row.status ?? row.reason} after ${durationText(row.milliseconds)}`)],
-        ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
+        ["Hint", capital(row.hint ?? "")], ["Fault", row.fault && h("span", { class: "odd" }, row.fault)]),
       ...message("Request", row.request), ...message("Response", row.answer)];
   },
   async request(id) {

@@ -43,6 +43,7 @@ extension Recording {
         object["chosenSettings"] = options.chosenSettings
         for (name, path) in WorldOptions.recordedTexts { object[name] = .string(options[keyPath: path]) }
         if let origin = options.forwardTo { object["forwardTo"] = .string(origin) }
+        if let path = options.forwardPath { object["forwardPath"] = .string(path) }
         object["randomSeed"] = .string(String(options.randomSeed))
         object["leaseTtl"] = .string(options.leaseTTL.iso8601)
         object["maxEvents"] = .int(Int64(options.maxEvents))

@@ -1,5 +1,6 @@
 import MockCore
 import OpenAPIContract
+import Secrets
 import SweepPlanner
 import Synchronization
 import WireJSON
@@ -72,6 +73,15 @@ enum SweepControl {
                 variant, passing: try body.decode("passing"), runs: try body.decode("runs"),
                 earlier: try body.decode("earlier"), skipping: Causes(body.json.strings("skip")), .builtIn
             ).step
+        }
+    }
+
+    static func findSecrets(_ context: ServerCall) async -> HTTPResponse {
+        await compute(context) { body in
+            let options = (body.json["options"]?.arrayValue ?? []).map {
+                ($0.arrayValue ?? []).compactMap(\.stringValue)
+            }
+            return ["secret": options.map(SecretName.mayBeIn(option:))]
         }
     }
 

@@ -53,7 +53,7 @@ struct AdvanceCommand: ParsableCommand {
         json["retrying"] = .int(result.retrying)
         if !result.skipped.isEmpty { json["skipped"] = .array(result.skipped) }
         let table = RunTable(result: result), stopped = Self.lines(stopped: result.json.rows("stopped"))
-        client.print(.object(json), or: table.lines + table.skipped + stopped + table.totals)
+        client.print(.object(json), or: table.lines + table.skipped + stopped + result.hints + table.totals)
     }
 
     /// On a terminal, many jobs with the same reason share a line.

@@ -21,6 +21,8 @@ struct AdvanceResult {
     let rows: [Row]
     /// The number of runs that had begun before the advance.
     let continued: Int64
+    /// The advice about its failed webhooks.
+    let hints: [String]
     /// The rows of `GET failures` for the runs that this advance skipped.
     let skipped: [JSON]
 
@@ -47,7 +49,10 @@ struct AdvanceResult {
         let after = try client.jobList().rows("jobs").map { ListedJob($0) }
         let counts = try Self.counts(of: after, from: from, to: max(latest, response.instant("to") ?? start), client)
         let causes = failures.filter { $0["state"] == "failed" }.map { ($0["jobId"] ?? .null, $0.shown("reason")) }
-        let reasons = try Self.failureReasons(of: after, since: lastDelivery, waitsForWorkers, client)
+        let path = "deliveries?outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)"
+        let webhooks = try client.call("GET", path).rows("deliveries")
+        hints = RunCommand.hints(of: webhooks)
+        let reasons = try Self.failureReasons(of: after, webhooks: webhooks, waitsForWorkers, client)
             .merging(Dictionary(causes) { $1 }) { detailed, _ in detailed }
         let open: JSON = response["cutShort"] == true ? client.openWebhooks : [:]
         let deleted = Self.deletedJobs(Set(counts.keys).subtracting(after.map(\.id)), before: before)
@@ -107,20 +112,24 @@ struct AdvanceResult {
 
     /// By job. Unless the advance waits for workers, a local executor's run can fail only for want of a lease.
     private static func failureReasons(
-        of jobs: [ListedJob], since lastDelivery: Int64, _ waitsForWorkers: Bool, _ client: ControlClient
+        of jobs: [ListedJob], webhooks: [JSON], _ waitsForWorkers: Bool, _ client: ControlClient
     ) throws
         -> [JSON: String]
     {
+        let now = try client.call("GET", "clock").instant("now") ?? .epoch
         var leases: [JSON?: String] = [:]
         for executor in try client.call("GET", "local-executors").arrayValue ?? [] {
             let name = "local executor \(executor.shown("id"))", expiry = executor.date("leaseExpiresAt")
-            let cause = waitsForWorkers ? "it reported a failure, or nothing in time" : "its lease expired at \(expiry)"
+            // A worker that is running may have renewed its lease since the advance.
+            let hasExpired = executor.instant("leaseExpiresAt") ?? now <= now
+            let when = hasExpired ? "at \(expiry)" : "between two pulls"
+            let lease = "its lease expired \(when); if its worker is running, advance with --wait-for-workers"
+            let cause = waitsForWorkers ? "it reported a failure, or nothing in time" : lease
             leases[executor["id"]] = expiry.isEmpty ? "\(name) has no lease: it never pulled" : "\(name): \(cause)"
         }
         var reasons: [JSON: String] = [:]
         for job in jobs { reasons[job.id] = leases[job.json["executorId"]] }
-        let failures = "deliveries?outcome=failed&since=\(lastDelivery)&limit=\(ControlClient.mostRows)"
-        for row in try client.call("GET", failures).rows("deliveries") {
+        for row in webhooks {
             let reason =
                 row["injected"] == true
                 ? "fault \(row.shown("fault")): \(row.shown("reason"))"

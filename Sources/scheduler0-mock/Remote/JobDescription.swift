@@ -69,7 +69,7 @@ struct JobDescription {
             return common + headings.map { ($0, [details.masked($0)]) }
         }
         return [
-            ("Data", [row.masked("data")]), ("Schedule", [schedule, row.shown("spec")]),
+            ("Data", row.maskedLines("data")), ("Schedule", [schedule, row.shown("spec")]),
             ("From", [row.date("startDate")]), ("Until", [row.date("endDate")]), ("Project", [row.shown("projectId")]),
             ("Executor", executorLines), ("Retries", [retries > 0 ? "up to \(retries)" : "none"]),
         ]
@@ -107,8 +107,10 @@ struct JobDescription {
             row.shown("status").isEmpty
             ? row.shown("reason") : "\(row.shown("status")) in \(row.shown("milliseconds")) ms"
         let attempt = row.number("attempt") > 1 ? ", attempt \(row.number("attempt"))" : ""
-        let body = PlainText.short(row["answer"]?.shown("body") ?? "", bodyCharacters)
-        return ["\(row.date("at"))  \(result)\(attempt)\(row.faultSuffix)", body].filter { !$0.isEmpty }
+        let body = row["answer"]?["body"] ?? .null
+        let text = body.isNull ? "" : body.stringValue ?? body.text
+        return ["\(row.date("at"))  \(result)\(attempt)\(row.faultSuffix)"]
+            + PlainText.short(text, bodyCharacters).escapedLines
     }
 }
 
@@ -116,5 +118,16 @@ extension JSON {
     /// Masks a field before its lines are joined, because a line break may be what marks a secret.
     fileprivate func masked(_ field: String) -> String {
         PlainText.oneLine(SecretMask.shown(text: self[field]?.stringValue ?? ""))
+    }
+
+    fileprivate func maskedLines(_ field: String) -> [String] {
+        SecretMask.shown(text: self[field]?.stringValue ?? "").escapedLines
+    }
+}
+
+extension String {
+    /// The lines that are not empty, with all other control characters escaped.
+    fileprivate var escapedLines: [String] {
+        split { $0 == "\n" || $0 == "\r\n" }.map { PlainText.oneLine(String($0)) }
     }
 }

@@ -30,11 +30,19 @@ struct RunCommand: ParsableCommand {
         if failed { throw CommandFailure.exit(1) }
     }
 
+    /// The server's advice about these webhooks, without repetitions.
+    static func hints(of webhooks: [JSON]) -> [String] {
+        Set(webhooks.map { $0.shown("hint") }).filter { !$0.isEmpty }.sorted().flatMap {
+            Terminal.fitted("Hint: \($0).")
+        }
+    }
+
     static func lines(_ webhook: JSON) -> [String] {
         let url = webhook.shown("url"), fault = webhook.faultSuffix
         if webhook["injected"] == true { return ["Injected by fault \(webhook.shown("fault")); not sent to \(url)"] }
         guard let body = webhook["answer"]?["body"] else { return ["No response from \(url)\(fault)"] }
         return ["\(webhook.shown("status")) from \(url) in \(webhook.shown("milliseconds")) ms\(fault)"]
             + (body.isNull ? [] : [PlainText.block(body.stringValue ?? body.prettyPrinted())])
+            + hints(of: [webhook])
     }
 }

@@ -50,9 +50,8 @@ struct OriginFlags: ParsableArguments {
 
     /// The origins as browsers send them: in lower case, without a trailing slash or a default port.
     func origins(_ environment: Environment) throws(CommandFailure) -> Set<String> {
-        let listed: String = try environment.value(nil, "allowed-origin") ?? ""
         var origins: Set<String> = []
-        for text in allowedOrigin.isEmpty ? listed.split(separator: ",").map(String.init) : allowedOrigin {
+        for text in try environment.list(allowedOrigin, "allowed-origin") {
             let form = #/(?:(https?)://)?([a-z0-9._\-]+|\[[0-9a-f:]+\])(:[0-9]{1,5})?/?/#
             guard let match = text.lowercased().wholeMatch(of: form) else {
                 throw .cannotStart("--allowed-origin: '\(text)' is not an origin such as http://localhost:5173")

@@ -8,6 +8,12 @@ struct NetworkFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Send all webhooks to this origin, keeping their path and query.", valueName: "url"))
     var forwardTo: String?
 
+    @Option(
+        help: ArgumentHelp(
+            "With --forward-to, your handler's path for the sample executor 456, such as /hooks/due.", valueName: "path"
+        ))
+    var forwardPath: String?
+
     @OptionGroup var trust: TrustFlags
 
     @OptionGroup var cors: OriginFlags
@@ -24,6 +30,13 @@ struct NetworkFlags: ParsableArguments {
                 throw .cannotStart("--forward-to: \(error)")
             }
             options.world.forwardTo = base.withLogin
+        }
+        if let path = try environment.value(forwardPath, "forward-path") {
+            guard options.world.forwardTo != nil else { throw .cannotStart("--forward-path needs --forward-to") }
+            guard path.hasPrefix("/") else {
+                throw .cannotStart("--forward-path: \"\(path)\" must start with a slash, as in /hooks/due")
+            }
+            options.world.forwardPath = path
         }
     }
 }

@@ -6,11 +6,16 @@ import shlex
 import sys
 from collections.abc import Sequence
 from itertools import chain, takewhile
+from typing import TYPE_CHECKING
 
 import pytest
 
+from ..errors import Refused
 from ..plugin.options import EXEC
 from .options import PARSERS
+
+if TYPE_CHECKING:
+    from ..world import World
 
 #: Any project may define options that its tests need, so a long option is repeated unless it is one of these.
 _LEFT_OUT = re.compile(
@@ -30,17 +35,6 @@ _LEFT_OUT = re.compile(
 )
 #: A project's own short option does not show whether its value is a secret, so only these are repeated.
 _REPEATED_SHORT = ("-c", "-o", "-p", "-W")
-#: The command is printed, so it leaves out an option whose value may be a secret.
-_SECRET = re.compile(
-    r"""
-    # The name of an option, a setting, a header or a JSON field, followed by a value.
-    (token|secret|passw|passphrase|pwd|jwt|cookie|signature|credential|authorization
-        |(auth|keys?|(?<![a-z])(pass|sig|dsn))(?![a-z]))[\w"'-]*\s*[=:]
-    # A login in a URL or in a header.
-    |://[^/]*@|\b(bearer|basic)\s
-    """,
-    re.VERBOSE | re.IGNORECASE,
-)
 
 
 def name_of(item: pytest.Item) -> str:
@@ -49,13 +43,13 @@ def name_of(item: pytest.Item) -> str:
     return os.path.relpath(item.path, item.config.invocation_params.dir) + separator + name
 
 
-def command(item: pytest.Item, added: list[str]) -> str:
+def command(item: pytest.Item, added: list[str], planner: "World") -> str:
     config = item.config
     own = [sys.argv[0], *map(str, config.invocation_params.args)]
     program, *given = getattr(config, "workerinput", {}).get("mainargv") or own
     words = ["python", "-m", "pytest"] if program.endswith("__main__.py") else ["pytest"]
-    repeated = filter(_is_repeated, _options(given, PARSERS[config.pluginmanager]))
-    words += [name_of(item), *chain(*repeated), *added]
+    repeated = list(filter(_is_repeated, _options(given, PARSERS[config.pluginmanager])))
+    words += [name_of(item), *chain(*_without_secrets(repeated, planner)), *added]
     outer = config.stash[EXEC].get("command")
     return shlex.join([*outer, "--", *words] if outer else words)
 
@@ -75,9 +69,16 @@ def _options(arguments: Sequence[str], parser: pytest.Parser) -> list[list[str]]
 
 def _is_repeated(option: list[str]) -> bool:
     name = option[0].partition("=")[0]
-    if _SECRET.search("=".join(option)):
-        return False
     return not _LEFT_OUT.fullmatch(name[2:]) if name.startswith("--") else name.startswith(_REPEATED_SHORT)
+
+
+def _without_secrets(options: list[list[str]], planner: "World") -> list[list[str]]:
+    """The command is printed, so it leaves out each option in which the server suspects a secret."""
+    try:
+        secret = planner.call("POST", "sweep/secrets", {"options": options})["secret"]
+    except Refused:  # A server before 0.4.0 cannot tell, so any value may be a secret.
+        secret = [len(each) > 1 or "=" in each[0] for each in options]
+    return [each for each, is_secret in zip(options, secret) if not is_secret]
 
 
 def _is_path(arguments: Sequence[str], index: int, parser: pytest.Parser) -> bool:

@@ -145,7 +145,7 @@ class _TestSweep:
         added = ["--scheduler0-mock-variant", variant]
         if timed_out and not self._item.config.option.scheduler0_mock_sweep_timeout:
             added = ["--scheduler0-mock-sweep-timeout", f"{self._seconds:g}", *added]
-        result["command"] = command(self._item, added)
+        result["command"] = command(self._item, added, self._planner)
         if not timed_out:
             result["marker"] = f'@pytest.mark.scheduler0_mock(variant="{variant}")'
         recordings = run.recordings or {}

@@ -33,6 +33,7 @@ struct WebhookCall {
         delivery.isForHandler = isForwarded
         delivery.isForwarded = isForwarded || api.options.forwardTo != nil
         delivery.addresses = api.engine.addresses
+        delivery.hintForUnknownPath = api.hintForUnknownPath(of: executor, forwardedTo: url)
         return delivery
     }
 

@@ -9,6 +9,9 @@ extension Scheduler0 {
         }
         let url = engine.absolute(executor.webhookURL), sinks = engine.absolute("/__sink/")
         guard let base = forwarding?.base ?? options.forwardTo else { return (url, false) }
+        if forwarding == nil, let path = options.forwardPath, executor.id == Forwarding.executorID {
+            return (base + path, false)
+        }
         // An exported executor keeps its original path and query after the name of its sink.
         let original = url.hasPrefix(sinks) ? url.dropFirst(sinks.count).drop { $0 != "/" && $0 != "?" } : ""
         if original.hasPrefix("/") { return (base + original, forwarding != nil) }
@@ -17,6 +20,17 @@ extension Scheduler0 {
         var destination = URLParts(base)
         if let login = parts.userInfo { destination.authority = "\(login)@\(destination.hostAndPort ?? "")" }
         return (destination.origin + destination.path + parts.path + parts.querySuffix, forwarding != nil)
+    }
+
+    /// The remedy if `--forward-to` has sent a sink's path to the application, which is unlikely to have that path.
+    func hintForUnknownPath(of executor: StoredExecutor, forwardedTo url: String) -> String? {
+        guard shared.forwarding == nil, let base = options.forwardTo else { return nil }
+        let path = URLParts(url).path.dropFirst(URLParts(base).path.count)
+        guard URLParts(String(path)).isSinkPath else { return nil }
+        let cause = "executor \(executor.id) has the path of a sink"
+        guard executor.id == Forwarding.executorID else { return "\(cause); give it the URL of your handler" }
+        guard options.forwardPath == nil else { return nil }
+        return "\(cause); start the server with --forward-path and your handler's path, such as /hooks/due"
     }
 
     /// Whether an executor's webhooks are neither forwarded nor kept by a sink.
