@@ -97,13 +97,6 @@ public final class Differences {
         return try body()
     }
 
-    /// Runs `body` and discards the differences and quirks that it notes.
-    func unreported(_ body: () throws -> Void) rethrows {
-        let before = (pending, counted, metQuirks)
-        defer { (pending, counted, metQuirks) = before }
-        try body()
-    }
-
     func predictsStatus(otherThan status: Int) -> Bool {
         pending?.contains { $0.condition.isStatus && $0.condition.holds(status) } ?? false
     }

@@ -46,6 +46,24 @@ final class Scheduler0 {
         }
     }
 
+    /// A stand-in that handles one request with the real server's quirks, and is then discarded. It starts with what a
+    /// handler reads from `api`. Whatever the handler changes is the stand-in's own, so it cannot leak.
+    init(standingInFor api: Scheduler0) {
+        engine = api.engine
+        options = api.options
+        document = api.document
+        shared = SharedState(api.options)
+        shared.quirks = Quirk.all.filter { api.differences.switches[$0.name] != false }
+        shared.forwarding = api.shared.forwarding
+        timetables = TimetableCache(quirks: shared.quirks)
+        quotaCounts = api.quotaCounts
+        quirkState = api.quirkState
+        taskPace = api.taskPace
+        prompts = api.prompts
+        hasScripts = api.hasScripts
+        listIndexes = api.listIndexes
+    }
+
     /// Initialises an empty store before a seed is loaded.
     func start(_ db: Database) throws {
         credentials.forget()

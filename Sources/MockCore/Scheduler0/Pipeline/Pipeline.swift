@@ -86,8 +86,8 @@ extension Scheduler0 {
         of sent: APIRequest, _ route: Route, _ parameters: [String: String], refusedWith status: Int, _ db: Database
     ) {
         guard differences.predictsStatus(otherThan: status) else { return }
-        let isSame = isRefusedByRealServer(with: status, db) {
-            let admission = try admit(sent, route: route, parameters: parameters, db: db)
+        let isSame = isRefusedByRealServer(with: status, db) { standIn in
+            let admission = try standIn.admit(sent, route: route, parameters: parameters, db: db)
             if case .admitted(let request) = admission { _ = try route.handler(request) }
         }
         if isSame { differences.dropPredictedStatuses() }

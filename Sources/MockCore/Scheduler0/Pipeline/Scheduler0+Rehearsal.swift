@@ -1,20 +1,18 @@
 extension Scheduler0 {
-    /// Whether the real server would refuse a request with this status too.
+    /// Whether the real server would reject a request with this status too.
     ///
-    /// A rule knows that the real server passes its own check, but not whether a later check refuses the request. So
-    /// `handle` is run again with the real server's quirks, up to its first write, and leaves no trace.
-    func isRefusedByRealServer(with status: Int, _ db: Database, handle: () throws -> Void) -> Bool {
-        let before = (shared.quirks, shared.hints, engine.faults, headers, timetables, quirkState, quotaCounts, prompts)
-        defer {
-            (shared.quirks, shared.hints, engine.faults, headers, timetables, quirkState, quotaCounts, prompts) = before
-        }
-        shared.quirks = Quirk.all.filter { differences.switches[$0.name] != false }
-        timetables = TimetableCache(quirks: quirks)
+    /// A rule knows that the real server passes its own check, but not whether a later check rejects the request. So
+    /// `handle` is run again, on a stand-in with the real server's quirks, up to its first write.
+    func isRefusedByRealServer(with status: Int, _ db: Database, handle: (Scheduler0) throws -> Void) -> Bool {
+        let standIn = Scheduler0(standingInFor: self)
+        // The stand-in shares the engine, whose faults count how often they have applied.
+        let faults = engine.faults
+        defer { engine.faults = faults }
         do {
-            try differences.unreported { try db.refusingWrites(handle) }
+            try db.refusingWrites { try handle(standIn) }
             return false
         } catch {
-            return (error as? Problem)?.response(under: quirks).status == status
+            return (error as? Problem)?.response(under: standIn.quirks).status == status
         }
     }
 }
