@@ -15,6 +15,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, rsa
 from cryptography.x509.verification import PolicyBuilder, Store
+from support.cluster_stand_in import KEY
 
 from scheduler0_mock import Server
 
@@ -61,10 +62,15 @@ def test_the_certificates_follow_the_rules_of_browsers_by_the_real_clock(server)
         leaf = x509.load_der_x509_certificate(connection.getpeercert(binary_form=True))
     assert leaf.not_valid_before_utc < datetime.now(timezone.utc) - timedelta(hours=23)
     assert leaf.not_valid_after_utc - leaf.not_valid_before_utc < timedelta(days=398)
-    limits = authority.extensions.get_extension_for_class(x509.NameConstraints).value.permitted_subtrees
-    assert {str(name.value) for name in limits} == {
-        "localhost", "127.0.0.1/32", "::1/128", "mock.example", "wild.example", "192.0.2.7/32", "my_mock",
-    }
+    assert authority.not_valid_after_utc >= leaf.not_valid_after_utc
+
+
+@pytest.mark.parametrize("host", ["127.0.0.1", "localhost"])
+def test_our_own_client_accepts_the_authority(server, cli, host):
+    url = server.url.replace("127.0.0.1", host)
+    result = cli("export", "--base-url", url, "--ca-file", server.ca_file, *KEY)
+    assert result.returncode == 0, result.stderr
+    assert json.loads(result.stdout)["projects"][0]["id"] == 123
 
 
 def test_an_independent_verifier_accepts_the_chain():

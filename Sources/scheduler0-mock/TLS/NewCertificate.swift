@@ -12,7 +12,8 @@ import X509
 
 /// Makes the certificate of `--tls`, and an authority that signs nothing else: its key is dropped at once.
 ///
-/// The extensions are those that RFC 5280 requires, which Python checks from version 3.13 on.
+/// The extensions are those that RFC 5280 requires, which Python checks from version 3.13 on. The authority has no name
+/// constraints, because BoringSSL, and so our own client, rejects a constraint on IP addresses.
 enum NewCertificate {
     private static let day: TimeInterval = 24 * 60 * 60
 
@@ -40,7 +41,6 @@ enum NewCertificate {
             Certificate.Extensions {
                 Critical(BasicConstraints.isCertificateAuthority(maxPathLength: 0))
                 Critical(KeyUsage(keyCertSign: true, cRLSign: true))
-                Critical(NameConstraints(permittedSubtrees: names.map(\.subtree)))
                 authorityID
             })
         let publicKey = Certificate.PublicKey(key.publicKey)
@@ -64,14 +64,6 @@ extension CertificateName {
         switch self {
         case .dns(let name): .dnsName(name)
         case .address(let bytes): .ipAddress(ASN1OctetString(contentBytes: bytes[...]))
-        }
-    }
-
-    /// The name as a name constraint: a domain with its subdomains, or an address followed by its mask.
-    fileprivate var subtree: GeneralName {
-        switch self {
-        case .dns(let name): .dnsName(String(name.trimmingPrefix("*.")))
-        case .address(let bytes): .ipAddress(ASN1OctetString(contentBytes: (bytes + bytes.map { _ in 0xff })[...]))
         }
     }
 }
