@@ -34,7 +34,7 @@ extension JSON {
             if UUIDText.matches(sent.utf8) { return sent.lowercased() == own.lowercased() }
             if let url = Self.normalisedURL(sent) { return url == Self.normalisedURL(own) }
             guard let instant = Instant(text: sent, in: .utc) else { return false }
-            return instant == Instant(text: own, in: .utc)
+            return instant == Instant(printed: own)
         // An SDK may parse a string that has a number or a Boolean in it, and may keep a number as a string.
         case (.string(let text), _): return (try? JSON.parse(text))?.isEqual(to: decoded) ?? false
         case (_, .string(let text)): return (try? JSON.parse(text))?.isEqual(to: self) ?? false

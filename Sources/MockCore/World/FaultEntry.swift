@@ -98,8 +98,8 @@ extension FaultEntry {
         ) { _ in AdmissionFault.keyRevoked },
         FaultEntry(
             "precise-dates", .answer,
-            sees: "In a successful Scheduler0 response, each date that is set has nine decimals and an offset other "
-                + "than zero. It is the same instant to the millisecond.",
+            sees: "In a successful Scheduler0 response, each date field that is set has nine decimals and an offset "
+                + "other than zero. It is the same instant to the millisecond.",
             there: "it writes up to nine decimals, and may write an offset"
         ) { _ in NewerResponseFault.preciseDates },
         FaultEntry(

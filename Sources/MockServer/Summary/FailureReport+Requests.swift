@@ -31,7 +31,10 @@ extension FailureReport {
     var differences: [String] {
         let differences = facts.differences.map { ["  \($0.name): \($0.sentence)"] + details([$0.instead]) }
         let violations = requests.flatMap { request in
-            request.violations.map { ["  \(title(request)), \($0.side) \($0.pointer): \($0.sentence)"] }
+            request.violations.map { violation in
+                let place = violation.pointer.isEmpty ? violation.side : "\(violation.side) \(violation.pointer)"
+                return ["  \(title(request)), \(place): \(violation.sentence)"]
+            }
         }
         return section("differences from the real server, and contract violations:", differences + violations)
     }
