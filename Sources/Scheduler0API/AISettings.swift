@@ -1,10 +1,9 @@
-/// The models of an account and, masked, its keys.
+/// The AI models that an account uses, and its keys for their providers. The server masks the keys.
 public struct AISettings: Codable, Hashable, Sendable {
-    /// Owner.
     public var accountID: Int64
     public var provider: String?
     public var model: String?
-    /// The first is asked first, the rest are fallbacks.
+    /// The server tries the first model first, and uses the others as fallbacks.
     public var activeModels: [ActiveModel]
     public var openAIAPIKey: String?
     public var anthropicAPIKey: String?
@@ -50,25 +49,26 @@ public struct AISettings: Codable, Hashable, Sendable {
     }
 }
 
-/// New AI settings; what is left out stays as it is, but for the region, which is cleared.
+/// A change to an account's AI settings. Omitted fields keep their values, except `bedrockRegion`, which is cleared.
 public struct AISettingsUpdate: Codable, Hashable, Sendable {
-    /// One provider, as API level 1.0 names it.
+    /// The provider, for API level 1.0, whose settings have one provider and one model.
     public var provider: String?
-    /// Its model; the provider's default when empty.
+    /// The model of `provider`. If this is empty, the server uses the provider's default model.
     public var model: String?
-    /// Replaces the stored list; the first is asked first. Each entry needs a provider and a model of `GET /ai/models`.
+    /// Replaces the stored list of models, of which the server tries the first one first. Each entry needs a provider
+    /// and a model that `GET /ai/models` lists.
     public var activeModels: [ActiveModel]?
-    /// Empty keeps the stored one.
+    /// If this is nil or empty, the server keeps the stored key.
     public var openAIAPIKey: String?
-    /// Empty keeps the stored one.
+    /// If this is nil or empty, the server keeps the stored key.
     public var anthropicAPIKey: String?
-    /// Empty keeps the stored one.
+    /// If this is nil or empty, the server keeps the stored key.
     public var bedrockAccessKeyID: String?
-    /// Empty keeps the stored one.
+    /// If this is nil or empty, the server keeps the stored key.
     public var bedrockSecretKey: String?
-    /// Empty clears it.
+    /// If this is nil or empty, the server clears the stored region.
     public var bedrockRegion: String?
-    /// Empty keeps the stored one.
+    /// If this is nil or empty, the server keeps the stored key.
     public var openRouterAPIKey: String?
 
     public init(
@@ -99,7 +99,7 @@ public struct AISettingsUpdate: Codable, Hashable, Sendable {
     }
 }
 
-/// A model to ask.
+/// A provider, and the model of that provider to which prompts are sent.
 public struct ActiveModel: Codable, Hashable, Sendable {
     public var provider: String
     public var model: String
@@ -110,13 +110,12 @@ public struct ActiveModel: Codable, Hashable, Sendable {
     }
 }
 
-/// An approved model.
+/// A model that the server allows accounts to use.
 public struct ModelInfo: Codable, Hashable, Sendable {
-    /// Name to use in settings.
+    /// The name that identifies the model in the AI settings.
     public var id: String
-    /// Name for people.
     public var displayName: String
-    /// The provider's default.
+    /// Whether this is its provider's default model.
     public var isDefault: Bool
 
     public init(id: String = "", displayName: String = "", isDefault: Bool = false) {
@@ -132,5 +131,5 @@ public struct ModelInfo: Codable, Hashable, Sendable {
     }
 }
 
-/// The models that may be used, by provider.
+/// The models that accounts may use, keyed by the provider's name.
 public typealias ModelCatalogue = [String: [ModelInfo]]

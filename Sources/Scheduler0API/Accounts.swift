@@ -1,9 +1,9 @@
 /// An owner of projects, executors, jobs and credentials.
 public struct Account: Codable, Hashable, Sendable {
-    /// Counts from 1; 1 is the system's.
+    /// The server assigns IDs, starting at 1. Account 1 is the System account.
     public var id: Int64
     public var name: String
-    /// Null at profile `server` when there are none.
+    /// The real server sends null for an account without features, which decodes as an empty list.
     public var features: [AccountFeature]
     public var dateCreated: Timestamp?
     public var dateModified: Timestamp?
@@ -20,7 +20,7 @@ public struct Account: Codable, Hashable, Sendable {
     }
 }
 
-/// The name of an account.
+/// The body of a request that creates or renames an account.
 public struct AccountName: Codable, Hashable, Sendable {
     public var name: String
 
@@ -29,7 +29,9 @@ public struct AccountName: Codable, Hashable, Sendable {
     }
 }
 
-/// What an account may have beyond the ordinary limits. Read in source: server-behaviour 9.2 (the complete list).
+/// An optional capability of an account, such as a higher limit.
+///
+/// Read in source: server-behaviour 9.2 (the complete list).
 public enum Feature: Int64, CaseIterable, Sendable {
     case retryMaxByFive = 1
     case payloadOneMegabyte = 2
@@ -54,11 +56,9 @@ public enum Feature: Int64, CaseIterable, Sendable {
 
 /// A feature that an account has.
 public struct AccountFeature: Codable, Hashable, Sendable {
-    /// The account.
     public var accountID: Int64
-    /// The feature.
     public var featureID: Int64
-    /// Its name.
+    /// The feature's name, as in ``Feature/name``.
     public var feature: String
 
     public init(accountID: Int64 = 0, featureID: Int64 = 0, feature: String = "") {
@@ -74,9 +74,9 @@ public struct AccountFeature: Codable, Hashable, Sendable {
     }
 }
 
-/// A feature by its number.
+/// Identifies the feature to add to an account or remove from it.
 public struct FeatureChoice: Codable, Hashable, Sendable {
-    /// A feature of `GET /features`.
+    /// One of the IDs that `GET /features` lists.
     public var featureID: Int64
 
     public init(featureID: Int64) {
@@ -88,9 +88,9 @@ public struct FeatureChoice: Codable, Hashable, Sendable {
     }
 }
 
-/// Something an account may be allowed beyond the usual.
+/// An optional capability of an account, as `GET /features` lists it.
 public struct FeatureDescription: Codable, Hashable, Sendable {
-    /// 1 to 7.
+    /// The ID, from 1 to 7, is the raw value of a ``Feature``.
     public var id: Int64
     public var name: String
     public var dateCreated: Timestamp?
@@ -104,15 +104,14 @@ public struct FeatureDescription: Codable, Hashable, Sendable {
     }
 }
 
-/// What an account may still use.
+/// An account's remaining quota of runs and tokens.
 public struct ExecutionCount: Codable, Hashable, Sendable {
-    /// Row.
+    /// The ID of this quota record, not of the account.
     public var id: Int64
-    /// Owner.
     public var accountID: Int64
-    /// Runs left until the next reset.
+    /// The number of runs that remain until `nextResetDate`.
     public var executionCount: Int64
-    /// Prompts left.
+    /// The number of tokens that remain. A prompt costs one token.
     public var tokens: Int64
     public var dateCreated: Timestamp?
     public var dateModified: Timestamp?
@@ -137,7 +136,7 @@ public struct ExecutionCount: Codable, Hashable, Sendable {
     }
 }
 
-/// How many executions are added to those that remain.
+/// The number of executions to add to an account's remaining quota.
 public struct ExecutionCountIncrease: Codable, Hashable, Sendable {
     public var count: Int64
 
@@ -146,7 +145,7 @@ public struct ExecutionCountIncrease: Codable, Hashable, Sendable {
     }
 }
 
-/// The executions that remain now.
+/// An account's remaining quota of executions after an increase.
 public struct NewExecutionCount: Codable, Hashable, Sendable {
     public var newExecutionCount: Int64
 
@@ -155,7 +154,7 @@ public struct NewExecutionCount: Codable, Hashable, Sendable {
     }
 }
 
-/// The prompts an account can still pay for.
+/// The number of tokens that an account has left. A prompt costs one token.
 public struct TokenBalance: Codable, Hashable, Sendable {
     public var tokens: Int64
 
@@ -164,7 +163,7 @@ public struct TokenBalance: Codable, Hashable, Sendable {
     }
 }
 
-/// How many tokens are added.
+/// The number of tokens to add to an account's balance.
 public struct TokenTopUp: Codable, Hashable, Sendable {
     public var amount: Int64
 
@@ -173,7 +172,7 @@ public struct TokenTopUp: Codable, Hashable, Sendable {
     }
 }
 
-/// The tokens there are now.
+/// An account's token balance after tokens were added.
 public struct NewTokenBalance: Codable, Hashable, Sendable {
     public var newBalance: Int64
 
@@ -182,15 +181,13 @@ public struct NewTokenBalance: Codable, Hashable, Sendable {
     }
 }
 
-/// Use of the monthly AI quotas.
+/// How much of its monthly AI quotas an account has used.
 public struct AIUsage: Codable, Hashable, Sendable {
-    /// Owner.
     public var accountID: Int64
     public var periodStart: Timestamp?
     public var nextResetDate: Timestamp?
     public var prompt: QuotaUse?
     public var classify: QuotaUse?
-    /// US dollars.
     public var estimatedCostUSD: Double
 
     public init(
@@ -212,9 +209,9 @@ public struct AIUsage: Codable, Hashable, Sendable {
     }
 }
 
-/// Requests of one kind in the current month.
+/// The use of one AI quota in the current month, counted in requests.
 public struct QuotaUse: Codable, Hashable, Sendable {
-    /// A month.
+    /// The number of requests that are allowed each month.
     public var limit: Int64
     public var used: Int64
     public var remaining: Int64

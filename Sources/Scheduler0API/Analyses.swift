@@ -1,10 +1,10 @@
 public import WireJSON
 
-/// A conversation.
+/// A conversation in which the server should look for commitments and requests.
 public struct AnalysisRequest: Codable, Hashable, Sendable {
     public var messages: [ConversationMessage]
     public var conversationID: String?
-    /// The speakers when absent.
+    /// If this is nil, the participants are the speakers of the messages.
     public var participants: [Person]?
     public var options: AnalysisOptions?
 
@@ -24,20 +24,20 @@ public struct AnalysisRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// How to read the conversation.
+/// Options for the analysis of a conversation.
 public struct AnalysisOptions: Codable, Hashable, Sendable {
     public var referenceTime: Timestamp?
-    /// Only `en` and its variants.
+    /// The server supports only `en` and its variants, such as `en-GB`.
     public var locale: String?
-    /// Default America/Toronto.
+    /// The time zone of speakers who have none of their own. The default is `America/Toronto`.
     public var defaultTimezone: String?
-    /// Default 0.65.
+    /// A suggestion with less confidence than this counts as low in confidence. The default is 0.65.
     public var minimumConfidence: Double?
     public var includeLowConfidence: Bool?
     public var includeResolvedObligations: Bool?
-    /// Default 09:00.
+    /// The time of day at which something is due if the message names only a day. The default is `09:00`.
     public var defaultDueTime: String?
-    /// Default 17:00.
+    /// The time of day of a deadline if the message names only a day. The default is `17:00`.
     public var defaultDeadlineTime: String?
 
     public init(
@@ -67,14 +67,14 @@ public struct AnalysisOptions: Codable, Hashable, Sendable {
     }
 }
 
-/// Something somebody said.
+/// One message of a conversation.
 public struct ConversationMessage: Codable, Hashable, Sendable {
     public var speaker: Person
-    /// ISO 8601.
+    /// When the message was sent, in ISO 8601 format.
     public var timestamp: Timestamp
-    /// Blank messages are skipped.
+    /// The text of the message. The server skips a message whose text is blank.
     public var message: String?
-    /// `msg_001` and so on when absent.
+    /// If this is nil, the server assigns an ID such as `msg_001`.
     public var id: String?
 
     public init(speaker: Person, timestamp: Timestamp, message: String? = nil, id: String? = nil) {
@@ -85,7 +85,7 @@ public struct ConversationMessage: Codable, Hashable, Sendable {
     }
 }
 
-/// Somebody who takes part in a conversation.
+/// A participant in a conversation.
 public struct Person: Codable, Hashable, Sendable {
     public var id: String?
     public var displayName: String?
@@ -105,7 +105,7 @@ public struct Person: Codable, Hashable, Sendable {
     }
 }
 
-/// What was found in a conversation.
+/// The suggestions and obligations that the server found in a conversation.
 public struct Analysis: Codable, Hashable, Sendable {
     public var requestID: String
     public var conversationID: String?
@@ -137,7 +137,7 @@ public struct Analysis: Codable, Hashable, Sendable {
     }
 }
 
-/// Something somebody promised, asked for or waits for.
+/// A commitment, a request or a pending reply that the server found in a conversation.
 public struct Suggestion: Codable, Hashable, Sendable {
     public var id: String
     public var type: String
@@ -150,12 +150,12 @@ public struct Suggestion: Codable, Hashable, Sendable {
     public var temporal: SuggestedTime?
     public var recommendedAction: JSON?
     public var confidence: Double
-    /// One sentence.
+    /// One sentence that explains the suggestion.
     public var reason: String
     public var evidence: [JSON]
     public var ruleIDs: [String]
     public var explanation: JSON?
-    /// Time of the message.
+    /// The time of the message in which the suggestion was found.
     public var createdAt: Timestamp?
 
     public init(
@@ -192,7 +192,7 @@ public struct Suggestion: Codable, Hashable, Sendable {
     }
 }
 
-/// Somebody a suggestion is about.
+/// A person whom a suggestion refers to.
 public struct SuggestionActor: Codable, Hashable, Sendable {
     public var id: String?
     public var displayName: String?
@@ -208,16 +208,16 @@ public struct SuggestionActor: Codable, Hashable, Sendable {
     }
 }
 
-/// When it is due.
+/// The time at which a suggestion is due.
 public struct SuggestedTime: Codable, Hashable, Sendable {
-    /// The words it was read from; null when inferred.
+    /// The phrase from which the time was read, or nil if the time was inferred.
     public var sourceText: String?
     public var type: String
     public var dueAt: Timestamp?
     public var timezone: String
     public var precision: String
     public var isInferred: Bool
-    /// `later_today` or `next_business_day`.
+    /// The rule by which the time was inferred: `later_today` or `next_business_day`.
     public var inferencePolicy: String?
     public var ambiguous: Bool
 
@@ -269,7 +269,7 @@ public struct Obligation: Codable, Hashable, Sendable {
     }
 }
 
-/// Something that was left out or could not be read.
+/// A warning about a part of the conversation that the server skipped or could not read.
 public struct AnalysisWarning: Codable, Hashable, Sendable {
     public var messageID: String?
     public var code: String

@@ -1,12 +1,12 @@
-/// A resource that is listed by the page.
+/// A resource that the API lists in pages.
 public protocol Listed: Codable, Hashable, Sendable {
-    /// The name the rows of a page stand under: `jobs`.
+    /// The name of the JSON field that holds the rows of a page, such as `jobs`.
     static var listName: String { get }
 }
 
-/// Part of a list: `{"total", "offset", "limit", "<name of the rows>"}`.
+/// One page of a list. Its JSON has the fields `total`, `offset` and `limit`, and the rows under ``Listed/listName``.
 public struct Page<Item: Listed>: Codable, Hashable, Sendable {
-    /// All rows that match, not only those of this page.
+    /// The number of matching rows on all pages together.
     public var total: Int64
     public var offset: Int64
     public var limit: Int64
@@ -62,7 +62,7 @@ extension Job: Listed { public static let listName = "jobs" }
 extension Execution: Listed { public static let listName = "executions" }
 extension PromptLogEntry: Listed { public static let listName = "requests" }
 
-/// Done, in words.
+/// A response that contains only a message about what the server did.
 public struct Acknowledgement: Codable, Hashable, Sendable {
     public var message: String
 
@@ -71,9 +71,9 @@ public struct Acknowledgement: Codable, Hashable, Sendable {
     }
 }
 
-/// Who deletes a resource.
+/// The body of a request that deletes a resource.
 public struct Deletion: Codable, Hashable, Sendable {
-    /// Who asks.
+    /// The name of the person or program that deletes the resource.
     public var deletedBy: String
 
     public init(deletedBy: String) {

@@ -1,17 +1,16 @@
-/// Work that goes on after its request was answered.
+/// Work that the server continues after it has responded to the request.
 public struct AsyncTask: Codable, Hashable, Sendable {
-    /// Counts from 1.
+    /// The server assigns IDs, starting at 1.
     public var id: Int64
     public var requestID: String
-    /// What was asked, as JSON text.
+    /// The input of the task, as a string of JSON.
     public var input: String
-    /// The outcome, as JSON text or words; empty before the end.
+    /// The result, as a string of JSON or a plain message. It is empty until the task ends.
     public var output: String
-    /// `create_job`, `backup-database` or `restore-database`.
+    /// The kind of task: `create_job`, `backup-database` or `restore-database`.
     public var service: String
-    /// 0 not started, 1 in progress, 2 success, 3 failed.
+    /// This is nil if the server sends no state, or one that this version does not know.
     public var state: TaskState?
-    /// Owner.
     public var accountID: Int64
     public var dateCreated: Timestamp?
     public var dateModified: Timestamp?
@@ -38,9 +37,9 @@ public struct AsyncTask: Codable, Hashable, Sendable {
     }
 }
 
-/// The task that goes on after its request was answered.
+/// Identifies an async task that a request has started. Use `requestID` to read the task.
 public struct TaskTicket: Codable, Hashable, Sendable {
-    /// What was begun.
+    /// A message that says what was started.
     public var status: String
     public var requestID: String
 

@@ -1,6 +1,6 @@
-/// Who leads the cluster, and the counters of its consensus.
+/// The cluster's leader, and the Raft statistics of the node that responded.
 public struct Health: Codable, Hashable, Sendable {
-    /// host:port of the leader; empty when unknown.
+    /// The leader's `host:port`, or an empty string if the leader is unknown.
     public var leaderAddress: String
     public var leaderID: String
     public var raftStats: [String: String]
@@ -19,7 +19,6 @@ public struct Health: Codable, Hashable, Sendable {
 
 /// A member of the cluster.
 public struct Node: Codable, Hashable, Sendable {
-    /// Its number.
     public var nodeID: Int64
     public var nodeAddress: String
     public var clientAddress: String
@@ -36,7 +35,7 @@ public struct Node: Codable, Hashable, Sendable {
     }
 }
 
-/// What was done.
+/// The response to a request that changes the cluster. `status` says what the server did.
 public struct ClusterStatus: Codable, Hashable, Sendable {
     public var status: String
 
@@ -47,7 +46,7 @@ public struct ClusterStatus: Codable, Hashable, Sendable {
 
 /// The backup to restore from.
 public struct RestoreRequest: Codable, Hashable, Sendable {
-    /// A file of the backup folder.
+    /// The file must be a backup in the server's backup folder.
     public var filePath: String
 
     public init(filePath: String) {
@@ -55,9 +54,9 @@ public struct RestoreRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// Where the backup goes.
+/// The file to which a backup is written.
 public struct BackupTarget: Codable, Hashable, Sendable {
-    /// A file name in the backup folder.
+    /// The name of a file in the server's backup folder.
     public var destinationPath: String
 
     public init(destinationPath: String) {
@@ -69,12 +68,12 @@ public struct BackupTarget: Codable, Hashable, Sendable {
     }
 }
 
-/// How far the latest backup or restore is.
+/// The progress of the latest backup or restore.
 public struct BackupProgress: Codable, Hashable, Sendable {
-    /// `backup`, `restore` or empty.
+    /// This is `backup`, `restore` or an empty string.
     public var operationType: String
     public var status: String
-    /// Percent.
+    /// The progress as a percentage.
     public var progress: Int64
     public var message: String
     public var startTime: Timestamp?

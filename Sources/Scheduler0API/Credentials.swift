@@ -1,28 +1,27 @@
-/// An API key of an account. Its secret is there only in the answer that created it.
+/// An API key of an account. The server returns its secret only in the response that creates it.
 public struct Credential: Codable, Hashable, Sendable {
-    /// Counts from 1.
+    /// The server assigns IDs, starting at 1.
     public var id: Int64
-    /// Owner.
     public var accountID: Int64
-    /// Value of the header X-API-Key.
+    /// The value to send in the header `X-API-Key`.
     public var apiKey: String
     public var scopes: [Scope]
-    /// An archived credential no longer authenticates. Absent means false.
+    /// An archived credential no longer authenticates.
     public var archived: Bool
-    /// Value of the header X-Secret-Key. Shown only here.
+    /// The value to send in the header `X-Secret-Key`. It is set only in the response that creates the credential.
     public var plaintextSecret: String?
     /// The same secret, under the name that API level 1.0 uses.
     public var apiSecret: String?
     public var dateCreated: Timestamp?
     public var dateModified: Timestamp?
-    /// From this instant on it is refused; null or absent: never.
+    /// The server rejects the credential from this time on. If this is nil, the credential never expires.
     public var expiresAt: Timestamp?
     public var createdBy: String?
     public var modifiedBy: String?
     public var deletedBy: String?
     public var archivedBy: String?
 
-    /// The secret, under whichever name the server gave it; nil but in the answer that created the credential.
+    /// The secret, from whichever field the server used. It is nil except in the response that creates the credential.
     public var secret: String? { plaintextSecret ?? apiSecret }
 
     public init(
@@ -56,13 +55,14 @@ public struct Credential: Codable, Hashable, Sendable {
 
 /// A credential to create.
 public struct CredentialCreate: Codable, Hashable, Sendable {
-    /// Who asks.
+    /// The server records this name as the credential's creator.
     public var createdBy: String
-    /// API level 1.2: at least one. API level 1.0: none means read, write and execute.
+    /// API level 1.2 requires at least one scope. At API level 1.0, a credential that is created without scopes gets
+    /// `read`, `write` and `execute`.
     public var scopes: [Scope]?
-    /// Lifetime in seconds, brought into 300 to 7776000 (90 days, the default).
+    /// The credential's lifetime. The server clamps it to between 300 and 7,776,000 seconds (90 days, the default).
     public var expiresInSeconds: Int64?
-    /// Not used on creation.
+    /// If this is true, the mock creates the credential already archived.
     public var archived: Bool?
 
     public init(createdBy: String, scopes: [Scope]? = nil, expiresInSeconds: Int64? = nil, archived: Bool? = nil) {
@@ -73,13 +73,13 @@ public struct CredentialCreate: Codable, Hashable, Sendable {
     }
 }
 
-/// What may change in a credential.
+/// A change to a credential, which can only be archived or unarchived.
 public struct CredentialUpdate: Codable, Hashable, Sendable {
-    /// Who asks.
+    /// The server records this name as the author of the change.
     public var modifiedBy: String
-    /// Archive or bring back. Absent means false.
+    /// True archives the credential. False or nil unarchives it.
     public var archived: Bool?
-    /// If given, must be the key as it is: keys never change.
+    /// If this is set, it must be the current key, because a key never changes.
     public var apiKey: String?
 
     public init(modifiedBy: String, archived: Bool? = nil, apiKey: String? = nil) {
@@ -89,9 +89,9 @@ public struct CredentialUpdate: Codable, Hashable, Sendable {
     }
 }
 
-/// Who archives a credential.
+/// The body of a request that archives a credential.
 public struct Archiving: Codable, Hashable, Sendable {
-    /// Who asks.
+    /// The server records this name as the one who archived the credential.
     public var archivedBy: String
 
     public init(archivedBy: String) {
@@ -99,9 +99,9 @@ public struct Archiving: Codable, Hashable, Sendable {
     }
 }
 
-/// The key the stored secrets were encrypted with.
+/// The body of a request that re-encrypts the stored secrets after the server was given a new key.
 public struct SecretRotation: Codable, Hashable, Sendable {
-    /// The former server key: hex of 16, 24 or 32 bytes.
+    /// The server's previous key, as 16, 24 or 32 bytes in hexadecimal.
     public var oldSecretKey: String
 
     public init(oldSecretKey: String) {
@@ -109,7 +109,7 @@ public struct SecretRotation: Codable, Hashable, Sendable {
     }
 }
 
-/// How many stored secrets were encrypted anew.
+/// The number of stored secrets of each kind that the server re-encrypted.
 public struct RotationCounts: Codable, Hashable, Sendable {
     public var credentialsRotated: Int64
     public var executorsRotated: Int64
@@ -122,7 +122,7 @@ public struct RotationCounts: Codable, Hashable, Sendable {
     }
 }
 
-/// How many credentials the older call re-encrypted.
+/// The number of credentials that `POST /credentials/rotate-secret` re-encrypted.
 public struct RotatedCredentials: Codable, Hashable, Sendable {
     public var rotated: Int64
 

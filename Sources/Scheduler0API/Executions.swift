@@ -1,23 +1,20 @@
 /// One row of the execution log.
 public struct Execution: Codable, Hashable, Sendable {
-    /// Counts from 1.
+    /// The server assigns IDs, starting at 1.
     public var id: Int64
-    /// Owner.
     public var accountID: Int64
-    /// The job.
     public var jobID: Int64
-    /// Names the run.
+    /// Identifies the run.
     public var uniqueID: String
-    /// 0 scheduled, 1 success, 2 failed.
     public var state: ExecutionState?
-    /// The node that ran it.
+    /// The cluster node that ran the job.
     public var nodeID: Int64
-    /// Instant the run was due.
+    /// The time at which the run was due.
     public var lastExecutionDatetime: Timestamp?
-    /// Instant of the run after it.
+    /// The time of the job's following run.
     public var nextExecutionDatetime: Timestamp?
     public var jobQueueVersion: Int64
-    /// Shared by the retries of a run.
+    /// The retries of a run share this number.
     public var executionVersion: Int64
     /// When the row was written.
     public var dateCreated: Timestamp?
@@ -53,9 +50,8 @@ public struct Execution: Codable, Hashable, Sendable {
     }
 }
 
-/// Counts since the account exists.
+/// The number of executions in each state since the account was created.
 public struct ExecutionTotals: Codable, Hashable, Sendable {
-    /// Owner.
     public var accountID: Int64
     public var scheduled: Int64
     public var success: Int64
@@ -74,9 +70,9 @@ public struct ExecutionTotals: Codable, Hashable, Sendable {
     }
 }
 
-/// Counts over six hours before and after the asked instant, in order, zeros included.
+/// Counts of executions from six hours before the requested time to six hours after it. The points are in order of
+/// time, and include intervals without executions.
 public struct ExecutionAnalytics: Codable, Hashable, Sendable {
-    /// Owner.
     public var accountID: Int64
     public var timezone: String
     public var startDate: String
@@ -104,7 +100,7 @@ public struct ExecutionAnalytics: Codable, Hashable, Sendable {
     }
 }
 
-/// Rows of one minute (one hour at profile `server`).
+/// The number of executions in each state during one minute. On the real server, a point covers one hour.
 public struct AnalyticsPoint: Codable, Hashable, Sendable {
     public var date: String
     public var time: String
@@ -121,11 +117,11 @@ public struct AnalyticsPoint: Codable, Hashable, Sendable {
     }
 }
 
-/// What to delete.
+/// The body of a request that deletes old rows from the execution log.
 public struct LogCleanup: Codable, Hashable, Sendable {
-    /// The account of the header, as text.
+    /// The account's ID as a string. It must match the header `X-Account-ID`.
     public var accountID: String
-    /// Rows older than this many times 30 days are deleted.
+    /// Rows older than this many months are deleted. The real server counts a month as 30 days.
     public var retentionMonths: Int64
 
     public init(accountID: String, retentionMonths: Int64) {

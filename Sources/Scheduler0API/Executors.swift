@@ -1,32 +1,32 @@
-/// Where the runs of jobs go. Its secrets are there only in the answer that created it.
+/// The target that runs a job: a webhook, a cloud function or a local process. The server returns an executor's secrets
+/// only in the response that creates it.
 public struct Executor: Codable, Hashable, Sendable {
-    /// Counts from 1.
+    /// The server assigns IDs, starting at 1.
     public var id: Int64
-    /// Owner.
     public var accountID: Int64
     public var name: String
     public var description: String?
     public var tags: [String]
-    /// How jobs reach it.
     public var type: ExecutorType?
-    /// `aws`, `azure` or `gcp` for cloud functions.
+    /// The provider of a cloud function: `aws`, `azure` or `gcp`.
     public var cloudProvider: String
     public var region: String
     public var cloudResourceURL: String
-    /// Shown once.
+    /// This is set only in the response that creates the executor.
     public var cloudAPIKey: String?
-    /// Shown once.
+    /// This is set only in the response that creates the executor.
     public var cloudAPISecret: String?
     public var webhookURL: String
-    /// HTTP method of the call.
+    /// The HTTP method of the webhook requests.
     public var webhookMethod: String
-    /// Sent with each call as X-Webhook-Secret. Shown once.
+    /// The server sends this with each webhook, in the header `X-Webhook-Secret`. It is set only in the response that
+    /// creates the executor.
     public var webhookSecret: String?
-    /// Command line of a local executor.
+    /// The command line that a local executor runs for each job.
     public var command: String
-    /// Folder the command runs in.
+    /// The folder in which the command runs.
     public var workingDirectory: String
-    /// Jobs due in the same second arrive in one call.
+    /// Whether jobs that are due in the same second are sent in one request.
     public var payloadAggregation: Bool
     public var dateCreated: Timestamp?
     public var dateModified: Timestamp?
@@ -78,29 +78,29 @@ public struct Executor: Codable, Hashable, Sendable {
     }
 }
 
-/// An executor to create. Each type needs fields of its own.
+/// An executor to create. Which fields are required depends on its type.
 public struct ExecutorCreate: Codable, Hashable, Sendable {
     public var name: String
     public var type: ExecutorType
-    /// Who asks.
+    /// The server records this name as the executor's creator.
     public var createdBy: String
     public var description: String?
     public var tags: [String]?
-    /// `aws`, `azure` or `gcp`.
+    /// The provider of a cloud function: `aws`, `azure` or `gcp`.
     public var cloudProvider: String?
     public var region: String?
     public var cloudResourceURL: String?
     public var cloudAPIKey: String?
     public var cloudAPISecret: String?
     public var webhookURL: String?
-    /// HTTP method of the call.
+    /// The HTTP method of the webhook requests.
     public var webhookMethod: String?
-    /// Sent with each call as X-Webhook-Secret.
+    /// The server sends this with each webhook, in the header `X-Webhook-Secret`.
     public var webhookSecret: String?
-    /// Command line of a local executor.
+    /// The command line that a local executor runs for each job.
     public var command: String?
     public var workingDirectory: String?
-    /// Send jobs due in the same second in one call.
+    /// Whether jobs that are due in the same second are sent in one request.
     public var payloadAggregation: Bool?
 
     public init(
@@ -139,29 +139,30 @@ public struct ExecutorCreate: Codable, Hashable, Sendable {
     }
 }
 
-/// Empty cloud and webhook fields and secrets keep what is stored; the other fields are replaced.
+/// A change to an executor. Cloud fields, webhook fields and secrets keep their stored values if they are nil or empty.
+/// The real server replaces all other fields, so send those again even if they have not changed.
 public struct ExecutorUpdate: Codable, Hashable, Sendable {
-    /// Who asks.
+    /// The server records this name as the author of the change.
     public var modifiedBy: String
     public var name: String?
     public var type: ExecutorType?
     public var description: String?
     public var tags: [String]?
-    /// `aws`, `azure` or `gcp`.
+    /// The provider of a cloud function: `aws`, `azure` or `gcp`.
     public var cloudProvider: String?
     public var region: String?
     public var cloudResourceURL: String?
     public var cloudAPIKey: String?
     public var cloudAPISecret: String?
     public var webhookURL: String?
-    /// HTTP method of the call.
+    /// The HTTP method of the webhook requests.
     public var webhookMethod: String?
-    /// Sent with each call as X-Webhook-Secret.
+    /// The server sends this with each webhook, in the header `X-Webhook-Secret`.
     public var webhookSecret: String?
-    /// Command line of a local executor.
+    /// The command line that a local executor runs for each job.
     public var command: String?
     public var workingDirectory: String?
-    /// Send jobs due in the same second in one call.
+    /// Whether jobs that are due in the same second are sent in one request.
     public var payloadAggregation: Bool?
 
     public init(

@@ -1,6 +1,6 @@
 public import WireJSON
 
-/// So that parts of an answer that have no fixed shape can stand in the types of this module.
+/// Lets the types of this module use `JSON` for the parts of a response that have no fixed shape.
 extension JSON: Codable {
     private struct Key: CodingKey {
         let stringValue: String

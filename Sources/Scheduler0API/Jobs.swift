@@ -1,29 +1,28 @@
-/// Work that runs at set times. Unset fields are null or left out.
+/// Work that runs at set times.
 public struct Job: Codable, Hashable, Sendable {
-    /// Counts from 1.
+    /// The server assigns IDs, starting at 1.
     public var id: Int64
-    /// Owner.
     public var accountID: Int64
-    /// The project it belongs to.
     public var projectID: Int64
-    /// Where its runs go.
+    /// The executor that runs the job.
     public var executorID: Int64?
-    /// Cron text: five fields (minute first), six fields (second first) or a descriptor such as `@daily` or `@every
-    /// 1h30m`. None: the job runs once, at startDate.
+    /// The cron spec: five fields (minute first), six fields (second first) or a descriptor such as `@daily` or
+    /// `@every 1h30m`. The real server reads five fields with the second first. A job without a spec runs once, at
+    /// `startDate`.
     public var spec: String?
-    /// Opaque text handed to the executor.
+    /// A string that the executor receives unchanged.
     public var data: String?
-    /// Runs from this instant on.
+    /// The job does not run before this time.
     public var startDate: Timestamp?
-    /// No run after this instant.
+    /// The job does not run after this time.
     public var endDate: Timestamp?
-    /// Instant of the latest run.
+    /// The time of the job's latest run.
     public var lastExecutionDate: Timestamp?
-    /// IANA name of the zone the spec is read in.
+    /// The IANA name of the time zone in which the spec is evaluated.
     public var timezone: String
-    /// As sent; seconds east of UTC.
+    /// The offset in seconds east of UTC, as the client sent it.
     public var timezoneOffset: Int64?
-    /// Further attempts after a failed one.
+    /// The maximum number of retries after a run's first attempt fails.
     public var retryMax: Int64?
     public var executionID: String?
     /// Only active jobs run.
@@ -72,27 +71,28 @@ public struct Job: Codable, Hashable, Sendable {
     }
 }
 
-/// A job to create. It needs a spec or a startDate.
+/// A job to create. It needs a `spec` or a `startDate`.
 public struct JobCreate: Codable, Hashable, Sendable {
-    /// A project of the account.
+    /// The job's project. It must belong to the same account.
     public var projectID: Int64
-    /// IANA name.
+    /// The IANA name of the time zone, such as `Europe/Paris`.
     public var timezone: String
-    /// An executor of the account.
+    /// The executor that runs the job. It must belong to the same account.
     public var executorID: Int64?
-    /// Cron text; none for a job that runs once, at startDate.
+    /// The cron spec, as in ``Job/spec``. Omit it for a job that runs once, at `startDate`.
     public var spec: String?
-    /// Handed to the executor as it is. At most 3072 bytes, or 1048576 with feature 2.
+    /// A string that the executor receives unchanged. The limit is 3,072 bytes, or 1 MiB if the account has
+    /// ``Feature/payloadOneMegabyte``.
     public var data: String?
     public var startDate: Timestamp?
     public var endDate: Timestamp?
-    /// Kept as sent.
+    /// The offset in seconds east of UTC. The server stores it as it was sent.
     public var timezoneOffset: Int64?
-    /// Further attempts after a failed one.
+    /// The maximum number of retries after a run's first attempt fails.
     public var retryMax: Int64?
-    /// Empty means active.
+    /// If this is nil, the job is active.
     public var status: JobStatus?
-    /// Who asks.
+    /// The server records this name as the job's creator.
     public var createdBy: String?
 
     public init(
@@ -120,27 +120,27 @@ public struct JobCreate: Codable, Hashable, Sendable {
     }
 }
 
-/// What is absent, null, empty or zero stays as it is.
+/// A change to a job. A field that is nil, an empty string or an ID of 0 keeps its stored value.
 public struct JobUpdate: Codable, Hashable, Sendable {
-    /// Who asks.
+    /// The server records this name as the author of the change.
     public var modifiedBy: String
     /// Moves the job to this project. The real server requires it, but never moves the job.
     public var projectID: Int64?
-    /// IANA name.
+    /// The IANA name of the time zone, such as `Europe/Paris`.
     public var timezone: String?
-    /// An executor of the account.
+    /// The executor that runs the job. It must belong to the same account.
     public var executorID: Int64?
-    /// Cron text; none for a job that runs once, at startDate.
+    /// The new cron spec, as in ``Job/spec``.
     public var spec: String?
-    /// Handed to the executor as it is. At most 3072 bytes, or 1048576 with feature 2.
+    /// A string that the executor receives unchanged. The limit is 3,072 bytes, or 1 MiB if the account has
+    /// ``Feature/payloadOneMegabyte``.
     public var data: String?
     public var startDate: Timestamp?
     public var endDate: Timestamp?
-    /// Kept as sent.
+    /// The offset in seconds east of UTC. If you send `timezone` without it, the stored offset is reset to 0.
     public var timezoneOffset: Int64?
-    /// Further attempts after a failed one.
+    /// The maximum number of retries after a run's first attempt fails.
     public var retryMax: Int64?
-    /// Empty means active.
     public var status: JobStatus?
 
     public init(

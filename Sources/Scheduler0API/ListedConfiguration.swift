@@ -1,4 +1,5 @@
-/// A row of the list that `POST /prompt` returns at API level 1.0: a configuration and its provider's result in one.
+/// A row of the list that `POST /prompt` returns at API level 1.0. One JSON object holds the fields of both a job
+/// configuration and its provider's result.
 struct ListedConfiguration: Codable {
     var configuration: JobConfiguration
 
@@ -21,7 +22,8 @@ extension JobConfiguration {
     /// The provider, model and token counts at API level 1.0. At level 1.2 they are in ``PromptResult/providers``.
     public var providerResult: ProviderResult? { origin.result }
 
-    /// Where a configuration came from has no effect on whether it equals another.
+    /// Holds a configuration's provider result. All origins are equal, so that the result does not affect whether two
+    /// configurations are equal.
     struct Origin: Hashable {
         var result: ProviderResult?
 

@@ -1,11 +1,11 @@
 /// A local executor to register.
 public struct LocalExecutorCreate: Codable, Hashable, Sendable {
     public var name: String
-    /// Command line to run for each job.
+    /// The command line to run for each job.
     public var command: String
-    /// Who asks.
+    /// The server records this name as the executor's creator.
     public var createdBy: String
-    /// Folder the command runs in.
+    /// The folder in which the command runs.
     public var workingDirectory: String?
     public var description: String?
     public var tags: [String]?
@@ -28,7 +28,7 @@ public struct LocalExecutorCreate: Codable, Hashable, Sendable {
     }
 }
 
-/// The number a local executor was registered under.
+/// The ID that the server assigned to a new local executor.
 public struct LocalExecutorRegistration: Codable, Hashable, Sendable {
     public var id: Int64
 
@@ -37,17 +37,16 @@ public struct LocalExecutorRegistration: Codable, Hashable, Sendable {
     }
 }
 
-/// One row for the execution log.
+/// A local executor's report of one run, which becomes a row of the execution log.
 public struct LocalExecutionReport: Codable, Hashable, Sendable {
-    /// A row with job 0 is skipped.
+    /// The server skips a report whose job ID is 0.
     public var jobID: Int64
-    /// A row without it is skipped.
+    /// Identifies the run. The server skips a report in which this is empty.
     public var uniqueID: String
-    /// 0 scheduled, 1 success, 2 failed.
     public var state: ExecutionState
-    /// RFC 3339; anything else, also empty, means unknown.
+    /// The time of the run. The real server treats a value that is not RFC 3339 as unset.
     public var lastExecutionTime: Timestamp?
-    /// RFC 3339; anything else, also empty, means none.
+    /// The time of the job's next run. The real server treats a value that is not RFC 3339 as unset.
     public var nextExecutionTime: Timestamp?
     public var executionVersion: Int64?
     public var jobQueueVersion: Int64?
@@ -72,7 +71,7 @@ public struct LocalExecutionReport: Codable, Hashable, Sendable {
     }
 }
 
-/// How many rows of a report were taken into the log.
+/// The number of reported runs that the server added to the execution log.
 public struct ReportReceipt: Codable, Hashable, Sendable {
     public var committed: Int64
 

@@ -1,10 +1,9 @@
 /// A group of jobs.
 public struct Project: Codable, Hashable, Sendable {
-    /// Counts from 1.
+    /// The server assigns IDs, starting at 1.
     public var id: Int64
-    /// Owner.
     public var accountID: Int64
-    /// Unique in the account; never changes.
+    /// The name is unique within the account, and cannot be changed.
     public var name: String
     public var description: String
     public var dateCreated: Timestamp?
@@ -36,10 +35,10 @@ public struct Project: Codable, Hashable, Sendable {
 
 /// A project to create.
 public struct ProjectCreate: Codable, Hashable, Sendable {
-    /// Unique in the account; blanks around it do not count.
+    /// The name must be unique within the account. The server ignores whitespace around it.
     public var name: String
     public var description: String
-    /// Who asks.
+    /// The server records this name as the project's creator.
     public var createdBy: String
 
     public init(name: String, description: String, createdBy: String) {
@@ -49,10 +48,10 @@ public struct ProjectCreate: Codable, Hashable, Sendable {
     }
 }
 
-/// What may change in a project.
+/// A change to a project. Only the description can be changed.
 public struct ProjectUpdate: Codable, Hashable, Sendable {
     public var description: String
-    /// Who asks.
+    /// The server records this name as the author of the change.
     public var modifiedBy: String
 
     public init(description: String, modifiedBy: String) {

@@ -1,20 +1,20 @@
 public import WireJSON
 
-/// A sentence, and what may be used to carry it out.
+/// A prompt to turn into job configurations, with the values that those jobs may use.
 public struct PromptRequest: Codable, Hashable, Sendable {
-    /// What should happen when, at most 160 characters.
+    /// A sentence of at most 160 characters that says what should happen and when.
     public var prompt: String
-    /// At most 5, each at most 36 characters. The jobs' purpose is one of them.
+    /// The purposes that a job may have. You can give up to 5, each of at most 36 characters.
     public var purposes: [String]?
-    /// At most 5, each at most 36 characters. The jobs' event is one of them.
+    /// The events that a job may have. You can give up to 5, each of at most 36 characters.
     public var events: [String]?
-    /// At most 5, each at most 36 characters. The jobs' recipients are among them.
+    /// The recipients that a job may have. You can give up to 5, each of at most 36 characters.
     public var recipients: [String]?
-    /// At most 5, each at most 36 characters. The jobs' channel is one of them.
+    /// The channels that a job may use. You can give up to 5, each of at most 36 characters.
     public var channels: [String]?
-    /// IANA name; UTC when absent or empty.
+    /// The IANA name of the time zone. If this is nil or empty, the server uses UTC.
     public var timezone: String?
-    /// BCP 47 tag; `en` when absent or empty.
+    /// A BCP 47 language tag. If this is nil or empty, the server uses `en`.
     public var locale: String?
 
     public init(
@@ -31,7 +31,7 @@ public struct PromptRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// Job configurations, by provider.
+/// The job configurations that a prompt produced, grouped by provider.
 public struct PromptResult: Codable, Hashable, Sendable {
     public var providers: [ProviderResult]
     public var classification: Classification?
@@ -42,16 +42,17 @@ public struct PromptResult: Codable, Hashable, Sendable {
     }
 }
 
-/// The answer of `POST /prompt`, which has two shapes.
+/// The response of `POST /prompt`, whose shape depends on the API level.
 ///
-/// Documented: at API level 1.0 a list of job configurations (README, AI-Powered Job Creation), at 1.2 an object.
+/// Documented: it is a list of job configurations at API level 1.0 (README, AI-Powered Job Creation), and an object at
+/// level 1.2.
 public enum PromptAnswer: Codable, Hashable, Sendable {
-    /// API level 1.0.
+    /// The shape at API level 1.0.
     case configurations([JobConfiguration])
-    /// API level 1.2, and always of `POST /ai/prompt`.
+    /// The shape at API level 1.2. `POST /ai/prompt` always returns this shape.
     case result(PromptResult)
 
-    /// The job configurations, whichever the shape.
+    /// The job configurations from either shape.
     public var jobs: [JobConfiguration] {
         switch self {
         case .configurations(let jobs): jobs
@@ -59,7 +60,7 @@ public enum PromptAnswer: Codable, Hashable, Sendable {
         }
     }
 
-    /// What the classifier said; never there at API level 1.0.
+    /// The classifier's result for the prompt. It is always nil at API level 1.0.
     public var classification: Classification? {
         switch self {
         case .configurations: nil
@@ -83,7 +84,7 @@ public enum PromptAnswer: Codable, Hashable, Sendable {
     }
 }
 
-/// What one provider made of the prompt.
+/// The job configurations that one provider produced from the prompt, and the tokens and time that it used.
 public struct ProviderResult: Codable, Hashable, Sendable {
     public var provider: String
     public var model: String
@@ -91,7 +92,6 @@ public struct ProviderResult: Codable, Hashable, Sendable {
     public var inputTokens: Int64
     public var outputTokens: Int64
     public var totalTokens: Int64
-    /// Milliseconds.
     public var durationMilliseconds: Int64
 
     public init(
@@ -113,29 +113,29 @@ public struct ProviderResult: Codable, Hashable, Sendable {
     }
 }
 
-/// A schedule read from a prompt. What is unknown is left out or null.
+/// A schedule that was parsed from a prompt. Values that the server could not determine are nil or empty.
 public struct JobConfiguration: Codable, Hashable, Sendable {
     public var kind: String
     public var purpose: String
     /// What the message is about.
     public var subject: String
-    /// First run, with the offset of the zone.
+    /// The time of the first run, with the offset of `timezone`.
     public var nextRunAt: Timestamp?
-    /// The nearest common rhythm; cronExpression is exact.
+    /// The closest common recurrence, such as daily. For the exact schedule, use `cronExpression`.
     public var recurrence: String
     public var event: String
     public var delivery: String
-    /// Five fields, minute first.
+    /// A cron spec of five fields, with the minute first.
     public var cronExpression: String
     public var channel: String
     public var recipients: [String]
-    /// No run before this instant.
+    /// The job does not run before this time.
     public var startDate: Timestamp?
-    /// No run after this instant.
+    /// The job does not run after this time.
     public var endDate: Timestamp?
-    /// IANA name of the zone cronExpression is read in.
+    /// The IANA name of the time zone in which `cronExpression` is evaluated.
     public var timezone: String
-    /// Remarks, such as `calculatedOffset` or a warning that the schedule is only near to what was asked.
+    /// Extra information, such as `calculatedOffset` or a warning that the schedule only approximates the prompt.
     public var metadata: JSON?
     var origin = Origin()
 
@@ -167,11 +167,10 @@ public struct JobConfiguration: Codable, Hashable, Sendable {
     }
 }
 
-/// A sentence to judge.
+/// A request to classify whether a sentence asks for a schedule.
 public struct ClassifyRequest: Codable, Hashable, Sendable {
-    /// The text to judge.
     public var prompt: String
-    /// Only `en` and its variants.
+    /// The server supports only `en` and its variants, such as `en-GB`.
     public var locale: String?
 
     public init(prompt: String, locale: String? = nil) {
@@ -180,7 +179,7 @@ public struct ClassifyRequest: Codable, Hashable, Sendable {
     }
 }
 
-/// The judgement.
+/// The response to a ``ClassifyRequest``.
 public struct ClassifyResult: Codable, Hashable, Sendable {
     public var classification: Classification?
 
@@ -189,12 +188,12 @@ public struct ClassifyResult: Codable, Hashable, Sendable {
     }
 }
 
-/// What the classifier made of a prompt.
+/// The classifier's decision on whether a prompt asks for a schedule.
 public struct Classification: Codable, Hashable, Sendable {
-    /// The prompt.
+    /// The prompt that was classified.
     public var text: String
     public var decision: String
-    /// Why, as a name such as `request_with_temporal_signal`.
+    /// A code that explains the decision, such as `request_with_temporal_signal`.
     public var reason: String
 
     public init(text: String = "", decision: String = "", reason: String = "") {
@@ -204,11 +203,10 @@ public struct Classification: Codable, Hashable, Sendable {
     }
 }
 
-/// A prompt that was asked, and what came of it.
+/// A row of the prompt log, with a prompt and its result.
 public struct PromptLogEntry: Codable, Hashable, Sendable {
-    /// Counts from 1.
+    /// The server assigns IDs, starting at 1.
     public var id: Int64
-    /// Owner.
     public var accountID: Int64
     public var prompt: String
     public var provider: String
@@ -217,9 +215,7 @@ public struct PromptLogEntry: Codable, Hashable, Sendable {
     public var inputTokens: Int64
     public var outputTokens: Int64
     public var totalTokens: Int64
-    /// Milliseconds.
     public var durationMilliseconds: Int64
-    /// US dollars.
     public var estimatedCostUSD: Double
     public var status: String
     public var error: String?

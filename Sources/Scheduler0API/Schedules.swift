@@ -1,25 +1,25 @@
-/// A sentence, and where its jobs belong.
+/// A prompt from which to create jobs, with the project and the executor for those jobs.
 public struct ScheduleRequest: Codable, Hashable, Sendable {
-    /// What should happen when, at most 160 characters.
+    /// A sentence of at most 160 characters that says what should happen and when.
     public var prompt: String
-    /// Who asks.
+    /// The server records this name as the creator of the jobs.
     public var createdBy: String
-    /// At most 5, each at most 36 characters. The jobs' purpose is one of them.
+    /// The purposes that a job may have. You can give up to 5, each of at most 36 characters.
     public var purposes: [String]?
-    /// At most 5, each at most 36 characters. The jobs' event is one of them.
+    /// The events that a job may have. You can give up to 5, each of at most 36 characters.
     public var events: [String]?
-    /// At most 5, each at most 36 characters. The jobs' recipients are among them.
+    /// The recipients that a job may have. You can give up to 5, each of at most 36 characters.
     public var recipients: [String]?
-    /// At most 5, each at most 36 characters. The jobs' channel is one of them.
+    /// The channels that a job may use. You can give up to 5, each of at most 36 characters.
     public var channels: [String]?
-    /// IANA name; UTC when absent or empty.
+    /// The IANA name of the time zone. If this is nil or empty, the server uses UTC.
     public var timezone: String?
-    /// BCP 47 tag; `en` when absent or empty.
+    /// A BCP 47 language tag. If this is nil or empty, the server uses `en`.
     public var locale: String?
-    /// A project of the account; otherwise one is found by name or created.
+    /// An existing project of the account. If this is nil, the server finds a project by name or creates one.
     public var projectID: Int64?
     public var project: ScheduleProject?
-    /// An executor of the account; otherwise one is chosen.
+    /// An existing executor of the account. If this is nil, the server chooses one.
     public var executorID: Int64?
 
     public init(
@@ -58,13 +58,13 @@ public struct ScheduleProject: Codable, Hashable, Sendable {
     }
 }
 
-/// The jobs that were created, and where they belong.
+/// The jobs that were created from a prompt, with their project and executor.
 public struct ScheduleResult: Codable, Hashable, Sendable {
     public var classification: Classification?
     public var project: Project?
     public var projectCreated: Bool
     public var executor: Executor?
-    /// How the executor was found.
+    /// How the server chose the executor: `pinned`, `only` or `llm`.
     public var executorMatchedBy: String
     public var executorMatchReason: String?
     public var jobs: [Job]

@@ -1,8 +1,8 @@
 public import WireJSON
 
-/// A search for good times to send a message. What is not set has the server's default.
+/// A search for good times to send a message. The server uses its default for each setting that is nil.
 public struct SendTimeRequest: Codable, Hashable, Sendable {
-    /// 1 to 100, each with a timezone.
+    /// There must be 1 to 100 recipients, each with a time zone.
     public var recipients: [SendTimeParty]
     public var sender: SendTimeParty?
     public var message = Message()
@@ -12,7 +12,7 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
     public var options = Options()
     public var holidayPolicy = HolidayPolicy()
     public var availability: [Availability] = []
-    /// Comes back as sent.
+    /// The server returns this unchanged in ``SendTimes/metadata``.
     public var metadata: JSON?
 
     public init(recipients: [SendTimeParty], sender: SendTimeParty? = nil) {
@@ -27,9 +27,9 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
     }
 
     public struct Message: Codable, Hashable, Sendable {
-        /// At most 10,000 bytes; not read otherwise.
+        /// The text may have at most 10,000 bytes. The server checks only its length.
         public var text: String?
-        /// `urgent`, `high`, `normal` (default) or `low`.
+        /// The priority is `urgent`, `high`, `normal` (the default) or `low`.
         public var priority: String?
 
         public init(text: String? = nil, priority: String? = nil) {
@@ -38,22 +38,22 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
         }
     }
 
-    /// What rules a time out.
+    /// Rules that exclude times from the search.
     public struct Constraints: Codable, Hashable, Sendable {
         public var earliestSendAt: Timestamp?
-        /// Later than earliestSendAt; takes the place of the search horizon.
+        /// The end of the search, which overrides `searchHorizonDays`. It must be later than `earliestSendAt`.
         public var latestSendAt: Timestamp?
-        /// Counted from the reference time.
+        /// The minimum delay after the reference time. The default is 0.
         public var minimumDelaySeconds: Int64?
-        /// Default false.
+        /// Whether to exclude times outside working hours. The default is false.
         public var workingHoursOnly: Bool?
-        /// Default true.
+        /// Whether to exclude weekends. The default is true.
         public var avoidWeekends: Bool?
-        /// Default false; needs a holidayPolicy.
+        /// Whether to exclude the dates of `holidayPolicy`. The default is false.
         public var avoidHolidays: Bool?
-        /// Default true.
+        /// Whether to exclude quiet hours. The default is true.
         public var respectQuietHours: Bool?
-        /// Default false: availability rules nothing out.
+        /// Whether to exclude the busy intervals of `availability`. The default is false.
         public var requireCalendarFree: Bool?
 
         private enum CodingKeys: String, CodingKey {
@@ -68,12 +68,12 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
         }
     }
 
-    /// What makes a time better or worse.
+    /// Preferences raise or lower a time's score, but exclude no time.
     public struct Preferences: Codable, Hashable, Sendable {
-        /// In the local time of each recipient.
+        /// The windows are in each recipient's local time.
         public var preferredRecipientWindows: [TimeOfDayWindow]?
         public var avoidRecipientWindows: [TimeOfDayWindow]?
-        /// Default true.
+        /// Whether times within the sender's working hours score higher. The default is true.
         public var preferSenderRecipientOverlap: Bool?
 
         private enum CodingKeys: String, CodingKey {
@@ -85,9 +85,9 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
 
     /// How many recipients a time must suit.
     public struct GroupPolicy: Codable, Hashable, Sendable {
-        /// `all_recipients` (default), `primary_recipients`, `majority` or `best_effort`.
+        /// The strategy is `all_recipients` (the default), `primary_recipients`, `majority` or `best_effort`.
         public var strategy: String?
-        /// 0 to 1.
+        /// The share of the recipients that a time must suit, from 0 to 1.
         public var minimumRecipientCoverage: Double?
 
         private enum CodingKeys: String, CodingKey {
@@ -97,23 +97,23 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
     }
 
     public struct Options: Codable, Hashable, Sendable {
-        /// The "now" of the search; the server's clock if absent.
+        /// The time that the search treats as now. The default is the server's current time.
         public var referenceTime: Timestamp?
-        /// 1 to 10; default 3.
+        /// The number of times to suggest, from 1 to 10. The default is 3.
         public var suggestionCount: Int64?
-        /// 5, 10, 15, 30 (default) or 60.
+        /// The interval between the times that are considered: 5, 10, 15, 30 (the default) or 60 minutes.
         public var candidateIntervalMinutes: Int64?
-        /// Default 7; more than 30 counts as 30.
+        /// How many days ahead to search. The default is 7, and a value above 30 counts as 30.
         public var searchHorizonDays: Int64?
-        /// Default true.
+        /// Whether the response includes ``SendTimes/sendNow``. The default is true.
         public var evaluateSendNow: Bool?
-        /// Default true.
+        /// Whether to avoid suggestions that are close to a better one. The default is true.
         public var diversifySuggestions: Bool?
-        /// Default 120.
+        /// How far apart `diversifySuggestions` tries to keep the suggestions. The default is 120.
         public var minimumSuggestionSpacingMinutes: Int64?
-        /// Default false.
+        /// Whether each suggestion includes ``SendTimeSuggestion/scoreBreakdown``. The default is false.
         public var includeScoreBreakdown: Bool?
-        /// Default false.
+        /// Whether the response includes ``SendTimes/rejectedSummary``. The default is false.
         public var includeRejectedSummary: Bool?
 
         private enum CodingKeys: String, CodingKey {
@@ -130,13 +130,13 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
     }
 
     public struct HolidayPolicy: Codable, Hashable, Sendable {
-        /// `YYYY-MM-DD`, the local dates of the recipients.
+        /// The holidays as `YYYY-MM-DD`. They are compared with each recipient's local date.
         public var dates: [String]?
     }
 
-    /// When someone is taken.
+    /// The intervals in which the sender or a recipient is busy.
     public struct Availability: Codable, Hashable, Sendable {
-        /// Id of the sender or a recipient.
+        /// The ``SendTimeParty/id`` of the sender or a recipient.
         public var participantID: String
         public var busyIntervals: [Interval]
 
@@ -164,13 +164,13 @@ public struct SendTimeRequest: Codable, Hashable, Sendable {
 
 /// The sender or a recipient of a message.
 public struct SendTimeParty: Codable, Hashable, Sendable {
-    /// IANA name.
+    /// The IANA name of the time zone, such as `Europe/Paris`.
     public var timezone: String
-    /// What answers call it.
+    /// Identifies this party in the response. Recipients default to `recipient_0`, `recipient_1` and so on.
     public var id: String?
-    /// `primary` counts for the strategy `primary_recipients`.
+    /// The strategy `primary_recipients` considers the recipients whose role is `primary`.
     public var role: String?
-    /// Default Monday to Friday, 09:00 to 17:00.
+    /// The default is Monday to Friday, 09:00 to 17:00.
     public var workingHours: TimeOfDayWindow?
     public var quietHours: TimeOfDayWindow?
 
@@ -194,10 +194,10 @@ public struct SendTimeParty: Codable, Hashable, Sendable {
 
 /// Part of a day in local time, which may cross midnight.
 public struct TimeOfDayWindow: Codable, Hashable, Sendable {
-    /// `HH:MM`.
+    /// The start and the end are written as `HH:MM`.
     public var start: String
     public var end: String
-    /// `MON` to `SUN`; for working hours only.
+    /// The days of the week, from `MON` to `SUN`. Only working hours use them.
     public var days: [String]?
 
     public init(start: String, end: String, days: [String]? = nil) {

@@ -1,4 +1,4 @@
-// Names of earlier releases. See docs/upgrading.md.
+// These names keep code that was written for earlier releases compiling. See docs/upgrading.md.
 
 @available(*, deprecated, renamed: "SendTimeRequest.Message")
 public typealias SendTimeMessage = SendTimeRequest.Message
@@ -59,6 +59,6 @@ extension SendTimeRequest {
 }
 
 extension SendTimeParty {
-    /// Keeps the reference `SendTimeParty.init(timezone:id:)` valid.
+    /// This overload keeps code that refers to `SendTimeParty.init(timezone:id:)` by name compiling.
     public init(timezone: String, id: String?) { self.init(timezone: timezone, id: id, role: nil) }
 }

@@ -1,6 +1,6 @@
 public import WireJSON
 
-/// Good times to send, best first.
+/// The result of a ``SendTimeRequest``. Its suggestions are sorted with the best first.
 public struct SendTimes: Codable, Hashable, Sendable {
     public var requestID: String
     public var referenceTime: Timestamp?
@@ -46,7 +46,7 @@ public struct SendTimes: Codable, Hashable, Sendable {
 public struct SendTimeSuggestion: Codable, Hashable, Sendable {
     public var id: String
     public var sendAt: Timestamp?
-    /// Such as `Tomorrow morning`.
+    /// A description of the time for display, such as `Tomorrow morning`.
     public var label: String
     public var score: Double
     public var rank: Int64
@@ -84,7 +84,7 @@ public struct SendTimeSuggestion: Codable, Hashable, Sendable {
     }
 }
 
-/// What the time is where a recipient is.
+/// A suggested time in one recipient's time zone.
 public struct RecipientLocalTime: Codable, Hashable, Sendable {
     public var recipientID: String
     public var datetime: Timestamp?

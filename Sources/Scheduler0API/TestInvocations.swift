@@ -1,7 +1,7 @@
-/// How to try an executor. All of it is optional.
+/// The options for calling an executor once as a test. All of them are optional.
 public struct TestInvocation: Codable, Hashable, Sendable {
     public var job: InvocationJob?
-    /// How long ago the job ran last: a positive duration such as `24h`.
+    /// How long ago the job supposedly last ran, as a positive duration such as `24h`.
     public var age: String?
     public var executionTime: Timestamp?
 
@@ -12,21 +12,21 @@ public struct TestInvocation: Codable, Hashable, Sendable {
     }
 }
 
-/// The job a test invocation pretends to run.
+/// The job that a test invocation sends to the executor. The server neither stores nor validates it.
 public struct InvocationJob: Codable, Hashable, Sendable {
     public var id: Int64?
     public var projectID: Int64?
     public var spec: String?
-    /// Handed to the executor as it is.
+    /// A string that the executor receives unchanged.
     public var data: String?
     public var executorID: Int64?
     public var startDate: Timestamp?
     public var endDate: Timestamp?
-    /// Default UTC.
+    /// The default is UTC.
     public var timezone: String?
     public var timezoneOffset: Int64?
     public var retryMax: Int64?
-    /// Default `active`.
+    /// The default is `active`.
     public var status: String?
     public var createdBy: String?
 
@@ -56,19 +56,18 @@ public struct InvocationJob: Codable, Hashable, Sendable {
     }
 }
 
-/// How the call went.
+/// The outcome of a test invocation.
 public struct TestInvocationResult: Codable, Hashable, Sendable {
     public var test: Bool
     /// The executor that was called.
     public var executorID: Int64
     public var executorType: ExecutorType?
-    /// Whether the executor accepted the call.
+    /// Whether the executor accepted the request.
     public var success: Bool
-    /// Why it did not.
+    /// Why the invocation failed, if it did.
     public var error: String?
     public var startedAt: Timestamp?
     public var finishedAt: Timestamp?
-    /// Milliseconds.
     public var durationMilliseconds: Int64
     public var payload: InvocationPayload?
 
@@ -95,7 +94,7 @@ public struct TestInvocationResult: Codable, Hashable, Sendable {
     }
 }
 
-/// What the executor received.
+/// The payload that a test invocation sent to the executor.
 public struct InvocationPayload: Codable, Hashable, Sendable {
     public var job: Job?
     public var lastExecutionDateTime: Timestamp?

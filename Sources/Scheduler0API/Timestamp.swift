@@ -6,22 +6,22 @@ public import CivilTime
     public import Foundation
 #endif
 
-/// A date as it went over the wire.
+/// A date and time, held as the string that a request or response contains.
 ///
-/// The text is kept, so that an offset and digits beyond milliseconds survive. Servers write an unset date as year 1 or
-/// as empty text; decoding reads both as nil.
+/// Keeping the string preserves its offset and any digits beyond milliseconds. Servers write an unset date as year 1 or
+/// as an empty string, and an optional field decodes both as nil.
 public struct Timestamp: Codable, Hashable, Sendable {
-    /// RFC 3339, for example `2026-01-31T09:00:00Z`.
+    /// The date in RFC 3339 format, such as `2026-01-31T09:00:00Z`.
     public var text: String
 
     public init(text: String) { self.text = text }
 
-    /// To the millisecond, in UTC. For the dates of a job, name its time zone with `in:`.
+    /// Formats the date in UTC, to the millisecond. For a job's dates, pass the job's time zone with `in:` instead.
     public init(_ date: Date) { self.init(date, in: .utc) }
 
     public init(_ instant: Instant) { text = instant.rfc3339() }
 
-    /// To the millisecond, with the offset that `zone` has at that time: `2026-01-31T09:00:00-05:00`.
+    /// Formats the date to the millisecond, with the offset that `zone` has at that time: `2026-01-31T09:00:00-05:00`.
     ///
     /// The real server reads a job's date that ends in `Z` as a local time in the job's zone (`zulu-dates-are-local`).
     public init(_ date: Date, in zone: Zone) {
@@ -29,18 +29,18 @@ public struct Timestamp: Codable, Hashable, Sendable {
         self.init(Instant(milliseconds: Int64(milliseconds)), in: zone)
     }
 
-    /// With the offset that `zone` has at that time.
+    /// Formats the instant with the offset that `zone` has at that time.
     public init(_ instant: Instant, in zone: Zone) {
         text = instant.rfc3339(offsetSeconds: zone.offsetSeconds(at: instant))
     }
 
-    /// Nil when the text is no RFC 3339 date-time with an offset.
+    /// The parsed time, or nil if `text` is not an RFC 3339 date-time with an offset.
     public var instant: Instant? { Instant(rfc3339: text) }
 
-    /// Nil when the text is no RFC 3339 date-time with an offset.
+    /// The parsed time, or nil if `text` is not an RFC 3339 date-time with an offset.
     public var date: Date? { instant.map { Date(timeIntervalSince1970: Double($0.milliseconds) / 1000) } }
 
-    /// Whether the text stands for no date at all. Read in source: server-behaviour 3 (dates); sdk-behaviour 5.
+    /// Whether the string represents an unset date. Read in source: server-behaviour 3 (dates); sdk-behaviour 5.
     var isUnset: Bool { text.isEmpty || text.hasPrefix("0001-01-01T00:00:00") }
 
     public init(from decoder: any Decoder) throws {

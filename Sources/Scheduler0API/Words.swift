@@ -3,13 +3,13 @@ public enum JobStatus: String, CaseIterable, Codable, Sendable {
     case active, inactive
 }
 
-/// What a row of the execution log says. Documented: README, Managing Local Executors.
+/// The state of a row in the execution log. Documented: README, Managing Local Executors.
 public enum ExecutionState: Int64, CaseIterable, Codable, Sendable {
     case scheduled = 0
     case success = 1
     case failed = 2
 
-    /// The word of the filter `state`. Read in source: server-behaviour 7.1.
+    /// The value that selects this state in the query parameter `state`. Read in source: server-behaviour 7.1.
     public var word: String {
         switch self {
         case .scheduled: "scheduled"
@@ -24,7 +24,7 @@ public enum ExecutionState: Int64, CaseIterable, Codable, Sendable {
     }
 }
 
-/// How far an async task is. Read in source: server-behaviour 5.
+/// The state of an async task. Read in source: server-behaviour 5.
 public enum TaskState: Int64, CaseIterable, Codable, Sendable {
     case notStarted = 0
     case inProgress = 1
@@ -34,7 +34,7 @@ public enum TaskState: Int64, CaseIterable, Codable, Sendable {
     public var hasEnded: Bool { self == .success || self == .failed }
 }
 
-/// How an executor is reached. Documented: README, Executor Types; `local` by Managing Local Executors.
+/// The kind of an executor. Documented: README, Executor Types, and Managing Local Executors for `local`.
 public enum ExecutorType: String, CaseIterable, Codable, Sendable {
     case cloudFunction = "cloud_function"
     case webhookURL = "webhook_url"
