@@ -4,18 +4,18 @@
     import Foundation
 #endif
 
-/// Who a client says it is. Read in source: server-behaviour 2.3.
+/// How a client authenticates its requests. Read in source: server-behaviour 2.3.
 public enum Authentication: Hashable, Sendable {
-    /// Nobody; enough for ``Scheduler0/getHealth()``.
+    /// Sends no credentials, which is enough for ``Scheduler0/getHealth()``.
     case none
-    /// An API key with its secret: `X-API-Key`, `X-Secret-Key`.
+    /// Sends an API key and its secret in the headers `X-API-Key` and `X-Secret-Key`.
     case key(String, secret: String)
-    /// The operator's login: Basic, and `X-Peer: cmd`.
+    /// Sends the operator's login with Basic authentication, and the header `X-Peer: cmd`.
     case `operator`(username: String, password: String)
-    /// The operator with the scopes of a credential of the account: `X-Act-As-API-Key`.
+    /// Sends the operator's login, and an API key in `X-Act-As-API-Key`. The request gets the scopes of that key.
     case operatorActing(as: String, username: String, password: String)
 
-    /// What a request carries for it.
+    /// The headers that are added to a request to authenticate it.
     public var headers: [HeaderField] {
         switch self {
         case .none: []

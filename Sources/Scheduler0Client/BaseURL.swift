@@ -1,12 +1,13 @@
 import HTTPSyntax
 import Sockets
 
-/// The start of every URL of a client.
+/// The validated prefix of every URL that a client requests.
 struct BaseURL {
-    /// No slash at the end.
+    /// The URL, without a trailing slash.
     let text: String
 
-    /// Nil unless `text` is an http or https URL with a host and a port that exists, without query, fragment and blanks.
+    /// Returns nil unless `text` is an http or https URL with a valid host and port. It must have no query, fragment,
+    /// whitespace or backslash.
     init?(_ text: String) {
         var url = URLParts(text)
         guard HTTPAddress(text) != nil, !text.utf8.contains(where: "?# \n\r\t\\".utf8.contains) else { return nil }

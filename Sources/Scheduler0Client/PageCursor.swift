@@ -1,12 +1,13 @@
 /// The position in a list whose rows shift between requests, because the API pages by offset.
 ///
-/// Each page begins with the last row of the one before. If it has no known row, deletions have moved unread rows to
-/// earlier offsets, and the cursor goes back for them. `total` alone would not show that when rows are created too.
+/// Each page is requested so that it begins with the last row of the previous page. If a page has no known row,
+/// deletions have moved unread rows to earlier offsets, and the cursor goes back for them. Comparing `total` would miss
+/// such deletions if rows were also created.
 struct PageCursor: Sendable {
     /// How often the cursor may go back without finding a new row.
     private static let missLimit = 20
 
-    /// The offset of the next page; nil at the end of the list.
+    /// The offset of the next page, or nil at the end of the list.
     private(set) var offset: Int64?
     private let firstOffset: Int64
     private let idOrder: SortDirection?
@@ -23,10 +24,10 @@ struct PageCursor: Sendable {
         self.idOrder = firstOffset > 0 ? idOrder : nil
     }
 
-    /// A page needs room for the known row and a new one.
+    /// Raises a limit of 1 to 2, because a page needs room for the overlapping row and a new one.
     static func pageSize(_ limit: Int64?) -> Int64? { limit == 1 ? 2 : limit }
 
-    /// Takes the page at ``offset``, and returns the IDs of those rows that the caller has yet to see.
+    /// Moves past the page that was read at ``offset``, and returns the IDs of its rows that the caller has not seen.
     mutating func advance(over ids: [Int64], total: Int64) throws(Scheduler0Error) -> Set<Int64> {
         guard let start = offset else { return [] }
         let (count, total) = (Int64(ids.count), max(total, 0))
@@ -45,7 +46,8 @@ struct PageCursor: Sendable {
         return unseen
     }
 
-    /// Only an order by ID tells the rows that the caller's offset has skipped from those that moved into their place.
+    /// The lowest offset to which the cursor may go back. It may go before the caller's offset only if the list is
+    /// ordered by ID, because otherwise it cannot tell the rows that the caller skipped from unread rows that moved.
     private var lowestOffset: Int64 { idOrder == nil ? firstOffset : 0 }
 
     private func isPassed(_ id: Int64) -> Bool {

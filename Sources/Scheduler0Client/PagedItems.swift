@@ -1,6 +1,6 @@
 public import Scheduler0API
 
-/// All rows of a list, fetched page by page as they are asked for.
+/// A sequence of all rows of a list, which fetches each page when it is needed.
 ///
 /// Every row that was there at the start and stayed is returned exactly once, even if rows are created or deleted
 /// meanwhile. A new row may or may not be returned. This holds unless the column that the list is ordered by changes.
@@ -35,7 +35,7 @@ public struct PagedItems<Item: Listed>: AsyncSequence, Sendable {
         public mutating func next() async throws(Scheduler0Error) -> Item? { try await next(isolation: nil) }
     }
 
-    /// All of them at once.
+    /// Fetches all pages and returns their rows in one array.
     public func collected() async throws(Scheduler0Error) -> [Item] {
         var items: [Item] = []
         var iterator = makeAsyncIterator()

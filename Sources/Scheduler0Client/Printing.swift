@@ -1,7 +1,7 @@
 import HTTPSyntax
 
-// Clients end up in logs and in failed expectations. `dump` and Swift Testing read a value's mirror, so that has to
-// hide the secrets as well.
+// Clients are often printed in logs and in failed expectations, so their descriptions hide secrets. `dump` and Swift
+// Testing read a value's mirror instead, so the mirrors hide them too.
 
 extension Authentication: CustomStringConvertible, CustomReflectable {
     /// The kind of login, without keys, secrets and passwords.

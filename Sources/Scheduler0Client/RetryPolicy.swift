@@ -1,16 +1,16 @@
-/// Whether and how a call that failed for a passing reason is made again.
+/// Decides whether and when a request is retried after a transient failure.
 ///
-/// Reads are repeated when the server was not reached, did not answer in time, or answered 502, 503 or 504. Writes only
-/// after a 503, by which a Scheduler0 server says that it has done nothing (server-behaviour 2.6).
+/// A read is retried if the server was unreachable, did not respond in time, or returned 502, 503 or 504. A write is
+/// retried only after a 503, which means that a Scheduler0 server has done nothing (server-behaviour 2.6).
 public struct RetryPolicy: Hashable, Sendable {
-    /// Every call is made once.
+    /// Never retries a request.
     public static let none = RetryPolicy(attempts: 1, firstDelay: .zero)
 
-    /// How often a call is made in all; 1 is no retry.
+    /// The maximum number of attempts, including the first. A value of 1 means no retries.
     public var attempts: Int
-    /// The pause before the second attempt; it doubles before each further one.
+    /// The delay before the second attempt. It doubles for each later attempt.
     public var firstDelay: Duration
-    /// The limit of a pause, also when the server asks for a longer one with `Retry-After`.
+    /// The maximum delay, which applies even if the server asks for a longer one with `Retry-After`.
     public var longestDelay: Duration
 
     public init(attempts: Int, firstDelay: Duration = .milliseconds(200), longestDelay: Duration = .seconds(10)) {
@@ -21,7 +21,7 @@ public struct RetryPolicy: Hashable, Sendable {
 
     /// Attempts are counted from 1.
     func allowsRetry(after error: Scheduler0Error, attempt: Int, isWrite: Bool) -> Bool {
-        attempt < attempts && isPassing(error, isWrite: isWrite)
+        attempt < attempts && isTransient(error, isWrite: isWrite)
     }
 
     func pause(afterAttempt attempt: Int, retryAfter: Duration?) -> Duration {
@@ -30,7 +30,7 @@ public struct RetryPolicy: Hashable, Sendable {
         return min(max(pause, retryAfter ?? .zero), longestDelay)
     }
 
-    private func isPassing(_ error: Scheduler0Error, isWrite: Bool) -> Bool {
+    private func isTransient(_ error: Scheduler0Error, isWrite: Bool) -> Bool {
         switch error {
         case .refused(let refusal): refusal.status == 503 || (!isWrite && [502, 504].contains(refusal.status))
         case .unreachable, .timedOut: !isWrite

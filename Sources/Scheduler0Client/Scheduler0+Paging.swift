@@ -1,7 +1,7 @@
 public import Scheduler0API
 
 extension Scheduler0 {
-    /// All credentials, or those from `query.offset` on; `query.limit` is the size of a page.
+    /// Iterates over all credentials, starting at `query.offset`. `query.limit` is the page size.
     public func credentials(
         _ query: ListQuery<CredentialColumn> = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<Credential> {
@@ -10,7 +10,7 @@ extension Scheduler0 {
         }
     }
 
-    /// All projects, or those from `query.offset` on; `query.limit` is the size of a page.
+    /// Iterates over all projects, starting at `query.offset`. `query.limit` is the page size.
     public func projects(
         _ query: ListQuery<ProjectColumn> = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<Project> {
@@ -18,7 +18,7 @@ extension Scheduler0 {
         }
     }
 
-    /// All executors, or those from `query.offset` on; `query.limit` is the size of a page.
+    /// Iterates over all executors, starting at `query.offset`. `query.limit` is the page size.
     public func executors(
         _ query: ListQuery<ExecutorColumn> = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<Executor> {
@@ -26,7 +26,7 @@ extension Scheduler0 {
         }
     }
 
-    /// All jobs, or those from `query.offset` on; `query.limit` is the size of a page.
+    /// Iterates over all jobs, starting at `query.offset`. `query.limit` is the page size.
     public func jobs(
         _ query: ListQuery<JobColumn> = .init(limit: 100), projectID: Int64? = nil, account: Int64? = nil
     ) -> PagedItems<Job> {
@@ -35,7 +35,7 @@ extension Scheduler0 {
         }
     }
 
-    /// All rows of the execution log, or those from `query.offset` on; `query.limit` is the size of a page.
+    /// Iterates over the execution log, starting at `query.offset`. `query.limit` is the page size.
     public func executions(
         _ query: ExecutionQuery = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<Execution> {
@@ -48,7 +48,7 @@ extension Scheduler0 {
             }, id: \.id, start: PageCursor(offset: query.offset))
     }
 
-    /// All rows of the prompt log, or those from `query.offset` on; `query.limit` is the size of a page.
+    /// Iterates over the prompt log, starting at `query.offset`. `query.limit` is the page size.
     public func promptRequests(
         _ query: PromptLogQuery = .init(limit: 100), account: Int64? = nil
     ) -> PagedItems<PromptLogEntry> {

@@ -1,9 +1,9 @@
 public import Scheduler0API
 
-// Newer servers have everything about prompts under /ai, older ones do not (sdk-behaviour 7.1). Each of these calls the
-// newer path, and the older one where there is no newer one.
+// Newer servers have the AI operations under /ai, and older servers have them at other paths (sdk-behaviour 7.1). Each
+// method here tries the newer path first, and falls back to the older one if the server has no such route.
 extension Scheduler0 {
-    /// Job configurations from a plain sentence, on servers of every age and in both shapes of the response.
+    /// Turns a sentence into job configurations. It works with both older and newer servers.
     public func prompt(_ prompt: PromptRequest, account: Int64? = nil) async throws(Scheduler0Error) -> PromptAnswer {
         try await newer {
             () throws(Scheduler0Error) in
@@ -14,7 +14,7 @@ extension Scheduler0 {
         }
     }
 
-    /// Whether a sentence asks for a schedule, on servers of every age.
+    /// Classifies whether a sentence asks for a schedule. It works with both older and newer servers.
     public func classify(
         _ prompt: ClassifyRequest, account: Int64? = nil
     ) async throws(Scheduler0Error) -> ClassifyResult {
@@ -27,7 +27,7 @@ extension Scheduler0 {
         }
     }
 
-    /// What follows from a conversation, on servers of every age.
+    /// Finds commitments and requests in a conversation. It works with both older and newer servers.
     public func analyze(
         _ conversation: AnalysisRequest, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Analysis {
@@ -40,7 +40,7 @@ extension Scheduler0 {
         }
     }
 
-    /// The models and keys of the account, on servers of every age.
+    /// Reads the account's AI settings. It works with both older and newer servers.
     public func aiSettings(account: Int64? = nil) async throws(Scheduler0Error) -> AISettings {
         try await newer {
             () throws(Scheduler0Error) in
@@ -51,7 +51,7 @@ extension Scheduler0 {
         }
     }
 
-    /// Changes the models and keys of the account, on servers of every age.
+    /// Changes the account's AI settings. It works with both older and newer servers.
     public func changeAISettings(_ change: AISettingsUpdate, account: Int64? = nil) async throws(Scheduler0Error) {
         _ = try await newer {
             () throws(Scheduler0Error) in
@@ -62,13 +62,13 @@ extension Scheduler0 {
         }
     }
 
-    private func newer<Answer>(
-        _ newer: () async throws(Scheduler0Error) -> Answer, older: () async throws(Scheduler0Error) -> Answer
-    ) async throws(Scheduler0Error) -> Answer {
+    private func newer<Value>(
+        _ newer: () async throws(Scheduler0Error) -> Value, older: () async throws(Scheduler0Error) -> Value
+    ) async throws(Scheduler0Error) -> Value {
         do throws(Scheduler0Error) {
             return try await newer()
         } catch {
-            // A path that is not routed is answered without envelope; a resource that does not exist has one.
+            // The response for an unknown route has no JSON envelope, whereas the one for a missing resource has.
             guard case .refused(let refusal) = error, [404, 405].contains(refusal.status), refusal.detail == nil else {
                 throw error
             }

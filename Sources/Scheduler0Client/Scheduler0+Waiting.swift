@@ -9,14 +9,15 @@ public import Scheduler0API
 extension Scheduler0 {
     /// Waits until an async task has ended.
     ///
-    /// Servers hold the request back until the task moves, for half a minute or so, and may answer with a task that
-    /// has not ended (server-behaviour 5); then this asks again. A task that has just ended can be returned without its
-    /// output (measured on the 2024 server), so such a task is read up to five more times.
+    /// A server holds the request for up to about 30 seconds, and may then return a task that has not ended
+    /// (server-behaviour 5). In that case this method polls again. A task that has just ended can be returned without
+    /// its output (measured on the 2024 server), so such a task is read up to five more times.
     ///
     /// - Parameters:
-    ///   - limit: How long to wait in all; each request has the client's time-out besides.
-    ///   - interval: The least time between two requests, for servers that answer at once.
-    /// - Throws: ``Scheduler0Error/taskFailed(_:)`` when it ended badly, ``Scheduler0Error/timedOut(after:)``.
+    ///   - limit: The total time to wait. The client's timeout also applies to each request.
+    ///   - interval: The minimum time between two requests, for servers that respond at once.
+    /// - Throws: ``Scheduler0Error/taskFailed(_:)`` if the task fails, ``Scheduler0Error/timedOut(after:)`` if it does
+    ///   not end within `limit`, or the error of a request that fails.
     public func waitForTask(
         _ requestID: String, atMost limit: Duration = .seconds(120), every interval: Duration = .milliseconds(100),
         account: Int64? = nil
@@ -40,9 +41,9 @@ extension Scheduler0 {
         }
     }
 
-    /// Creates jobs and waits until they are there.
+    /// Creates jobs, and waits until the server's task has stored them.
     ///
-    /// - Returns: The jobs as the server made them, in the order given.
+    /// - Returns: The created jobs, in the order in which they were given.
     /// - Throws: What ``createJobs(_:account:)`` or ``waitForJobs(ofTask:atMost:account:)`` throws. Call those two
     ///   yourself if you need the task's ID after every kind of error.
     public func createJobsAndWait(
@@ -53,8 +54,9 @@ extension Scheduler0 {
 
     /// Waits for the task that ``createJobs(_:account:)`` has begun, and returns its jobs. It is safe to repeat.
     ///
-    /// - Throws: An error that names the task, unless it is a timeout, a cancellation or a redirect. A task that the
-    ///   server has run twice is ``Scheduler0Error/undecodable(status:reason:body:)``, because its jobs may exist twice.
+    /// - Throws: An error that names the task, unless it is a timeout, a cancellation or a redirect. If the server has
+    ///   run the task twice, the error is ``Scheduler0Error/undecodable(status:reason:body:)``, because its jobs may
+    ///   exist twice.
     public func waitForJobs(
         ofTask requestID: String, atMost limit: Duration = .seconds(120), account: Int64? = nil
     ) async throws(Scheduler0Error) -> [Job] {

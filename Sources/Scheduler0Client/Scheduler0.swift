@@ -1,4 +1,4 @@
-/// A Scheduler0 server, as one caller sees it.
+/// A client for a Scheduler0 server.
 ///
 /// ```swift
 /// let scheduler0 = try Scheduler0(
@@ -7,29 +7,29 @@
 ///     ProjectCreate(name: "Reports", description: "Nightly reports", createdBy: "me"))
 /// ```
 ///
-/// Every operation of the API is a method of the name the OpenAPI document gives it. All of them throw
-/// ``Scheduler0Error`` and take `account`, which stands in for the client's account in this one call.
+/// Each operation of the API is a method that is named after its operation ID in the OpenAPI document. These methods
+/// throw ``Scheduler0Error``. Their parameter `account` overrides the client's account for that one request.
 public struct Scheduler0: Sendable {
-    /// Without a slash at the end, and without `/api/v1`.
+    /// The server's URL, without a trailing slash and without `/api/v1`.
     public let baseURL: String
     public var authentication: Authentication
-    /// The account of calls that name none: the header `X-Account-ID`.
+    /// The default account, which is sent in the header `X-Account-ID` unless a method is given another.
     public var account: Int64?
-    /// How long one exchange may take, the time before a retry not counted.
+    /// The time limit for one request and its response. Each retry and each redirect gets the full time again.
     public var timeout: Duration
-    /// Off unless set.
+    /// By default, a failed request is not retried.
     public var retries: RetryPolicy
-    /// How often a write that a follower sends on to its leader is followed there.
+    /// The maximum number of redirects that a request follows.
     ///
-    /// Followers answer writes with 301 or 302 (server-behaviour 2.6). Method, query and body are kept, which HTTP
-    /// libraries by themselves do not do; so are the credentials, so set this to 0 if you do not trust the cluster to
-    /// name its own nodes.
+    /// A follower node redirects writes to its leader with 301 or 302 (server-behaviour 2.6). Unlike most HTTP
+    /// libraries, this client keeps the method, query and body. It also sends the credentials to the new location, so
+    /// set this to 0 if you do not trust the cluster's redirects.
     public var redirectLimit = 2
     let transport: any Transport
 
     /// - Parameters:
-    ///   - baseURL: `http://127.0.0.1:7070`, with a path where the API lives below one.
-    ///   - transport: How requests travel; nil is HTTP with connections shared by all clients of this process.
+    ///   - baseURL: The server's URL, such as `http://127.0.0.1:7070`. Include a path if the API is served under one.
+    ///   - transport: Sends the requests. The default uses HTTP, and shares its connections within this process.
     /// - Throws: ``Scheduler0Error/invalidBaseURL(_:)``.
     public init(
         baseURL: String, authentication: Authentication = .none, account: Int64? = nil,
@@ -44,7 +44,7 @@ public struct Scheduler0: Sendable {
         self.transport = transport ?? HTTPTransport.shared
     }
 
-    /// The same server for another caller.
+    /// Returns a copy of this client that uses other credentials and, if `account` is given, another account.
     public func authenticated(by authentication: Authentication, account: Int64? = nil) -> Scheduler0 {
         var copy = self
         copy.authentication = authentication

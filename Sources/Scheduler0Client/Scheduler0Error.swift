@@ -8,33 +8,34 @@ public import WireJSON
     public import Foundation
 #endif
 
-/// Why a call has no response.
+/// The reason why a method of ``Scheduler0`` failed.
 public enum Scheduler0Error: Error, Hashable, Sendable {
-    /// The server said no.
+    /// The server returned an error response.
     case refused(Refusal)
     /// A redirect was not followed, because there were too many or its `Location` is not a usable URL.
     case redirected(to: String)
-    /// The response is not what the API promises: what is wrong with it, and its first bytes.
+    /// The response does not have the form that the API promises. `reason` says what is wrong, and `body` holds the
+    /// start of the response body.
     case undecodable(status: Int, reason: String, body: String)
-    /// No response, or half of one.
+    /// No complete response arrived. The string says why.
     case unreachable(String)
-    /// A request has outlasted the client's timeout, or a task the time that was allowed for it.
+    /// A request exceeded the client's timeout, or an awaited task did not end within its limit.
     case timedOut(after: Duration)
-    /// A task that was waited for has ended badly.
+    /// An awaited task has failed.
     case taskFailed(AsyncTask)
     case cancelled
-    /// No http or https URL.
+    /// The base URL is not a valid http or https URL.
     case invalidBaseURL(String)
 
-    /// A response with a status of 400 or more.
+    /// An error response. Its status is 400 or more, unless the server sent `"success": false` with a 2xx status.
     public struct Refusal: Hashable, Sendable {
         public let status: Int
-        /// What the server said, wherever in its `data` it stands.
+        /// The server's error message, taken from the response's `data` or, failing that, from the start of its body.
         public let message: String
-        /// `data` as it came: a text, or an object with more than the message; nil when the body is no envelope.
+        /// The response's `data` field, which is a string or an object. It is nil if the body has no such field.
         public let detail: JSON?
-        /// Set if the server had accepted the jobs, and refused only a read of their task. Do not create them again:
-        /// pass this to ``Scheduler0/waitForJobs(ofTask:atMost:account:)``.
+        /// This is set if the server accepted the jobs, and only the request that read their task failed. Do not create
+        /// the jobs again, but pass this ID to ``Scheduler0/waitForJobs(ofTask:atMost:account:)``.
         public internal(set) var taskID: String?
     }
 
@@ -45,7 +46,7 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
             status: response.status, reason: reason, body: String(decoding: response.body.prefix(300), as: UTF8.self))
     }
 
-    /// The same case, with the task's ID if the case has room for it.
+    /// Returns this error with the task's ID added, if its case can carry one.
     func naming(task id: String) -> Scheduler0Error {
         switch self {
         case .refused(var refusal):
@@ -71,7 +72,7 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
 }
 
 extension Scheduler0Error: CustomStringConvertible, LocalizedError {
-    /// What `localizedDescription` says.
+    /// Supplies the text of `localizedDescription`.
     public var errorDescription: String? { description }
 
     public var description: String {
@@ -98,7 +99,7 @@ extension String {
 }
 
 extension Scheduler0Error.Refusal {
-    /// Reads a response of 400 or more. Read in source: server-behaviour 0.2 (shapes of `data`).
+    /// Parses an error response. Read in source: server-behaviour 0.2 (shapes of `data`).
     init(status: Int, body: [UInt8]) {
         let detail = (try? JSON.parse(body))?["data"]
         self.init(status: status, message: Self.message(of: detail, body), detail: detail)

@@ -44,14 +44,14 @@ extension Scheduler0 {
         try await receive(.post, "/prompt", body: prompt, account: account)
     }
 
-    /// `POST /ai/prompt/classify`: Judge whether a sentence asks for a schedule.
+    /// `POST /ai/prompt/classify`: Classify whether a sentence asks for a schedule.
     public func classifyPrompt(
         _ prompt: ClassifyRequest, account: Int64? = nil
     ) async throws(Scheduler0Error) -> ClassifyResult {
         try await receive(.post, "/ai/prompt/classify", body: prompt, account: account)
     }
 
-    /// `POST /prompt/classify`: Judge whether a sentence asks for a schedule (older path).
+    /// `POST /prompt/classify`: Classify whether a sentence asks for a schedule (older path).
     public func classifyPromptIntent(
         _ prompt: ClassifyRequest, account: Int64? = nil
     ) async throws(Scheduler0Error) -> ClassifyResult {
@@ -65,14 +65,14 @@ extension Scheduler0 {
         try await receive(.post, "/ai/schedule", body: request, account: account)
     }
 
-    /// `POST /ai/suggestions/analyze`: Find promises and requests in a conversation.
+    /// `POST /ai/suggestions/analyze`: Find commitments and requests in a conversation.
     public func analyzeSuggestions(
         _ conversation: AnalysisRequest, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Analysis {
         try await receive(.post, "/ai/suggestions/analyze", body: conversation, account: account)
     }
 
-    /// `POST /suggestions/analyze`: Find promises and requests in a conversation (older path).
+    /// `POST /suggestions/analyze`: Find commitments and requests in a conversation (older path).
     public func analyzeConversation(
         _ conversation: AnalysisRequest, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Analysis {

@@ -18,7 +18,7 @@ extension Scheduler0 {
         try await receive(.put, "/accounts/\(id)", body: AccountName(name: name), account: account ?? id)
     }
 
-    /// `PUT /accounts/{id}/feature`: Give an account a feature.
+    /// `PUT /accounts/{id}/feature`: Add a feature to an account.
     public func addFeatureToAccount(
         _ id: Int64, featureID: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> FeatureChoice {
@@ -26,7 +26,7 @@ extension Scheduler0 {
             .put, "/accounts/\(id)/feature", body: FeatureChoice(featureID: featureID), account: account ?? id)
     }
 
-    /// `DELETE /accounts/{id}/feature`: Take a feature from an account.
+    /// `DELETE /accounts/{id}/feature`: Remove a feature from an account.
     public func removeFeatureFromAccount(
         _ id: Int64, featureID: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) {
@@ -34,14 +34,14 @@ extension Scheduler0 {
             .delete, "/accounts/\(id)/feature", body: FeatureChoice(featureID: featureID), account: account ?? id)
     }
 
-    /// `PUT /accounts/{id}/features/all`: Give an account every feature.
+    /// `PUT /accounts/{id}/features/all`: Add all features to an account.
     public func addAllFeaturesToAccount(
         _ id: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Acknowledgement {
         try await receive(.put, "/accounts/\(id)/features/all", account: account ?? id)
     }
 
-    /// `DELETE /accounts/{id}/features/all`: Take every feature from an account.
+    /// `DELETE /accounts/{id}/features/all`: Remove all features from an account.
     public func removeAllFeaturesFromAccount(
         _ id: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Acknowledgement {
@@ -78,7 +78,7 @@ extension Scheduler0 {
         try await receive(.get, "/accounts/\(id)/ai/usage", account: account ?? id)
     }
 
-    /// `GET /features`: List the features there are.
+    /// `GET /features`: List the available features.
     public func listFeatures(account: Int64? = nil) async throws(Scheduler0Error) -> [FeatureDescription] {
         try await receive(.get, "/features", account: account)
     }

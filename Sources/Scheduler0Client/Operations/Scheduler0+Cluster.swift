@@ -19,7 +19,7 @@ extension Scheduler0 {
         try await receive(.post, "/cluster/restore", body: RestoreRequest(filePath: path), account: account)
     }
 
-    /// `GET /cluster/backup-restore-progress`: Follow the latest backup or restore.
+    /// `GET /cluster/backup-restore-progress`: Read the progress of the latest backup or restore.
     public func getBackupRestoreProgress(account: Int64? = nil) async throws(Scheduler0Error) -> BackupProgress {
         try await receive(.get, "/cluster/backup-restore-progress", account: account)
     }
@@ -29,7 +29,7 @@ extension Scheduler0 {
         try await receive(.get, "/cluster/list-nodes", account: account)
     }
 
-    /// `POST /cluster/add-node`: Add a node, without a vote.
+    /// `POST /cluster/add-node`: Add a non-voting node.
     public func addNode(
         _ id: Int64, nodeAddress: String, clientAddress: String, account: Int64? = nil
     ) async throws(Scheduler0Error) -> ClusterStatus {
@@ -44,17 +44,17 @@ extension Scheduler0 {
         try await receive(.post, "/cluster/remove-node", query: [("nodeId", String(id))], account: account)
     }
 
-    /// `POST /cluster/promote-node`: Give a node a vote.
+    /// `POST /cluster/promote-node`: Promote a node to voter.
     public func promoteNode(_ id: Int64, account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/promote-node", query: [("nodeId", String(id))], account: account)
     }
 
-    /// `POST /cluster/demote-node`: Take a node's vote.
+    /// `POST /cluster/demote-node`: Demote a node to non-voter.
     public func demoteNode(_ id: Int64, account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/demote-node", query: [("nodeId", String(id))], account: account)
     }
 
-    /// `POST /cluster/transfer-leadership`: Let another node lead.
+    /// `POST /cluster/transfer-leadership`: Transfer the leadership to another node.
     public func transferLeadership(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/transfer-leadership", account: account)
     }
@@ -65,17 +65,17 @@ extension Scheduler0 {
             .post, "/cluster/force-rebuild", query: [("seedNodeId", String(seedNodeID))], account: account)
     }
 
-    /// `POST /cluster/add-self`: Let this node join.
+    /// `POST /cluster/add-self`: Add the node that receives the request to the cluster.
     public func addSelf(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/add-self", account: account)
     }
 
-    /// `POST /cluster/remove-self`: Let this node leave.
+    /// `POST /cluster/remove-self`: Remove the node that receives the request from the cluster.
     public func removeSelf(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/remove-self", account: account)
     }
 
-    /// `POST /cluster/reset-raft`: Forget the consensus state.
+    /// `POST /cluster/reset-raft`: Reset the Raft state. A real node exits afterwards.
     public func resetRaft(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/reset-raft", account: account)
     }

@@ -20,7 +20,7 @@ extension Scheduler0 {
         try await receive(.get, "/credentials/\(id)", account: account)
     }
 
-    /// `PUT /credentials/{id}`: Archive a credential or bring it back.
+    /// `PUT /credentials/{id}`: Archive or unarchive a credential.
     public func updateCredential(
         _ id: Int64, _ change: CredentialUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Credential {
@@ -39,12 +39,12 @@ extension Scheduler0 {
         try await send(.post, "/credentials/\(id)/archive", body: Archiving(archivedBy: archivedBy), account: account)
     }
 
-    /// `POST /credentials/rotate-secret`: Encrypt all credentials anew.
+    /// `POST /credentials/rotate-secret`: Re-encrypt all credentials.
     public func rotateCredentialSecret(account: Int64? = nil) async throws(Scheduler0Error) -> RotatedCredentials {
         try await receive(.post, "/credentials/rotate-secret", account: account)
     }
 
-    /// `POST /account/rotate-secret`: Encrypt all stored secrets anew.
+    /// `POST /account/rotate-secret`: Re-encrypt all stored secrets.
     public func rotateSecret(
         oldSecretKey: String, account: Int64? = nil
     ) async throws(Scheduler0Error) -> RotationCounts {

@@ -10,6 +10,8 @@ extension Scheduler0 {
     }
 
     /// `POST /jobs`: Create jobs.
+    ///
+    /// - Returns: The ID of the async task that creates the jobs. Pass it to ``waitForJobs(ofTask:atMost:account:)``.
     public func createJobs(_ jobs: [JobCreate], account: Int64? = nil) async throws(Scheduler0Error) -> String {
         try await receive(.post, "/jobs", body: jobs, account: account)
     }

@@ -1,4 +1,4 @@
-// What a list can be ordered by. Read in source: server-behaviour 4.1.
+// These enums list the columns by which each list can be sorted. Read in source: server-behaviour 4.1.
 
 public enum SortDirection: String, CaseIterable, Hashable, Sendable {
     case ascending = "ASC"

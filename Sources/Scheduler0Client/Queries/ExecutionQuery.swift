@@ -1,6 +1,6 @@
 public import Scheduler0API
 
-/// Which rows of the execution log. What is nil is no filter.
+/// Filters, sorts and pages the execution log. A filter that is nil matches every row.
 public struct ExecutionQuery: Hashable, Sendable {
     public enum Column: String, CaseIterable, Hashable, Sendable {
         case dateCreated
@@ -10,9 +10,9 @@ public struct ExecutionQuery: Hashable, Sendable {
 
     public var limit: Int64?
     public var offset: Int64?
-    /// Rows written at or after this instant.
+    /// Selects the rows that were written at or after this time.
     public var startDate: Timestamp?
-    /// Rows written at or before this instant.
+    /// Selects the rows that were written at or before this time.
     public var endDate: Timestamp?
     public var projectID: Int64?
     public var jobID: Int64?

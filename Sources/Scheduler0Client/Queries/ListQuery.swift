@@ -1,7 +1,7 @@
-/// Which part of a list, and in which order. What is nil is left to the server: 10 rows, the newest first.
+/// Selects a page of a list, and its order. A nil field gets the server's default, which is 10 rows, newest first.
 public struct ListQuery<Column: RawRepresentable & Hashable & Sendable>: Hashable, Sendable
 where Column.RawValue == String {
-    /// 1 to 100.
+    /// The page size, from 1 to 100.
     public var limit: Int64?
     public var offset: Int64?
     public var orderBy: Column?

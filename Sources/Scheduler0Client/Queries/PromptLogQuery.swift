@@ -1,15 +1,15 @@
 public import Scheduler0API
 
-/// Which rows of the prompt log. What is nil is no filter.
+/// Filters, sorts and pages the prompt log. A filter that is nil matches every row.
 public struct PromptLogQuery: Hashable, Sendable {
-    /// 1 to 100; the server's default is 25.
+    /// The page size, from 1 to 100. The server's default is 25.
     public var limit: Int64?
     public var offset: Int64?
     public var provider: String?
     public var model: String?
-    /// `success`, `failed` or `skipped_intent`.
+    /// Selects the rows with this status: `success`, `failed` or `skipped_intent`.
     public var status: String?
-    /// Part of the prompt.
+    /// Selects the rows whose prompt or output contains this string.
     public var search: String?
     public var start: Timestamp?
     public var end: Timestamp?

@@ -1,4 +1,4 @@
-/// What is wrong with a response, for the person who reads the error.
+/// Turns a `DecodingError` into a message that says what is wrong with the response.
 enum DecodingWords {
     static func words(for error: any Error) -> String {
         guard let error = error as? DecodingError else { return "\(error)" }
@@ -12,7 +12,7 @@ enum DecodingWords {
         }
     }
 
-    /// As a JSON pointer.
+    /// Returns the error's location as a JSON pointer, or "the response" for the top level.
     private static func place(_ context: DecodingError.Context) -> String {
         let path = context.codingPath.map { $0.intValue.map(String.init) ?? $0.stringValue }
         return path.isEmpty ? "the response" : "/" + path.joined(separator: "/")

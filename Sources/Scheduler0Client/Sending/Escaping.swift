@@ -1,4 +1,4 @@
-/// Percent-encoding of RFC 3986: all but the unreserved characters.
+/// Percent-encodes every character except the unreserved ones of RFC 3986.
 enum Escaping {
     static func escaped(_ text: String) -> String {
         var escaped = ""
@@ -16,7 +16,7 @@ enum Escaping {
         return escaped
     }
 
-    /// With the question mark; empty when no parameter has a value.
+    /// Returns the query string with its leading `?`, or an empty string if no parameter has a value.
     static func queryText(_ query: Scheduler0.Query) -> String {
         let pairs = query.compactMap { item in item.value.map { "\(escaped(item.name))=\(escaped($0))" } }
         return pairs.isEmpty ? "" : "?" + pairs.joined(separator: "&")

@@ -2,10 +2,10 @@ package import CivilTime
 
 /// The `Retry-After` header, given in seconds or as a date (RFC 9110, 10.2.3).
 package enum RetryAfter {
-    /// How long a response asks the client to wait; nil if it does not say.
+    /// Returns how long a response asks the client to wait, or nil if it has no valid `Retry-After` header.
     ///
-    /// - Parameter now: What a date is compared with if the response has no `Date` header. The default errs towards
-    ///   waiting, so the caller's own limit applies.
+    /// - Parameter now: The current time, which is used if the response has no `Date` header. With the default, a date
+    ///   gives a very long delay, so the caller's own maximum applies.
     package static func delay(in header: (_ name: String) -> String?, now: Instant = .epoch) -> Duration? {
         guard let value = header("Retry-After") else { return nil }
         if let seconds = Double(value), seconds >= 0 { return .seconds(min(seconds, 1e9)) }
@@ -14,7 +14,7 @@ package enum RetryAfter {
         return .milliseconds(max((date - sent).milliseconds, 0))
     }
 
-    /// `Fri, 25 Dec 2026 10:00:00 GMT`
+    /// Parses an HTTP date, such as `Fri, 25 Dec 2026 10:00:00 GMT`.
     private static func instant(httpDate text: String) -> Instant? {
         let parts = text.split(separator: " ")
         let months = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(separator: " ")

@@ -1,7 +1,7 @@
 import HTTPSyntax
 
 extension Scheduler0 {
-    /// Sends a request, with the redirects and retries that the client allows, and returns a response of 2xx.
+    /// Sends a request, with the redirects and retries that the client allows. It throws unless the status is 2xx.
     func exchange(_ request: TransportRequest) async throws(Scheduler0Error) -> TransportResponse {
         var attempt = 1
         while true {
@@ -42,7 +42,7 @@ extension Scheduler0 {
         let source = URLParts(request.url)
         var url = source.resolving(location)
         guard BaseURL(url.origin) != nil else { throw .redirected(to: location) }
-        // A follower leaves the query out of its leader's URL.
+        // A follower omits the query when it redirects to its leader, so keep the original one.
         url.query = url.query ?? source.query
         return url.origin + url.target
     }

@@ -17,18 +17,18 @@ extension Scheduler0 {
 
     typealias Query = [(name: String, value: String?)]
 
-    /// Makes a call whose response carries something in `data`.
+    /// Sends a request, and decodes the `data` field of its response.
     ///
-    /// - Parameter operation: The calling method; its name is the operation's.
-    func receive<Answer: Decodable>(
+    /// - Parameter operation: The name of the calling method, which is also the OpenAPI operation ID.
+    func receive<Content: Decodable>(
         _ method: Method, _ path: String, query: Query = [], body: (any Encodable)? = nil, account: Int64?,
         isOpen: Bool = false, operation: String = #function
-    ) async throws(Scheduler0Error) -> Answer {
+    ) async throws(Scheduler0Error) -> Content {
         let request = try request(method, path, query, body, account, isOpen: isOpen, operation)
         return try Self.decoded(try await exchange(request))
     }
 
-    /// Makes a call whose response says no more than that it is done.
+    /// Sends a request, and checks only that its response reports success.
     func send(
         _ method: Method, _ path: String, query: Query = [], body: (any Encodable)? = nil, account: Int64?,
         operation: String = #function
@@ -37,7 +37,7 @@ extension Scheduler0 {
         try Self.requireSuccess(try await exchange(request))
     }
 
-    /// A text as one segment of a path.
+    /// Percent-encodes a string for use as one segment of a path.
     func segment(_ text: String) -> String { Escaping.escaped(text) }
 
     private func request(
@@ -60,14 +60,14 @@ extension Scheduler0 {
         do {
             return Array(try encoder.encode(body))
         } catch {
-            // Only a number JSON cannot write (infinity, not a number) gets here.
+            // Encoding fails only for a number that JSON cannot represent, which is infinity or NaN.
             throw .undecodable(status: 0, reason: "the request cannot be written as JSON: \(error)", body: "")
         }
     }
 
     // MARK: - Responses
 
-    /// A status of 2xx is not enough: older servers send errors under it, and gateways their login pages.
+    /// Checks the body of a 2xx response. Older servers send errors with that status, and gateways send login pages.
     private static func requireSuccess(_ response: TransportResponse) throws(Scheduler0Error) {
         if response.body.allSatisfy(" \t\r\n".utf8.contains) { return }
         let json = try? JSON.parse(response.body)
@@ -75,26 +75,26 @@ extension Scheduler0 {
         let _: JSON = try decoded(response)
     }
 
-    private static func decoded<Answer: Decodable>(
+    private static func decoded<Content: Decodable>(
         _ response: TransportResponse
-    ) throws(Scheduler0Error) -> Answer {
-        let envelope: Envelope<Answer>
+    ) throws(Scheduler0Error) -> Content {
+        let envelope: Envelope<Content>
         do {
-            envelope = try JSONDecoder().decode(Envelope<Answer>.self, from: Data(response.body))
+            envelope = try JSONDecoder().decode(Envelope<Content>.self, from: Data(response.body))
         } catch {
             throw .unexpected(response, DecodingWords.words(for: error))
         }
         switch envelope {
-        case .content(let answer): return answer
+        case .content(let content): return content
         case .refusal: throw .refused(.init(status: response.status, body: response.body))
         }
     }
 }
 
-/// What is around every response. Read in source: server-behaviour 0.1.
+/// The JSON object that wraps every response. Read in source: server-behaviour 0.1.
 private enum Envelope<Content: Decodable>: Decodable {
     case content(Content)
-    /// `success` is false, as older servers say also under a status of success (sdk-behaviour 3).
+    /// The field `success` is false. Older servers send this even with a 2xx status (sdk-behaviour 3).
     case refusal
 
     enum CodingKeys: CodingKey { case data, success }

@@ -1,4 +1,4 @@
-// Compiled only with the package trait of this name. See docs/upgrading.md.
+// This file is compiled only if the package trait `AsyncHTTPClient` is enabled. See docs/upgrading.md.
 #if AsyncHTTPClient
     public import AsyncHTTPClient
     import NIOCore
@@ -6,7 +6,7 @@
     import Sockets
 
     extension HTTPTransport {
-        /// HTTP/1.1 without redirects, decompression or connection retries.
+        /// A configuration for HTTP/1.1 without redirects, decompression or connection retries.
         @available(*, deprecated, message: "use HTTPTransport(trusting:), or your own Transport")
         public static var configuration: AsyncHTTPClient.HTTPClient.Configuration {
             var configuration = AsyncHTTPClient.HTTPClient.Configuration(

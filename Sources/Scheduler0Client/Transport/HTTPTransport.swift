@@ -1,10 +1,10 @@
 package import Sockets
 
-/// Requests over HTTP/1.1. A server that cannot be reached is reported at once rather than at the time-out.
+/// Sends requests over HTTP/1.1. An unreachable server is reported at once, without waiting for the timeout.
 ///
 /// A write is sent once, on a new connection. A read is sent again if a reused connection closes before its response.
 public struct HTTPTransport: Transport {
-    /// The connections of this process.
+    /// The default transport, whose connections all clients in this process share.
     public static let shared = HTTPTransport()
 
     @available(*, deprecated, message: "the limit is 64 MiB")
@@ -27,14 +27,14 @@ public struct HTTPTransport: Transport {
         if let replacement { return try await replacement.exchange(request, timeout: timeout) }
         let headers = request.headers.map { (name: $0.name, value: $0.value) }
         do throws(HTTPClient.Failure) {
-            let answer = try await client.send(
+            let received = try await client.send(
                 HTTPClient.Request(
                     request.method, request.url, headers: headers, body: request.body,
                     reading: .whole(limitBytes: Self.responseLimitBytes)), within: timeout)
             var response = TransportResponse(
-                status: answer.status, headers: answer.headers.map { HeaderField($0.name, $0.value) },
-                body: answer.body)
-            response.repeatedAfter = answer.repeatedAfter
+                status: received.status, headers: received.headers.map { HeaderField($0.name, $0.value) },
+                body: received.body)
+            response.repeatedAfter = received.repeatedAfter
             return response
         } catch {
             switch error {

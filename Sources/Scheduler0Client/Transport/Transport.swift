@@ -6,23 +6,23 @@ import HTTPSyntax
     public import Foundation
 #endif
 
-/// Carries one request and brings back its response: HTTP by default, anything else in tests.
+/// Sends one request and returns its response. The default is ``HTTPTransport``, and a test can supply its own.
 public protocol Transport: Sendable {
     /// Returns the response whatever its status, and follows no redirect.
     ///
-    /// - Throws: ``TransportError``; within `timeout` in any case.
+    /// - Throws: ``TransportError`` if no response arrives. The method must return or throw within `timeout`.
     func exchange(_ request: TransportRequest, timeout: Duration) async throws(TransportError) -> TransportResponse
 }
 
 public struct TransportRequest: Hashable, Sendable {
-    /// The operation of the OpenAPI document this request is for; empty when it is for none.
+    /// The request's operation ID in the OpenAPI document, or an empty string if it has none.
     public var operationID: String
-    /// In capitals.
+    /// The HTTP method, in upper case.
     public var method: String
-    /// Absolute, percent-encoded.
+    /// The absolute, percent-encoded URL.
     public var url: String
     public var headers: [HeaderField]
-    /// Empty for none.
+    /// This is empty if the request has no body.
     public var body: [UInt8]
 
     public init(operationID: String = "", method: String, url: String, headers: [HeaderField], body: [UInt8] = []) {
@@ -47,7 +47,7 @@ public struct TransportResponse: Hashable, Sendable {
         self.body = body
     }
 
-    /// The first header `name`, compared without case.
+    /// Returns the value of the first header with this name, ignoring case.
     public func header(_ name: String) -> String? { headers[name] }
 }
 
@@ -64,7 +64,7 @@ public struct HeaderField: Hashable, Sendable {
 extension HeaderField: NamedField {}
 
 public enum TransportError: Error, Hashable, Sendable {
-    /// Why there is no response, in words.
+    /// No complete response arrived. The string says why.
     case unreachable(String)
     case timedOut
     case cancelled
