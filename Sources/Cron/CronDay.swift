@@ -1,20 +1,20 @@
 internal import CivilTime
 
-/// A day as the search needs it: with its weekday and its place on the time line.
+/// A calendar date together with its day number, from which the search derives its weekday and its start.
 struct CronDay {
     let daysSinceEpoch: Int
     let year: Int
     let month: Int
     let day: Int
 
-    /// The clock second of its midnight.
+    /// The start of the day in local time, as seconds since 1970-01-01T00:00:00.
     var clock: Int64 { Int64(daysSinceEpoch) * 86_400 }
 
     var weekday: Int { CivilDate.weekday(daysSinceEpoch: daysSinceEpoch) }
 
     var monthLength: Int { CivilDate.daysInMonth(month, year: year) }
 
-    /// The day in which that clock second lies.
+    /// Creates the day that contains a local time, which is given as seconds since 1970-01-01T00:00:00.
     init(clock: Int64) {
         let days = Int(clock.flooredQuotient(by: 86_400))
         let date = CivilDate(daysSinceEpoch: days)
@@ -33,7 +33,7 @@ struct CronDay {
         return CronDay(daysSinceEpoch: days, year: year, month: month, day: 1)
     }
 
-    /// Another day of this month.
+    /// Returns another day of the same month.
     func sameMonth(day other: Int) -> CronDay {
         CronDay(daysSinceEpoch: daysSinceEpoch + other - day, year: year, month: month, day: other)
     }

@@ -1,11 +1,11 @@
-/// Why a text is no cron spec: where, what was found there, why that is wrong and what would be right.
+/// Explains why a string is not a valid cron spec, and how to correct it.
 public struct CronError: Error, Hashable, Sendable {
-    /// The field at fault; nil when it is the spec as a whole.
+    /// The invalid field, or nil if the error concerns the whole spec.
     public let field: CronField?
-    /// The faulty part as it was written, shortened when it is long, control characters escaped.
+    /// The invalid part as it was written. It is shortened if it is long, and control characters are escaped.
     public let found: String
     public let reason: String
-    /// What would be right.
+    /// Says what would be valid instead.
     public let hint: String
 
     init(field: CronField? = nil, found: some StringProtocol, reason: String, hint: String) {
@@ -15,7 +15,7 @@ public struct CronError: Error, Hashable, Sendable {
         self.hint = hint
     }
 
-    /// At most 40 characters, on one line.
+    /// Returns the first 40 Unicode scalars, escaped so that they print on one line.
     static func excerpt(_ text: some StringProtocol) -> String {
         var result = ""
         for (index, scalar) in text.unicodeScalars.enumerated() {
@@ -27,12 +27,12 @@ public struct CronError: Error, Hashable, Sendable {
 }
 
 extension CronError: CustomStringConvertible {
-    /// One line: `minute "61": 61 is above 59; expected 0 to 59`.
+    /// The error on one line, such as `minute "61": 61 is above 59; expected 0 to 59`.
     public var description: String { "\(field?.rawValue ?? "cron spec") \"\(found)\": \(reason); \(hint)" }
 }
 
 extension Unicode.Scalar {
-    /// The character, or its number where it would end or disturb a line of text.
+    /// The character itself, or a `\u{…}` escape if it is invisible or would break the line.
     var escaped: String {
         switch properties.generalCategory {
         case .control, .format, .lineSeparator, .paragraphSeparator, .privateUse, .unassigned:

@@ -7,7 +7,7 @@ public enum CronField: String, CaseIterable, Hashable, Sendable {
     case month
     case dayOfWeek = "day of week"
 
-    /// The numbers the field can have. Day of week: 0 is Sunday, and 7 is refused.
+    /// The values that the field accepts. In the day of the week, 0 is Sunday and 7 is invalid.
     ///
     /// Read in source: server-behaviour 6.1.
     public var range: ClosedRange<Int> {
@@ -20,7 +20,7 @@ public enum CronField: String, CaseIterable, Hashable, Sendable {
         }
     }
 
-    /// The names that stand for the numbers of `range`, in its order; empty when there are none.
+    /// The names of the values in `range`, in order. The list is empty if the field accepts only numbers.
     var names: [String] {
         switch self {
         case .second, .minute, .hour, .dayOfMonth: []
@@ -34,7 +34,7 @@ public enum CronField: String, CaseIterable, Hashable, Sendable {
     ]
     private static let dayNames = ["SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT"]
 
-    /// What may stand in the field, for the reader of an error.
+    /// Describes the valid values for an error message.
     var allowed: String {
         let numbers = "\(range.lowerBound) to \(range.upperBound)"
         return switch self {

@@ -1,9 +1,9 @@
-/// Reads one field of a spec: a list of `*`, `?`, numbers, names, ranges and steps.
+/// Parses one field of a spec, which is a comma-separated list of `*`, `?`, numbers, names, ranges and steps.
 struct CronFieldReader {
     let field: CronField
     let usesLibrarySyntax: Bool
 
-    /// The numbers a field allows, and whether it restricts anything.
+    /// The values that a field matches. Bit n of `bits` is set if the value n matches.
     struct Values {
         var bits: UInt64 = 0
         /// Whether an item is `*` or `?`, with or without a step.
@@ -25,7 +25,7 @@ struct CronFieldReader {
     private func add(_ item: Substring, to values: inout Values) throws(CronError) {
         let parts = item.parts(separatedBy: "/", maximum: 2)
         let step = parts.count == 2 ? try self.step(parts[1], in: item) : 1
-        // The library ignores the end of a range that begins with a star.
+        // The real server's cron library ignores the end of a range that begins with a star.
         let start = usesLibrarySyntax ? parts[0].parts(separatedBy: "-")[0] : parts[0]
         let isStar = start == "*" || start == "?"
         var range = field.range
@@ -36,7 +36,8 @@ struct CronFieldReader {
         values.isStar = values.isStar || isStar
     }
 
-    /// `5`, `1-5`, `MON-FRI`; a single number with a step means "from here to the end", as in `5/10`.
+    /// Parses a value or a range, such as `5`, `1-5` or `MON-FRI`. A single value with a step, as in `5/10`, starts a
+    /// range that ends at the field's maximum.
     private func range(_ text: Substring, hasStep: Bool, in item: Substring) throws(CronError) -> ClosedRange<Int> {
         let ends = text.parts(separatedBy: "-")
         guard ends.count <= 2 else { throw error(item, "a range has only one hyphen", "write it as 1-5") }
@@ -85,7 +86,7 @@ struct CronFieldReader {
         return step
     }
 
-    /// A number of digits alone; one beyond all fields reads as `Int.max`.
+    /// Parses a string of digits. A number that overflows becomes `Int.max`, so that it is reported as too large.
     private func number(_ text: Substring) -> Int? {
         let text = usesLibrarySyntax && text.first == "+" ? text.dropFirst() : text
         guard !text.isEmpty, text.utf8.allSatisfy({ $0 &- UInt8(ascii: "0") < 10 }) else { return nil }
@@ -98,20 +99,20 @@ struct CronFieldReader {
 
     private var allowed: String { "expected \(field.allowed)" }
 
-    /// More than any field has; a step that leaves the field only its first number is allowed all the same, as in
-    /// other crons.
+    /// This is far above any field's range. As in other cron implementations, a step may exceed the range, and then
+    /// only the first value matches.
     private static let maximumStep = 1_000_000
 }
 
 extension String {
-    /// Whether the ASCII texts are the same but for the case of letters.
+    /// Whether two ASCII strings are equal, ignoring case.
     fileprivate func caseInsensitiveEquals(_ other: Substring) -> Bool {
         utf8.count == other.utf8.count && zip(utf8, other.utf8).allSatisfy { $0 | 0x20 == $1 | 0x20 }
     }
 }
 
 extension Substring {
-    /// The parts between separators, empty ones too; splitting bytes is several times as fast as splitting characters.
+    /// Splits the string and keeps empty parts. It splits bytes, which is several times faster than characters.
     fileprivate func parts(separatedBy separator: Unicode.Scalar, maximum: Int = .max) -> [Substring] {
         utf8.split(
             separator: UInt8(ascii: separator), maxSplits: maximum - 1, omittingEmptySubsequences: false

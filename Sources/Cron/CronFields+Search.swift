@@ -1,8 +1,10 @@
 internal import CivilTime
 
-/// The search on a clock that never changes: clock seconds are seconds since 1970-01-01T00:00:00 on its face.
+/// Searches for matches in local time, ignoring time zones and their clock changes.
+///
+/// A "clock second" is a local date and time, counted in seconds from 1970-01-01T00:00:00 on the same clock.
 extension CronFields {
-    /// The first clock second at or after `clock` that matches; nil when none does.
+    /// Returns the first matching clock second at or after `clock`, or nil if there is none.
     func firstMatch(atOrAfter clock: Int64) -> Int64? {
         guard !isImpossible else { return nil }
         let day = CronDay(clock: clock)
@@ -12,7 +14,7 @@ extension CronFields {
         return next.clock + Int64(second)
     }
 
-    /// The last clock second at or before `clock` that matches; nil when none does.
+    /// Returns the last matching clock second at or before `clock`, or nil if there is none.
     func lastMatch(atOrBefore clock: Int64) -> Int64? {
         guard !isImpossible else { return nil }
         let day = CronDay(clock: clock)
@@ -29,7 +31,7 @@ extension CronFields {
         return matchesEitherDay ? isDayOfMonth || isWeekday : isDayOfMonth && isWeekday
     }
 
-    /// Months a search may look at: 29 February on a given weekday can be 40 years away, nothing is further.
+    /// Limits the search. The rarest date, 29 February on a given weekday, can be 40 years away.
     private static let maximumMonths = 41 * 12
 
     private func firstDay(after start: CronDay) -> CronDay? {

@@ -1,18 +1,19 @@
 public import CivilTime
 
-/// The question of `cron next`: the next runs of a spec in a zone, as lines of text.
+/// The query of the command `cron next`, which lists the next runs of a spec in a time zone.
 public struct CronQuery: Hashable, Sendable {
     public let spec: CronSpec
     public let zone: Zone
-    /// The runs wanted are after this instant.
+    /// Only runs after this instant are listed.
     public let from: Instant
     public let count: Int
 
     public static let counts = 1...100_000
 
-    /// Reads the question.
+    /// Parses and validates the command's arguments.
     ///
-    /// `zone` is an IANA name; `from` is RFC 3339, or a date or time without an offset on the clocks of the zone.
+    /// `zone` is an IANA name. `from` is in RFC 3339 format, or is a date or time without an offset, which is read as
+    /// local time in `zone`.
     public init(
         spec: String, zone zoneName: String, from text: String, count: Int, dialect: CronSpec.Dialect = .documented
     ) throws(CronQueryError) {
@@ -29,7 +30,7 @@ public struct CronQuery: Hashable, Sendable {
         self.count = count
     }
 
-    /// The runs as RFC 3339 with the zone's offset; the one line `never` when there are none.
+    /// One line for each run, in RFC 3339 format with the zone's offset. If there is no run, the only line is `never`.
     ///
     /// Documented: product 6 (impossible spec).
     public var lines: [String] {
@@ -43,7 +44,7 @@ public struct CronQuery: Hashable, Sendable {
     }
 }
 
-/// Why a question of `cron next` has no response.
+/// An invalid argument of the command `cron next`.
 public enum CronQueryError: Error, Hashable, Sendable {
     case spec(CronError)
     case zone(String)
@@ -52,7 +53,7 @@ public enum CronQueryError: Error, Hashable, Sendable {
 }
 
 extension CronQueryError: CustomStringConvertible {
-    /// One line: what was wrong, where, and what would be right.
+    /// One line that names the argument, and says what is wrong and what would be valid.
     public var description: String {
         switch self {
         case .spec(let error): error.description

@@ -1,6 +1,6 @@
 internal import CivilTime
 
-/// Reads a whole spec.
+/// Parses a whole spec, which is either a list of fields or a descriptor such as `@daily`.
 struct CronReader {
     let dialect: CronSpec.Dialect
     var usesLibrarySyntax = false
@@ -48,7 +48,7 @@ struct CronReader {
         for (field, word) in zip(layout, words) {
             values[field] = try CronFieldReader(field: field, usesLibrarySyntax: usesLibrarySyntax).values(of: word)
         }
-        // The fields left out: second 0, any day of the week.
+        // If the seconds are omitted, only second 0 matches. If the day of the week is omitted, every day does.
         let second = values[.second]?.bits ?? 1
         let dayOfMonth = values[.dayOfMonth] ?? CronFieldReader.Values()
         let dayOfWeek = values[.dayOfWeek] ?? CronFieldReader.Values(bits: 0x7F, isStar: true)
@@ -70,7 +70,7 @@ struct CronReader {
         return .fields(try CronReader(dialect: .documented).fields(fields.split(separator: " "), of: fields))
     }
 
-    /// The duration after `@every`: whole seconds (the rest is cut off), at least one.
+    /// Parses the duration after `@every`. It is rounded down to whole seconds, with a minimum of one second.
     private func interval(_ words: ArraySlice<Substring>) throws(CronError) -> Span {
         guard words.count == 1, let word = words.first else {
             let reason = words.isEmpty ? "no duration follows" : "more than one word follows"
@@ -101,9 +101,9 @@ struct CronReader {
     private static let descriptorsKnown =
         "expected one of @yearly, @annually, @monthly, @weekly, @daily, @midnight, @hourly or @every with a duration"
     private static let everyExample = "write a duration as in @every 1h30m"
-    /// Enough for every number of every field, written out.
+    /// This is enough for a spec that lists every value of every field.
     private static let maximumByteCount = 1000
 
-    /// Space, tab and the characters that end a line.
+    /// Whether the byte is ASCII whitespace.
     private static func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || (0x09...0x0D).contains(byte) }
 }

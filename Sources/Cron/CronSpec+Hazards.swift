@@ -2,7 +2,7 @@ package import CivilTime
 
 /// Finds the points in a job's lifetime at which the real server's cron library departs from the documented rules.
 extension CronSpec {
-    /// The first instant in `range` that matches only because the clocks went back and show its time again.
+    /// The first run in `range` that happens only because the clocks went back and repeated its local time.
     package func firstRepeatedRun(during range: ClosedRange<Instant>, in zone: Zone) -> Instant? {
         guard case .fields(let fields) = rule, !fields.allowsEveryHour else { return nil }
         // The range may begin inside a repeated hour.

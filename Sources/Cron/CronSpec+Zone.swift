@@ -1,21 +1,21 @@
 public import CivilTime
 
-/// From the clock on the wall to instants, and what happens when a zone's clocks are changed.
+/// Converts the local times that a spec matches into instants, allowing for a time zone's clock changes.
 ///
-/// A spec names clock times; the zone says when its clocks show them. All instants are whole seconds.
-/// - **A time that is skipped** (clocks put forward: a gap) is no run: `30 2 * * *` has none on that day.
-/// - **A time that comes twice** (clocks put back: an overlap) is one run, at the first pass. In the real server's
-///   dialect it is two runs.
-/// - **A spec that allows all 24 hours** (`*`, `0-23`, `*/1` …) goes by elapsed time: it runs whenever the clocks show
-///   a matching time, in both passes of an overlap, so that `*/15 * * * *` and `0 * * * *` never pause for an hour.
-///   Where clocks move by half an hour, `0 * * * *` still runs at the full hours that the clocks show.
-/// - **`@every`** has no clock times: its next run is an interval after the last one, summer time or not.
+/// All instants are whole seconds. These rules apply when the clocks change:
+/// - **A skipped time** (the clocks go forward) has no run. For example, `30 2 * * *` does not run on that day.
+/// - **A repeated time** (the clocks go back) has one run, at its first occurrence. In the real server's dialect it has
+///   two runs.
+/// - **A spec that matches all 24 hours** (with `*`, `0-23` or `*/1`, for example) runs at both occurrences of a
+///   repeated time, so that `*/15 * * * *` and `0 * * * *` never pause for an hour. If the clocks move by half an hour,
+///   `0 * * * *` still runs on the full hours of local time.
+/// - **`@every`** is not affected, because its next run is always one interval after the last.
 ///
-/// Documented: product 6 (summer time). Instants from the year 0 to 9999 are searched: RFC 3339 writes no others.
+/// Documented: product 6 (summer time). The search covers the years 0 to 9999, which are all that RFC 3339 can express.
 extension CronSpec {
-    /// The first instant of the spec after `instant`; nil when there is none.
+    /// Returns the first run after `instant`, or nil if there is none.
     ///
-    /// Of `@every`: one interval after `instant`, which is taken as the last run.
+    /// For `@every`, `instant` is taken as the last run, and the result is one interval later.
     public func next(after instant: Instant, in zone: Zone) -> Instant? {
         switch rule {
         case .every(let interval): Self.withinRange(instant.secondsRoundedDown + interval.milliseconds / 1000)
@@ -23,9 +23,9 @@ extension CronSpec {
         }
     }
 
-    /// The first instant of the spec that is not before `instant`; nil when there is none.
+    /// Returns the first run at or after `instant`, or nil if there is none.
     ///
-    /// Of `@every`: one interval after `instant`, as for `next(after:)`, since it has no times of its own.
+    /// `@every` has no fixed times, so its result is one interval after `instant`, as in `next(after:in:)`.
     public func next(atOrAfter instant: Instant, in zone: Zone) -> Instant? {
         switch rule {
         case .every: next(after: instant, in: zone)
@@ -33,9 +33,9 @@ extension CronSpec {
         }
     }
 
-    /// The last instant of the spec before `instant`; nil when there is none.
+    /// Returns the last run before `instant`, or nil if there is none.
     ///
-    /// Of `@every`: one interval before `instant`.
+    /// For `@every`, the result is one interval before `instant`.
     public func previous(before instant: Instant, in zone: Zone) -> Instant? {
         switch rule {
         case .every(let interval): Self.withinRange(instant.secondsRoundedUp - interval.milliseconds / 1000)
@@ -63,13 +63,13 @@ extension CronSpec {
 }
 
 extension CronFields {
-    /// 0000-01-01T00:00:00Z to 9999-12-31T23:59:59Z.
+    /// The search covers 0000-01-01T00:00:00Z to 9999-12-31T23:59:59Z.
     static let searchedSeconds: ClosedRange<Int64> = -62_167_219_200...253_402_300_799
 
-    /// The first second since the epoch, from `second` on, at which the zone's clocks show a time of the spec.
+    /// Returns the first instant at or after `second` (in Unix time) whose local time in `zone` matches.
     fileprivate func first(atOrAfter second: Int64, in zone: Zone, repeats: Bool) -> Instant? {
         var second = max(second, Self.searchedSeconds.lowerBound)
-        // Each round goes on by a period of the zone at least.
+        // A period is an interval with one UTC offset. Each iteration returns or moves on to a later period.
         while second <= Self.searchedSeconds.upperBound {
             let period = zone.period(at: second)
             var clock = second + period.offsetSeconds
@@ -79,15 +79,15 @@ extension CronFields {
             if found < periodEnd {
                 return found <= Self.searchedSeconds.upperBound ? Instant(seconds: found) : nil
             }
-            // No clock time before the match is in the spec, so the search may leap to it, unless clock times before
-            // `clock` could come again.
+            // No local time between `clock` and the match fits the spec, so the search can skip to just before the
+            // match. It must not skip if a clock change is near, because that could repeat local times before `clock`.
             let isFarFromChange = clock - period.offsetSeconds < periodEnd - Self.leapMargin
             second = isFarFromChange ? max(periodEnd, found - Self.leapMargin) : periodEnd
         }
         return nil
     }
 
-    /// The last second since the epoch, up to `second`, at which the zone's clocks show a time of the spec.
+    /// Returns the last instant at or before `second` (in Unix time) whose local time in `zone` matches.
     fileprivate func last(atOrBefore second: Int64, in zone: Zone, repeats: Bool) -> Instant? {
         var second = min(second, Self.searchedSeconds.upperBound)
         while second >= Self.searchedSeconds.lowerBound {
@@ -105,6 +105,6 @@ extension CronFields {
         return nil
     }
 
-    /// Two days in seconds: more than a zone's clocks were ever moved at once.
+    /// The safety margin when the search skips ahead. No time zone has ever moved its clocks by two days at once.
     private static let leapMargin: Int64 = 2 * 86_400
 }
