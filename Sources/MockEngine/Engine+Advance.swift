@@ -7,7 +7,7 @@ package struct Advance {
     package let target: Instant
     /// The number of consecutive steps that failed with a database error.
     package var failures = 0
-    /// A backup was restored meanwhile, so the advance ends where the restored clock stands.
+    /// Whether a backup was restored during the advance, which then ends at the restored clock's time.
     var isSuperseded = false
     /// Whether the clock stays at each run of a local executor until its result is reported.
     package var waitsForWorkers = false
@@ -17,7 +17,7 @@ package struct Advance {
     package init(from: Instant, target: Instant) { (self.from, self.target) = (from, target) }
 }
 
-/// A job that has no next run any more.
+/// A job that has lost its next run during an advance.
 struct StoppedJob: Hashable {
     let source: Int64
     let id: Int64
@@ -27,11 +27,11 @@ struct StoppedJob: Hashable {
 
 extension Engine {
     package enum Step {
-        /// More is due; step again.
+        /// More events are due, so call `step` again.
         case more
-        /// Deliveries are pending. Send and settle them, then step again.
+        /// Deliveries are pending. Send them and pass each outcome to `settle`, then call `step` again.
         case deliveries
-        /// Runs await their workers' reports. Step again when none does.
+        /// Runs are waiting for reports from local executors. Call `step` again when none is waiting.
         case workers
         case finished
     }
@@ -65,8 +65,8 @@ extension Engine {
         }
     }
 
-    /// Counts the planned runs up to `target`, and stops once there are more than `enough`. A result of at most
-    /// `enough` may be only an upper bound.
+    /// Counts the planned runs up to `target`, and stops once there are more than `enough`. If the result is at most
+    /// `enough`, it may be an upper bound instead of the exact count.
     package func countRuns(until target: Instant, enough: Int) throws -> Int {
         try store.access { db in
             var count = 0
@@ -84,7 +84,7 @@ extension Engine {
         let seconds = max(0, (target - clock.latest).milliseconds / 1000)
         let jobs = try db.count(
             "SELECT COUNT(*) FROM schedules WHERE source = ? AND due_at <= ?", [Source.number, target])
-        // Most advances need no counting: their jobs cannot run that often.
+        // If the jobs cannot exceed `enough` even at their maximum rate, as in most advances, skip the exact count.
         let (bound, overflows) = jobs.multipliedReportingOverflow(by: (seconds + 1) * Source.mostRunsASecond)
         if !overflows, bound <= Int64(enough) { return Int(bound) }
         var count = 0

@@ -1,4 +1,5 @@
-/// The numbers of a store that its rows do not show, such as the last ID of a table whose newest row was deleted.
+/// Reads and restores the counters that cannot be derived from a store's rows, such as the last ID of a table whose
+/// newest row was deleted.
 extension Engine {
     private static let lastIDPrefix = "last_id_of_"
     /// These have fields of their own in a state document, where they are validated.

@@ -1,20 +1,20 @@
 import CivilTime
 
 extension Engine {
-    /// A delivery has ended.
+    /// Accepts the outcome of a delivery that has ended.
     ///
-    /// With a real clock it is written down at once. With a frozen one all deliveries of the instant are awaited and
-    /// written down in the order of their launch, so that the log does not depend on which was faster.
+    /// If the clock is running, the outcome is stored at once. If it is frozen, the engine waits for all deliveries in
+    /// flight and stores their outcomes in order of creation, so that the log does not depend on which was faster.
     package func settle(_ id: Delivery.ID, _ outcome: Outcome) {
         if deliveries.complete(id, outcome) { catchUp() }
     }
 
-    /// The deliveries whose runs have an outcome that is not written down yet.
+    /// The deliveries of runs whose outcome is known but not yet stored.
     package var heldOutcomes: [(cause: Delivery.Cause, succeeded: Bool)] {
         deliveries.completed(all: false).filter { !$0.jobs.isEmpty }.map { ($0.delivery.cause, $0.outcome == .success) }
     }
 
-    /// Writes down the deliveries that have ended. When that fails they are kept, and written with the next.
+    /// Stores the outcomes of the deliveries that have ended. If that fails, they are kept for the next call.
     package func recordCompleted(awaitingOthers: Bool = true) throws {
         let completed = deliveries.completed(all: awaitingOthers && clock.isFrozen)
         guard !completed.isEmpty else { return }
@@ -33,7 +33,7 @@ extension Engine {
     private func end(_ completed: [ActiveDelivery], _ source: some JobSource, _ db: Database) throws {
         let firing = Firing(engine: self, db: db, source: source)
         for active in completed {
-            // The job may have been changed or deleted meanwhile: what follows goes by the job as it is now.
+            // Read each job again, because it may have been changed or deleted while its webhook was in flight.
             try firing.end(try active.jobs.compactMap(source.find), active.outcome ?? .failure)
         }
         try source.close()

@@ -10,19 +10,19 @@ package struct JobForecast {
 }
 
 extension Engine {
-    /// Forecasts the runs up to `limit`, at most `most` for each job. The forecast respects execution quotas, but
-    /// includes neither retries nor jobs that a webhook's receiver may create.
-    package func upcoming(until limit: Instant, each most: Int = .max) throws -> [JobForecast] {
+    /// Forecasts the runs up to `limit`, at most `maximum` for each job. The forecast respects execution quotas,
+    /// but includes neither retries nor jobs that a webhook's receiver may create.
+    package func upcoming(until limit: Instant, each maximum: Int = .max) throws -> [JobForecast] {
         try store.access { db in
             try sources.keys.sorted().flatMap { number in
                 guard let open = sources[number] else { return [JobForecast]() }
-                return try upcoming(of: open(db), until: limit, each: most)
+                return try upcoming(of: open(db), until: limit, each: maximum)
             }
         }
     }
 
     private func upcoming<Source: JobSource>(
-        of source: Source, until limit: Instant, each most: Int
+        of source: Source, until limit: Instant, each maximum: Int
     ) throws -> [JobForecast] {
         var jobs: [JobForecast] = []
         var cache = PerScheduleCache<[Instant]>()
@@ -31,7 +31,7 @@ extension Engine {
             let instants = cache.value(of: run, source) {
                 var instants: [Instant] = []
                 var next: Instant? = run.dueAt
-                while let instant = next, instant <= limit, instants.count < most {
+                while let instant = next, instant <= limit, instants.count < maximum {
                     instants.append(instant)
                     next = source.following(instant, of: run.job, now: instant)
                 }

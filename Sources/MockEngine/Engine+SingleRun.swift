@@ -7,6 +7,7 @@ extension Engine {
         case ended(Outcome)
         /// The caller must send this webhook and pass its outcome to `endSingle`.
         case calls(Delivery)
+        /// The job may not run, for example because its quota is used up.
         case unpaid
         /// The job's executor pulls its own work, so the engine cannot run it.
         case handedOver
@@ -57,7 +58,10 @@ extension Engine {
 
     private func single<Source: JobSource>(_ job: Int64, of source: Source) throws -> Run<Source.Job>? {
         guard var run = try source.find(job) else { return nil }
-        (run.runAt, run.attemptAt, run.attempt, run.isManual) = (clock.now, clock.now, 0, true)
+        run.runAt = clock.now
+        run.attemptAt = clock.now
+        run.attempt = 0
+        run.isManual = true
         return run
     }
 

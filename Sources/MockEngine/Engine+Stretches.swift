@@ -17,9 +17,10 @@ package struct PlannedRuns {
 }
 
 extension Engine {
-    /// The planned runs of the selected jobs. Runs no further apart than `gap` make one stretch.
+    /// Returns the planned runs of the selected jobs. Runs that are at most `gap` apart are merged into one `Stretch`.
     ///
-    /// The work is bounded whatever the window: an API's jobs share 200,000 stretches and a million computed runs.
+    /// The work is bounded for any window: an API's jobs share a limit of 200,000 intervals and a million computed
+    /// runs.
     package func stretches(
         in window: ClosedRange<Instant>, gap: Span, of isSelected: (JSON) -> Bool
     ) throws -> [JSON: PlannedRuns] {
@@ -36,24 +37,29 @@ extension Engine {
     ) throws {
         let runs = try source.planned(until: window.upperBound).filter { isSelected(try source.name(of: $0.jobID)) }
         guard !runs.isEmpty else { return }
-        var (distinct, counter) = (0, PerScheduleCache<Void>())
+        var distinct = 0
+        var counter = PerScheduleCache<Void>()
         for run in runs { counter.value(of: run, source) { distinct += 1 } }
-        let steps = min(50_000, max(10, 1_000_000 / distinct)), most = max(10, 200_000 / runs.count)
+        let steps = min(50_000, max(10, 1_000_000 / distinct))
+        let maximum = max(10, 200_000 / runs.count)
         var cache = PerScheduleCache<PlannedRuns>()
         for run in runs {
             let name = try source.name(of: run.jobID)
-            result[name] = cache.value(of: run, source) { plan(run, source, window, gap, steps: steps, most: most) }
+            result[name] = cache.value(of: run, source) {
+                plan(run, source, window, gap, steps: steps, maximum: maximum)
+            }
         }
     }
 
     private func plan<Source: JobSource>(
-        _ run: Run<Source.Job>, _ source: Source, _ window: ClosedRange<Instant>, _ gap: Span, steps: Int, most: Int
+        _ run: Run<Source.Job>, _ source: Source, _ window: ClosedRange<Instant>, _ gap: Span, steps: Int, maximum: Int
     ) -> PlannedRuns {
         // A run that has begun is no longer a planned run.
         var next = run.hasBegun ? source.following(run.runAt, of: run.job, now: clock.latest) : run.dueAt
-        var (steps, result) = (steps, PlannedRuns())
+        var steps = steps
+        var result = PlannedRuns()
         while let first = next, first <= window.upperBound {
-            guard steps > 0, result.stretches.count < most else {
+            guard steps > 0, result.stretches.count < maximum else {
                 result.truncatedAt = max(first, window.lowerBound)
                 break
             }
@@ -69,7 +75,7 @@ extension Engine {
         return result
     }
 
-    /// Extends the stretch as far as possible, and returns the first run after it.
+    /// Extends the interval as far as possible, and returns the first run after it.
     private func extend<Source: JobSource>(
         _ stretch: inout Stretch, by job: Source.Job, of source: Source, until limit: Instant, gap: Span,
         steps: inout Int

@@ -16,8 +16,8 @@ package struct Progress: Hashable {
 }
 
 extension Engine {
-    /// The wall-clock time of the next event, or of the next retry while the store is failing. Otherwise it is nil if
-    /// nothing is planned or the clock is frozen.
+    /// The wall-clock time of the next event, or of the next retry while the store is failing. If the store works, this
+    /// is nil when nothing is planned or the clock is frozen.
     package var nextWakeUp: Instant? {
         if backoff == nil, !clock.isFrozen {
             do {
@@ -68,10 +68,12 @@ extension Engine {
         }
     }
 
-    /// Returns the next event if it may begin. A frozen clock does not move on while a delivery or a report is due.
+    /// Returns the next event if it may begin. A frozen clock does not move on while the engine waits for a delivery or
+    /// for a local executor's report.
     private func next(upTo limit: Instant, _ db: Database) throws -> DueEvent? {
         guard let due = try agenda.first(db), due.at <= limit else { return nil }
-        // Only an advance goes past the clock. A restored backup may have set it back since `limit` was chosen.
+        // Only an advance may run events that are later than the clock. Check the clock as well as `limit`, because
+        // restoring a backup may have set the clock back since `limit` was chosen.
         if advance?.isSuperseded ?? true, due.at > clock.latest { return nil }
         let isHeld = !deliveries.isEmpty || !awaitedRuns.isEmpty
         return clock.isFrozen && due.at > clock.latest && isHeld ? nil : due
@@ -126,7 +128,7 @@ extension Engine {
         let boundary = agenda.boundary(of: due, kind)
         let count = try Firing(engine: self, db: db, source: source).fire(at: due.at, before: boundary)
         agenda.forget(kind)
-        // A due row without a run would be found again and again.
+        // If a due row yields no run, clear its due time. Otherwise the engine would find it again for ever.
         if count == 0 {
             try db.run("UPDATE schedules SET due_at = NULL WHERE source = ? AND due_at = ?", [Source.number, due.at])
         }

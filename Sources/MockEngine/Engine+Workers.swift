@@ -1,5 +1,5 @@
-/// A run that holds the clock until its worker reports a result. Like a run whose webhook is being handled, it is
-/// stored as in flight, so a world that is reopened attempts it again.
+/// A run that holds the clock until its local executor (its "worker") reports a result. Like a run whose webhook is
+/// being handled, it is stored as in flight, so a world that is reopened attempts it again.
 package struct AwaitedRun {
     let source: Int64
     package let job: Int64

@@ -1,7 +1,7 @@
 /// The tables of the engine. Instants are milliseconds since 1970.
 package enum EngineTables {
-    /// `schedules` holds a job's next run apart from the job, so that firing rewrites only a short row. Its `source` is
-    /// a `JobSource.number`. `world` holds single values, such as the clock and counters.
+    /// `schedules` stores a job's next run separately from the job, so that firing rewrites only a short row. Its
+    /// `source` is a `JobSource.number`. `world` holds single values, such as the clock and counters.
     package static let all = [
         """
         CREATE TABLE world (name TEXT PRIMARY KEY, value NOT NULL) WITHOUT ROWID;

@@ -88,7 +88,7 @@ struct Firing<Source: JobSource> {
 
     /// Sets the run's fault, if one applies. Returns true if a fault has skipped or postponed the run.
     private func applyFault(_ run: inout Run<Source.Job>) throws -> Bool {
-        // A postponed run has had its fault already.
+        // A fault has already been applied to a run that was postponed.
         guard run.dueAt == run.runAt else { return false }
         let subject: FaultSubject = [
             .job: [try source.name(of: run.jobID)],
@@ -110,16 +110,16 @@ struct Firing<Source: JobSource> {
         guard let timezone = source.plan(of: run.job).webhookTimezone,
             let midnight = MidnightFault.midnight(after: run.dueAt, in: timezone)
         else { return false }
-        let met = engine.triggerFault(MidnightFault.self, subject) { fault in
+        let applied = engine.triggerFault(MidnightFault.self, subject) { fault in
             let arrival = midnight + fault.offset
-            // A later arrival would swallow the job's next run.
+            // Do not delay the run up to or past the job's next run, which would then be skipped.
             guard arrival > run.dueAt, following(run).map({ arrival < $0 }) ?? true else { return false }
             guard fault.staysInAdvance else { return true }
             guard let advance = engine.advance, arrival <= advance.target else { return false }
             return (try? source.delivery(0, of: [run]))?.isForHandler == true
         }
-        if let met { try schedules.postpone(job: run.jobID, until: midnight + met.effect.offset) }
-        return met != nil
+        if let applied { try schedules.postpone(job: run.jobID, until: midnight + applied.effect.offset) }
+        return applied != nil
     }
 
     // MARK: Ending

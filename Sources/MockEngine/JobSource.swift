@@ -11,7 +11,7 @@ package protocol JobSource: AnyObject {
 
     /// Identifies this API in the column `schedules.source`.
     static var number: Int64 { get }
-    /// An upper bound for one job, which lets most advances skip counting their runs.
+    /// The maximum number of runs that one job can have in a second. It lets most advances skip counting their runs.
     static var mostRunsASecond: Int64 { get }
 
     /// Converts the engine's number for a job to the job's ID in its API.
@@ -39,7 +39,8 @@ package protocol JobSource: AnyObject {
     /// The job's executor, if it pulls its work and reports the outcomes itself.
     func worker(of job: Job) -> Int64?
     func plan(of job: Job) -> JobPlan
-    /// Why the job has no next run: `inactive`, `ended`, `completed`, `quota`, `impossible`, `no_lease`; nil when it has one.
+    /// Why the job has no next run, or nil if it has one. The reason is `inactive`, `ended`, `completed`, `quota`,
+    /// `impossible` or `no_lease`.
     func reason(_ job: Int64) throws -> String?
 
     /// The first run that follows the one at `run` and is later than `now`.

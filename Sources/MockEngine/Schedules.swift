@@ -120,6 +120,7 @@ package struct Schedules {
         moved()
     }
 
+    /// Clears the agenda's cache for this API. Call it after a due time has changed.
     package func moved() { engine.agenda.forget(.runs(source: source)) }
 
     // MARK: Runs in progress
@@ -142,6 +143,7 @@ package struct Schedules {
         moved()
     }
 
+    /// Marks the job's attempt as in flight, so that it is not due again while its outcome is awaited.
     func fly(job: Int64, attemptAt: Instant) throws {
         try db.run(
             "UPDATE schedules SET in_flight = 1, attempt_at = ? WHERE source = ? AND job_id = ?",

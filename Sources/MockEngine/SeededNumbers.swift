@@ -1,4 +1,4 @@
-/// Numbers that look random and are the same for the same seed, purpose and number (SplitMix64).
+/// A SplitMix64 generator, which yields the same pseudo-random sequence for the same seed, purpose and number.
 package struct SeededNumbers: RandomNumberGenerator {
     private var state: UInt64
 
@@ -13,7 +13,7 @@ package struct SeededNumbers: RandomNumberGenerator {
         return Self.scrambled(state)
     }
 
-    /// A number from 0 up to 1 that depends only on the arguments.
+    /// Returns a number in `0..<1` that depends only on the arguments.
     package static func chance(seed: UInt64, purpose: String, _ number: Int64) -> Double {
         var numbers = SeededNumbers(seed: seed, purpose: purpose, number)
         return Double(numbers.next() >> 11) / 9_007_199_254_740_992

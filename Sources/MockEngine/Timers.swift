@@ -7,7 +7,7 @@ package struct Timers {
 
     package init(engine: Engine, db: Database) { (self.engine, self.db) = (engine, db) }
 
-    /// Brings timers that are due after `latest` forward to it.
+    /// Moves each timer of this name that is due after `latest` to `latest`.
     package func bringForward(_ name: String, to latest: Instant) throws {
         try db.run("UPDATE timers SET due_at = ?1 WHERE name = ?2 AND due_at > ?1", [latest, name])
         engine.agenda.forget(.timer)
@@ -17,7 +17,7 @@ package struct Timers {
         Set(try db.all("SELECT subject FROM timers WHERE name = ?", [name]) { $0[0] as Int64 })
     }
 
-    /// Sets the timer, or clears it where `due` is nil.
+    /// Sets the timer, or clears it if `due` is nil.
     package func set(_ name: String, subject: Int64, at due: Instant?) throws {
         guard let due else { return try clear(name, subject: subject) }
         try db.run(

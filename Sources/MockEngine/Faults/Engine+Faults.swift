@@ -2,7 +2,8 @@ import CivilTime
 import WireJSON
 
 extension Engine {
-    /// Returns and counts the first fault of this kind that applies now. `subject` is evaluated only if a fault is on.
+    /// Returns the first fault of this kind that applies now, and counts it as applied. `subject` is evaluated only if
+    /// a fault is on.
     package func triggerFault<Effect: FaultEffect>(
         _ kind: Effect.Type, _ subject: @autoclosure () throws -> FaultSubject,
         where concerns: (Effect) -> Bool = { _ in true }
@@ -15,19 +16,19 @@ extension Engine {
     package func withFaults(_ delivery: Delivery) -> Delivery {
         guard !faults.isEmpty else { return delivery }
         var delivery = delivery
-        let met = triggerFault(WebhookFault.self, delivery.faultSubject)
-        if met?.effect.end == nil {
+        let applied = triggerFault(WebhookFault.self, delivery.faultSubject)
+        if applied?.effect.end == nil {
             for change in faults.triggerAll(WebhookChange.self, at: clock.now, delivery.faultSubject) {
                 delivery.cause.faults.append(change.name)
                 change.effect.apply(&delivery)
             }
         }
-        guard let met else { return delivery }
-        delivery.cause.faults.append(met.name)
-        delivery.fault = met.effect
+        guard let applied else { return delivery }
+        delivery.cause.faults.append(applied.name)
+        delivery.fault = applied.effect
         if clock.isFrozen {
             delivery.fault?.pause = .zero
-            if met.effect.end == nil { delivery.fault = nil }
+            if applied.effect.end == nil { delivery.fault = nil }
         }
         return delivery
     }

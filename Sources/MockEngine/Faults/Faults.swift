@@ -18,7 +18,7 @@ package typealias FaultSubject = [FaultCondition: [JSON]]
 
 /// How often a fault applies, and to what. Documented: product decisions, section 8.
 package struct FaultRule: Sendable {
-    /// The most times that the fault applies, or nil for no limit.
+    /// The maximum number of times that the fault applies, or nil for no limit.
     package var times: Int64?
     /// The number of matches to skip before the fault applies.
     package var after: Int64 = 0
@@ -149,8 +149,8 @@ package struct Faults {
 
     // MARK: Deciding
 
-    /// Returns and counts the first fault of this kind that applies to the subject. `concerns` excludes faults that
-    /// would have no effect, so that they are not used up.
+    /// Returns the first fault of this kind that applies to the subject, and counts it as applied. `concerns` excludes
+    /// faults that would have no effect, so that they are not used up.
     package mutating func trigger<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject, where concerns: (Effect) -> Bool = { _ in true }
     ) -> AppliedFault<Effect>? {
@@ -160,7 +160,7 @@ package struct Faults {
         return nil
     }
 
-    /// Returns and counts all faults of this kind that apply, in the order in which they were switched on.
+    /// Like `trigger`, but for all faults of this kind that apply, in the order in which they were switched on.
     package mutating func triggerAll<Effect: FaultEffect>(
         _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject
     ) -> [AppliedFault<Effect>] {
@@ -175,7 +175,8 @@ package struct Faults {
     private mutating func trigger<Effect: FaultEffect>(
         _ index: Int, _ kind: Effect.Type, at now: Instant, _ subject: FaultSubject, _ concerns: (Effect) -> Bool
     ) -> AppliedFault<Effect>? {
-        let fault = active[index], rule = fault.rule
+        let fault = active[index]
+        let rule = fault.rule
         guard let effect = fault.effect as? Effect, fault.left(at: now) != 0, concerns(effect), rule.matches(subject)
         else { return nil }
         hasNews = true
@@ -208,7 +209,8 @@ package struct PathPattern {
         guard isOpen ? segments.count <= found.count : segments.count == found.count else { return false }
         let parameter = UInt8(ascii: "{")
         return segments.indices.allSatisfy { index in
-            let wanted = segments[index], given = found[index]
+            let wanted = segments[index]
+            let given = found[index]
             if wanted.first == parameter || given.first == parameter { return true }
             return isOpen && index == segments.count - 1 ? given.starts(with: wanted) : given.elementsEqual(wanted)
         }

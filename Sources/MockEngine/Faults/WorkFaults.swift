@@ -14,7 +14,8 @@ package enum RunFault: FaultEffect, Hashable {
     case unrecorded
 }
 
-/// A fault that delays a webhook or ends it unsent. The pause takes real time, and is skipped if the clock is frozen.
+/// A fault that delays a webhook, or simulates its result without sending it. The pause takes real time, and is skipped
+/// if the clock is frozen.
 public struct WebhookFault: FaultEffect {
     package static let conditions: [FaultCondition] = [.job, .executor]
 
@@ -35,7 +36,7 @@ public struct WebhookFault: FaultEffect {
     }
 }
 
-/// A change to a webhook that is still sent.
+/// A fault that modifies a webhook before it is sent.
 package struct WebhookChange: FaultEffect {
     package static let conditions: [FaultCondition] = [.job, .executor]
 
@@ -44,7 +45,7 @@ package struct WebhookChange: FaultEffect {
     package init(_ apply: @escaping @Sendable (inout Delivery) -> Void) { self.apply = apply }
 }
 
-/// The copies that the server sends beside a webhook.
+/// The extra copies of a webhook that a fault makes the server send.
 package enum WebhookCopies: Sendable {
     /// One copy is sent after the receiver has accepted the webhook.
     case repeated

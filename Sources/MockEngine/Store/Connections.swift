@@ -13,7 +13,7 @@ final class Connections: Sendable {
         let changeCounter: UInt32
     }
 
-    /// Holds one store's connection between accesses, and closes it when the store lets go.
+    /// Holds one store's connection between accesses. The connection closes when the store releases the reservation.
     final class Reservation {
         fileprivate var idle: IdleConnection?
         private let connections: Connections
@@ -25,7 +25,7 @@ final class Connections: Sendable {
 
     /// Above this limit, the least recently used connection is closed.
     static let mostIdle = 32
-    /// Further stores with indexes of their own take turns with the idle connections.
+    /// Beyond this limit, stores with indexes of their own share the idle connections.
     static let mostReservations = 1_024
 
     /// The most recently used connection is last.
@@ -39,8 +39,8 @@ final class Connections: Sendable {
         return count <= Self.mostReservations ? reservation : nil
     }
 
-    /// Returns a connection to `pages`.
-    /// They are moved rather than copied, so that the cost of a write does not depend on their number.
+    /// Returns a connection to `pages`. The pages are moved into it rather than copied, so that the cost of a write
+    /// does not depend on their number.
     func lend(_ pages: inout Pages, from reservation: Reservation? = nil) throws -> Database {
         let own = reservation?.idle.take().flatMap { $0.definitions === pages.definitions ? $0 : nil }
         let found =

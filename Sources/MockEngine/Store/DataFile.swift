@@ -39,7 +39,7 @@ package enum DataFile {
         guard count == 0 || head == Array("SQLite format 3\0".utf8) else { throw Rejection.noDatabase }
     }
 
-    /// Refuses a database that is neither empty nor ours, or that a later version has changed.
+    /// Rejects a database that another program has written, or that a later release has migrated.
     package static func check(_ db: Database, _ schema: Schema) throws {
         let tables = Set(try db.all("SELECT name FROM sqlite_master WHERE type = 'table'") { $0[0] as String })
         // A crash during the first migration leaves only the table of migrations.

@@ -70,7 +70,7 @@ extension Database {
         try body()
     }
 
-    /// Binds the arguments, lets `body` step, and leaves the statement ready for the next use.
+    /// Binds the arguments, passes the statement to `body`, and then resets it for its next use.
     private func execute<T>(
         _ sql: String, _ arguments: SQLArguments, _ body: (OpaquePointer) throws -> T
     ) throws -> T {

@@ -41,7 +41,7 @@ package final class Database {
         if let pages { memory?.pages = pages }
         sqlite3_extended_result_codes(connection, 1)
         sqlite3_busy_timeout(connection, 5_000)
-        // Pages are of one size everywhere, so that any database can be copied over any other.
+        // All databases use the same page size, so that any of them can be copied over any other.
         try script("PRAGMA foreign_keys = ON; PRAGMA page_size = \(Pages.size); PRAGMA temp_store = MEMORY")
     }
 
@@ -71,7 +71,7 @@ package final class Database {
         guard code == SQLITE_OK else { throw failure(code, sql) }
     }
 
-    /// Makes `target` a copy of this database, whatever was in it.
+    /// Replaces the contents of `target` with a copy of this database.
     package func copy(to target: Database) throws {
         guard let backup = sqlite3_backup_init(target.connection, "main", connection, "main") else {
             throw target.failure(sqlite3_extended_errcode(target.connection), nil)

@@ -1,5 +1,5 @@
-/// The migrations that create a world's tables, for the engine and for the APIs. A database records the mark of each
-/// migration that was applied to it.
+/// The migrations that create a world's tables, for the engine and for the APIs. A database records the identifier
+/// (`mark`) of each migration that was applied to it.
 package final class Schema: Sendable {
     /// Never edit a released migration: add a new one.
     private let migrations: [Migration]
@@ -25,10 +25,10 @@ package final class Schema: Sendable {
         }
     }
 
-    /// Whether the database has seen all migrations, and none that this version does not know.
+    /// Whether the database has all of this release's migrations, and no others.
     package func isCurrent(_ db: Database) throws -> Bool { try Self.seen(by: db) == Set(migrations.map(\.mark)) }
 
-    /// Whether the database has seen migrations that this version does not know.
+    /// Whether the database has migrations that this release does not know.
     package func isSuperseded(_ db: Database) throws -> Bool {
         try !Self.seen(by: db).subtracting(Self.format1).isSubset(of: migrations.map(\.mark))
     }

@@ -1,9 +1,9 @@
 import CScheduler0SQLite
 
-/// The one store of a world: SQLite, in a file or in memory.
+/// A world's SQLite database, in a file or in memory.
 ///
-/// A file has one connection; a store in memory is its ``Pages`` and borrows one of the ``Connections`` for each access.
-/// Every statement goes through `Database+Statements.swift`.
+/// A store in a file has one connection. A store in memory keeps only its ``Pages``, and borrows one of the
+/// ``Connections`` for each access. Every statement goes through `Database+Statements.swift`.
 package final class Store {
     private let path: String?
     package var isInMemory: Bool { path == nil }
@@ -107,7 +107,7 @@ package final class Store {
         try countPages()
     }
 
-    /// What a store in memory holds, as a value that any thread may keep.
+    /// The data of a store in memory, as a value that any thread may keep.
     package struct Contents: Sendable {
         fileprivate let pages: Pages
         fileprivate let changes: Int64

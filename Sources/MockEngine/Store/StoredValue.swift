@@ -5,7 +5,7 @@ package import CivilTime
 package protocol StoredValue {
     /// Returns SQLite's result code.
     func bind(to statement: OpaquePointer, at position: CInt) -> CInt
-    /// The value of a column, which is null only where `mayBeNull` is true.
+    /// Reads a column. The column can be null only if `mayBeNull` is true.
     init(_ statement: OpaquePointer, column: CInt)
     static var mayBeNull: Bool { get }
 }
@@ -43,7 +43,7 @@ extension Instant: StoredValue {
     package init(_ statement: OpaquePointer, column: CInt) { self.init(milliseconds: Int64(statement, column: column)) }
 }
 
-/// Tells SQLite to copy what it is given.
+/// This is `SQLITE_TRANSIENT`, which tells SQLite to copy the bytes that are bound.
 private let transient = unsafeBitCast(-1, to: sqlite3_destructor_type.self)
 
 extension String: StoredValue {
