@@ -31,7 +31,7 @@ public struct PendingWebhook: Sendable {
 /// The result of sending a `PendingWebhook`.
 public struct WebhookResult: Sendable {
     let succeeded: Bool
-    /// Why the delivery failed.
+    /// The reason why the delivery failed.
     let reason: String
     /// The duration in real time. It is never stored, because the world's state must be deterministic.
     let took: Span

@@ -32,10 +32,10 @@ struct Identifiers {
         text(Self.letters, length: 27, SeededNumbers(seed: seed, purpose: "restore|\(input)", number))
     }
 
-    /// The id of a job whose client gave none: 32 hex digits.
+    /// Returns an ID of 32 hex digits for a job whose client gave none.
     func jobID(_ number: Int64) -> String { hex("job", number, digits: 32) }
 
-    /// A number from 0 up to 1 for `purpose`, the same whenever it is asked for.
+    /// Returns a number in `0..<1`, which is always the same for the same `purpose` and `number`.
     func chance(_ purpose: String, _ number: Int64) -> Double {
         SeededNumbers.chance(seed: seed, purpose: purpose, number)
     }

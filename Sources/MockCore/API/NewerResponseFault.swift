@@ -14,7 +14,7 @@ enum NewerResponseFault: FaultEffect {
 
     /// These digits follow the milliseconds. A client that rounds them gets the same instant as one that cuts them off.
     private static let finerDigits = "123456"
-    /// An offset with minutes also shows a parser that reads only the hours.
+    /// The offset has minutes, so that it exposes a parser that reads only the hours.
     private static let offset = Span.minutes(5 * 60 + 30)
 
     /// The schema of a response that these faults apply to, or nil for any other response.
@@ -38,8 +38,8 @@ enum NewerResponseFault: FaultEffect {
     /// Read in source: server-behaviour 3; Go writes up to nine decimals and any offset, and the year 1 for no date.
     private static func precise(_ text: String) -> String {
         guard let instant = Instant(rfc3339: text), !text.hasPrefix("0001-01-01") else { return text }
-        // An offset that the date already has is that of a user's time zone. The last hours of the year 9999 can only
-        // be written west of Greenwich.
+        // A date that already has an offset keeps it, because it is that of a user's time zone. The last hours of the
+        // year 9999 get a negative offset, because a positive one would move them into the year 10000.
         let hasOffset = !["Z", "z", "00:00"].contains { text.hasSuffix($0) }
         let seconds = Int(offset.milliseconds / 1000) * ((instant + offset).isWritable ? 1 : -1)
         let local = hasOffset ? text : instant.rfc3339(offsetSeconds: seconds)

@@ -1,12 +1,12 @@
 import CivilTime
 
-/// What the mocked APIs of one world have in common. The world owns it.
+/// The state that all mocked APIs of one world share. The world owns it.
 final class SharedState {
     /// The quirks that are on.
     var quirks: Set<Quirk>
     let differences = Differences()
     let identifiers: Identifiers
-    /// Advice for the server's log, which prints each once.
+    /// Hints for the server's log, which prints each of them once.
     var hints: [String] = []
     var failedRuns = FailedRuns()
     var forwarding: Forwarding?

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// `/cluster`: a deprecated alias for the cluster faults.
+/// Handles `/cluster`, which is a deprecated alias for the cluster faults.
 package enum ClusterControl {
     package static func getClusterState(_ request: ControlRequest) -> HTTPResponse {
         let faults = request.engine.faults.active.filter { $0.left(at: request.engine.clock.latest) != 0 }

@@ -1,4 +1,4 @@
-/// Sends a world's webhooks to the application under test: `/forwarding`.
+/// Handles `/forwarding`, which sends a world's webhooks to the application under test.
 package enum ForwardingControl {
     package static func endForwarding(_ request: ControlRequest) -> HTTPResponse {
         request.world.shared.forwarding = nil

@@ -20,7 +20,7 @@ package enum JobControl {
             jobs = try request.engine.upcoming(until: min(now + window, end), each: most + 1)
         } while now + window < end && jobs.map(\.instants.count).reduce(0, +) <= most
         let runs = jobs.flatMap { job in job.instants.map { (at: $0, job: job.job, plan: job.plan) } }
-        // Runs of one instant stay in the order of their jobs.
+        // Runs that are due at the same instant stay in the order of their jobs.
         let first = runs.enumerated().sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.prefix(most)
         return ControlResponse.json([
             "truncated": .bool(runs.count > most),
@@ -64,7 +64,7 @@ package enum JobControl {
         }
     }
 
-    /// The next instants of a job and, when there are none, why.
+    /// Returns the times of a job's next runs, or the reason why it has none.
     package static func explainJob(_ request: ControlRequest) throws -> HTTPResponse {
         let count = Int(request.parameters.number("count") ?? 0)
         let (api, job) = try request.job()

@@ -1,7 +1,8 @@
 import Secrets
 import WireJSON
 
-/// Short names for jobs. Where `data` is a JSON object, the label has the fields that tell the job from similar ones.
+/// Builds short names for jobs. If a job's `data` is a JSON object, its label shows the fields that distinguish it from
+/// similar jobs.
 enum JobLabels {
     private typealias Field = (path: String, value: String)
     private static let longest = 200

@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Scripted outcomes of an executor: `/executors/<id>/outcomes`.
+/// Handles `/executors/<id>/outcomes`, which scripts the outcomes of an executor's runs.
 package enum OutcomeControl {
     package static func getOutcomes(_ request: ControlRequest) throws -> HTTPResponse {
         try scripted(request) { _ in }

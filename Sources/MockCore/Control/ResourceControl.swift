@@ -1,6 +1,6 @@
 import WireJSON
 
-/// `/resources`: the projects, executors and credentials of all accounts, as the API returns them.
+/// Handles `/resources`, which lists all accounts' projects, executors and credentials as the API returns them.
 package enum ResourceControl {
     package static func listResources(_ request: ControlRequest) throws -> HTTPResponse {
         let api = request.scheduler0, limit = request.parameters.number("limit") ?? 0

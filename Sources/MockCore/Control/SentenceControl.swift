@@ -35,7 +35,8 @@ package enum SentenceControl {
         let secondsFirst = api.quirks.contains(.cronSecondsFirst), end = JSON.int(Int64(spec.utf16.count))
         var plan = Plan(spec: sixFields(spec, secondsFirst: secondsFirst), timezone: timezone)
         let next = plan.instants(from: now, count: 5, api.timetables)
-        // Without a start date the real server would also run the job at once, and it reads a date in UTC as local.
+        // Without a start date, the real server would also run the job at once. The date has the zone's offset, because
+        // the real server reads a UTC date as local time.
         plan.start = next.first.map { $0.rfc3339(offsetSeconds: zone.offsetSeconds(at: $0)) }
         let words = SpecWords.words(spec, secondsFirst: secondsFirst)
         return ControlResponse.json([

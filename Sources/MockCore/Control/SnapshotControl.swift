@@ -1,6 +1,6 @@
 import WireJSON
 
-/// Saved copies of a world, kept in memory: `/snapshots`.
+/// Handles `/snapshots`, which keeps copies of a world in memory.
 package enum SnapshotControl {
     package static func listSnapshots(_ request: ControlRequest) -> HTTPResponse {
         ControlResponse.json(["snapshots": names(request.world)])
@@ -11,14 +11,15 @@ package enum SnapshotControl {
         return ControlResponse.done
     }
 
-    private static let most = 100
+    private static let maxSnapshots = 100
 
     private static func names(_ world: World) -> JSON { .array(world.snapshots.keys.sorted().map(JSON.string)) }
 
     package static func saveSnapshot(_ request: ControlRequest) throws -> HTTPResponse {
         let world = request.world
-        guard world.snapshots[request.name] != nil || world.snapshots.count < most else {
-            throw ControlError(status: 409, error: "a world keeps at most \(most) snapshots", hint: "DELETE one first")
+        guard world.snapshots[request.name] != nil || world.snapshots.count < maxSnapshots else {
+            throw ControlError(
+                status: 409, error: "a world keeps at most \(maxSnapshots) snapshots", hint: "DELETE one first")
         }
         world.snapshots[request.name] = try Snapshot(of: world)
         return ControlResponse.json(["snapshots": names(world), "name": .string(request.name)], status: 201)

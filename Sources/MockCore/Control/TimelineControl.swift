@@ -1,14 +1,14 @@
 import CivilTime
 import WireJSON
 
-/// What ran and will run, as marks on a line: `/timeline`.
+/// Handles `/timeline`, which returns past and planned runs as marks on a time axis.
 package enum TimelineControl {
-    /// Runs of one kind that are no further apart than the step.
+    /// A mark stands for a series of runs with the same state, each at most one step after the previous one.
     private struct Mark {
         let state: String
         let from: Instant
         var until: Instant
-        /// nil where they were too many to look at each.
+        /// The number of runs, or nil if there were too many to count.
         var runs: Int?
 
         var json: JSON {
@@ -35,7 +35,8 @@ package enum TimelineControl {
         func isShown(_ job: JSON) -> Bool { wanted?.contains(job.stringValue ?? job.text) ?? true }
         var planned = try request.engine.stretches(in: from...to, gap: step, of: isShown)
         if wanted != nil {
-            // The other jobs matter only for `idle`, and must not use up the limits of those that are shown.
+            // Jobs that are not shown matter only for `idle`. They are forecast separately, so that they do not use up
+            // the limits of the jobs that are shown.
             let others = try request.engine.stretches(in: from...to, gap: step) { !isShown($0) }
             planned.merge(others) { shown, _ in shown }
         }
@@ -65,7 +66,7 @@ package enum TimelineControl {
 
     private static func marks(_ runs: ArraySlice<PastRun>, _ step: Span) -> [Mark] {
         var marks: [Mark] = []
-        // Where the last mark of each outcome is.
+        // For each outcome, this holds the index of its latest mark, or -1 if it has none yet.
         var last = [-1, -1, -1]
         for run in runs {
             let outcome = !run.succeeded ? 0 : run.attempts > 1 ? 2 : 1, index = last[outcome]
@@ -80,7 +81,7 @@ package enum TimelineControl {
         return marks
     }
 
-    /// Stretches in which no job runs, if they are long on a screen.
+    /// Returns the intervals in which no job runs. Those of 14 steps or less are too short to show, and are omitted.
     private static func idle(_ marks: [Mark], _ step: Span) -> [JSON] {
         var idle: [JSON] = []
         var end: Instant?
@@ -93,7 +94,7 @@ package enum TimelineControl {
         return idle
     }
 
-    /// When the clocks of a zone are put forward or back.
+    /// Returns the times at which a time zone's UTC offset changes, as it does for daylight saving time.
     private static func shifts(of name: String, from: Instant, to: Instant) -> [JSON] {
         guard let zone = Zone(identifier: name) else { return [] }
         var shifts: [JSON] = []

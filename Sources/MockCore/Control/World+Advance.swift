@@ -1,25 +1,25 @@
 public import CivilTime
 import WireJSON
 
-/// What to do after a step of an advance.
+/// Tells the server what to do after one step of an advance.
 public enum AdvanceStep: Sendable {
-    /// More is due; step again.
+    /// More events are due, so the server must step again.
     case more
-    /// Deliveries are on their way: carry them out, settle them, step again.
+    /// Webhooks are pending. The server must send them, pass their outcomes to `settle`, and then step again.
     case deliveries
-    /// Runs await their workers: step again when these have reported or timed out.
+    /// Runs are waiting for their workers. The server must step again when those have reported or timed out.
     case workers
-    /// The store has failed: step again after so long, in real time.
+    /// A database operation has failed. The server must step again after this pause, which is in real time.
     case pause(Span)
-    /// The target is reached, or cannot be.
+    /// The advance has reached its target or has failed, and this is the response to its request.
     case finished(HTTPResponse)
 }
 
-/// `POST /__admin/clock/advance`.
+/// Implements `POST /__admin/clock/advance`.
 extension World {
     public var isAdvancing: Bool { engine.advance != nil }
 
-    /// Starts an advance. Nothing has moved when it throws.
+    /// Starts an advance. If it throws, the clock has not moved and no job has run.
     func beginAdvance(_ body: ControlValues) throws {
         guard engine.clock.isFrozen else {
             throw ControlError(
@@ -33,7 +33,7 @@ extension World {
         engine.begin(advance)
     }
 
-    /// What an advance would run, as the jobs stand now; nothing moves.
+    /// Lists the runs that an advance would cause with the current jobs. It neither moves the clock nor runs a job.
     func forecast(_ body: ControlValues) throws -> HTTPResponse {
         let target = try target(body)
         try checkExtent(until: target)
@@ -52,7 +52,7 @@ extension World {
         ])
     }
 
-    /// `{"by": "PT1H"}`, `{"to": "…"}` or `{"next": 3}`.
+    /// Reads the advance's target time from a body such as `{"by": "PT1H"}`, `{"to": "…"}` or `{"next": 3}`.
     private func target(_ body: ControlValues) throws -> Instant {
         let now = engine.clock.latest
         let target: Instant
@@ -81,7 +81,7 @@ extension World {
         return target
     }
 
-    /// The instant at which a job runs for the `count`-th time from now; runs of one instant count as one.
+    /// Returns the time of the `count`-th run from now, over all jobs. Simultaneous runs count as one.
     private func instant(ofRun count: Int) throws -> Instant {
         let jobs = try engine.upcoming(until: WorldClock.end, each: count)
         let instants = Set(jobs.flatMap(\.instants)).sorted()
@@ -95,7 +95,7 @@ extension World {
         return last
     }
 
-    /// Refuses an advance that would run more events than allowed, before anything moves.
+    /// Throws if the advance would run more events than `--max-events` allows. This is checked before the clock moves.
     private func checkExtent(until target: Instant) throws(ControlError) {
         let count: Int
         do { count = try engine.countRuns(until: target, enough: options.maxEvents) } catch {
@@ -108,9 +108,9 @@ extension World {
     }
 
     /// An advance gives up after this many consecutive database errors, whose pauses add up to about six seconds.
-    private static let mostFailures = 8
+    private static let maxFailures = 8
 
-    /// Runs up to `atMost` events of the advance under way.
+    /// Runs up to `atMost` events of the current advance.
     public func stepAdvance(atMost: Int = 20_000) -> AdvanceStep {
         guard let advance = engine.advance else { return .finished(ControlResponse.done) }
         let step: Engine.Step
@@ -120,7 +120,7 @@ extension World {
         } catch {
             let failures = advance.failures + 1
             engine.advance?.failures = failures
-            if failures < Self.mostFailures { return .pause(Span(milliseconds: 25 << Int64(failures))) }
+            if failures < Self.maxFailures { return .pause(Span(milliseconds: 25 << Int64(failures))) }
             engine.advance = nil
             engine.failures.append("\(error)")
             return .finished(
@@ -137,7 +137,8 @@ extension World {
         }
     }
 
-    /// Ends the advance under way at the instant it has reached. Deliveries on their way are settled as they complete.
+    /// Ends the current advance at the time that it has reached. Webhooks in flight are still settled when they
+    /// complete.
     public func endAdvance() -> HTTPResponse {
         guard let advance = engine.advance else { return ControlResponse.done }
         if awaitedRunCount > 0 { stopWaitingForWorkers() }

@@ -19,7 +19,7 @@ extension World {
     /// The body that `GET /__admin/clock` returns.
     public var clockOverview: JSON { (try? ClockControl.overview(engine)) ?? .null }
 
-    /// How far the advance under way has come; nil when there is none.
+    /// The progress of the current advance, or nil if there is none.
     public var advanceProgress: JSON? {
         guard let advance = engine.advance else { return nil }
         return [

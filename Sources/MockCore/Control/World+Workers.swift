@@ -1,11 +1,11 @@
 import CivilTime
 
-/// The server's access to an advance with `waitForWorkers`.
+/// The server uses these members to manage an advance with `waitForWorkers`.
 extension World {
     /// The number of runs that hold the clock until their workers report.
     package var awaitedRunCount: Int { engine.awaitedRuns.count }
 
-    /// What may explain a failed test of a worker.
+    /// Messages about workers that may explain why a test has failed.
     package var workerNotices: [String] {
         let awaited = Set(engine.awaitedRuns.map(\.executor)).sorted()
         return ((try? engine.store.access(scheduler0.workerNotices.sentences)) ?? [])
@@ -23,7 +23,8 @@ extension World {
         stopWaitingForWorkers()
     }
 
-    /// Lets the leases decide the awaited runs, and the later runs of their executors in this advance.
+    /// Stops waiting for reports. Whether an executor holds a lease then decides the outcome of its awaited runs, and
+    /// of its later runs in this advance.
     func stopWaitingForWorkers() {
         let executors = engine.awaitedRuns.map(\.executor)
         scheduler0.workerNotices.abandoned.formUnion(executors)

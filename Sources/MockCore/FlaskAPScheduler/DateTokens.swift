@@ -69,7 +69,7 @@ struct DateTokens {
         text.compactMap(\.wholeNumberValue).map(String.init).joined()
     }
 
-    /// The token `offset` after the next one; nil beyond the end.
+    /// Returns the token `offset` places after the next one, or nil if that is beyond the end.
     func peek(_ offset: Int = 0) -> Token? {
         tokens.indices.contains(position + offset) ? tokens[position + offset] : nil
     }
@@ -79,7 +79,7 @@ struct DateTokens {
         return peek()
     }
 
-    /// Takes the mark if it is next.
+    /// Consumes the next token if it is this mark, and returns whether it was.
     mutating func take(_ mark: Character) -> Bool {
         guard peek() == .mark(mark) else { return false }
         position += 1

@@ -20,7 +20,7 @@ struct LenientDateParser {
     private var offsetSeconds: Int?
     private var hasZoneName = false
     /// Whether the offset's sign is reversed: the library reads `GMT+3` as three hours behind UTC.
-    private var offsetIsFromThere = false
+    private var isOffsetReversed = false
 
     /// Converts a date to the strict format of APScheduler's options. A missing year, month or day comes from `today`.
     static func canonical(_ text: String, today: CivilDate) throws(TriggerProblem) -> String {
@@ -162,7 +162,7 @@ struct LenientDateParser {
         } else if hour != nil, !hasZoneName, ["utc", "gmt", "z"].contains(word) {
             hasZoneName = true
             offsetSeconds = 0
-            offsetIsFromThere = tokens.peek() == .mark("+") || tokens.peek() == .mark("-")
+            isOffsetReversed = tokens.peek() == .mark("+") || tokens.peek() == .mark("-")
         } else if hour != nil, !hasZoneName, isCapitals, word.count <= 5, word != "t" {
             // Any other time zone abbreviation is ignored.
             hasZoneName = true
@@ -179,7 +179,7 @@ struct LenientDateParser {
         if digits.count <= 2, tokens.take(":") { minutes = tokens.take()?.integer ?? 0 }
         guard minutes < (24 - hours) * 60 else { throw .offsetTooLarge }
         let seconds = hours * 3600 + minutes * 60
-        offsetSeconds = isBehind != offsetIsFromThere ? -seconds : seconds
+        offsetSeconds = isBehind != isOffsetReversed ? -seconds : seconds
     }
 
     // MARK: AM and PM

@@ -158,7 +158,7 @@ extension Trigger {
         switch stored["type"]?.stringValue {
         case "interval":
             guard let start = bounds.start else { throw .dateType(name: "start_date", type: "NoneType") }
-            // A state document can hold any number here.
+            // The value is clamped, because a state document can contain any number.
             let microseconds: Double = ((stored["seconds"]?.doubleValue ?? 1) * 1e6).rounded()
             let interval: Int64 = microseconds == 0 ? 1_000_000 : Int64(min(max(microseconds, -9e18), 9e18))
             self = .interval(IntervalTrigger(interval: interval, start: start, bounds: bounds))

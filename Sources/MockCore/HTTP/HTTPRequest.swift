@@ -9,11 +9,11 @@ public struct HTTPRequest: Sendable {
     public var query: [(name: String, value: String)]
     package var headers: Headers
     public var body: [UInt8]
-    /// The body when it is too long for memory; `body` is empty then.
+    /// The file that holds the body if it is too long for memory. In that case `body` is empty.
     public var file: BodyFile?
     /// The request target as sent, with the world's prefix and the query.
     package var target = ""
-    /// The method as sent. `method` is GET where this is HEAD.
+    /// The method as the client sent it. For a HEAD request this is HEAD, while `method` is GET.
     package let sentMethod: String
     package var usesTLS = false
 
@@ -36,7 +36,7 @@ public struct HTTPRequest: Sendable {
         path.hasPrefix("/api/v1/") ? String(path.dropFirst("/api/v1".count)) : path
     }
 
-    /// The first header `name`, compared without case; nil when absent or empty.
+    /// Returns the first header with this name, ignoring case, or nil if it is absent or empty.
     public func header(_ name: String) -> String? {
         headers[name].flatMap { $0.isEmpty ? nil : $0 }
     }

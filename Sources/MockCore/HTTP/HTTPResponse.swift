@@ -2,7 +2,7 @@ public import CivilTime
 public import OpenAPIContract
 public import WireJSON
 
-/// One response as a value, before it becomes bytes on a socket.
+/// An HTTP response that has not yet been written to a socket.
 public struct HTTPResponse: Sendable {
     public enum Body: Sendable {
         case empty
@@ -13,15 +13,16 @@ public struct HTTPResponse: Sendable {
         case pieces(@Sendable () throws -> [UInt8]?)
     }
 
-    /// Writes a body piece by piece; `write` returns when the client has room for more. The server runs it, and cancels it
-    /// when the client leaves. Throwing aborts the connection, so that no client takes the response for complete.
+    /// Writes a body piece by piece; `write` returns when the client has room for more. The server runs it, and cancels
+    /// it when the client disconnects. Throwing aborts the connection, so that no client mistakes the response for
+    /// complete.
     package typealias Producer = @Sendable (_ write: @escaping Writer) async throws -> Void
     package typealias Writer = @Sendable ([UInt8]) async throws -> Void
 
     /// A body that is ready for the socket.
     package enum Encoded: Sendable {
         case bytes([UInt8])
-        /// Without a length it is sent with chunked transfer encoding.
+        /// If the length is nil, the body is sent with chunked transfer encoding.
         case produced(length: Int?, by: Producer)
     }
 
@@ -69,7 +70,7 @@ public struct Notes: Sendable {
     package var isBeyondTheDocument = false
     /// One line of advice on what a rejected request probably meant.
     public internal(set) var hint: String?
-    /// The jobs that exist already when `POST /jobs` responds.
+    /// The IDs of the jobs that have already been created when `POST /jobs` responds.
     var createdJobs: [Int64] = []
 
     public init(at: Instant = .epoch, hint: String? = nil) {

@@ -14,7 +14,8 @@ public enum WireFault: Hashable, Sendable {
     case reset
     /// Nothing is sent, and the connection stays open until the client closes it.
     case stall
-    /// The response is whole and the connection stays open; when the client uses it again, it closes without a response.
+    /// The whole response is sent and the connection stays open. When the client reuses the connection, the server
+    /// closes it without a response.
     case closedWhenReused
 
     /// Whether a client sees the status of the response.

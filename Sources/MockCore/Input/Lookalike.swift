@@ -1,8 +1,8 @@
 public import OpenAPIContract
 
 extension OpenAPIDocument {
-    /// The operations that a request to an unknown path resembles, the nearest first, and how it differs from each:
-    /// `GET /jobs/{id}: "job" should be "jobs"`.
+    /// Describes the operations that a request to an unknown path resembles, nearest first. Each description says how
+    /// the request differs, as in `GET /jobs/{id}: "job" should be "jobs"`.
     public func lookalikes(method: String, path: String) -> [String] {
         let prefix = serverPrefixes.first { path.hasPrefix("\($0)/") } ?? ""
         return Lookalike.find(method: method, path: String(path.dropFirst(prefix.count)), among: operations).map {
@@ -38,7 +38,7 @@ struct Lookalike {
             return Lookalike(operation: operation, differences: differences, cost: cost)
         }
         let nearest = found.map(\.cost).min() ?? 0
-        // One segment may always be missing.
+        // The limit is at least 1, so that even a short path may lack one segment.
         let limit = min(2.1, max(1, Double(given.count) * 0.7))
         return Array(
             found.filter { $0.cost <= limit && $0.cost <= nearest + 0.3 }.sorted { $0.cost < $1.cost }.prefix(most))
@@ -75,7 +75,8 @@ struct Lookalike {
         return last[wanted.count]
     }
 
-    /// A word that is not a number has a small cost as a parameter, because it may be another route's misspelt segment.
+    /// Returns the cost of reading a segment as the template's. A segment that is not a number has a small cost as a
+    /// path parameter, because it may be a misspelt segment of another route.
     private static func cost(of text: String, for template: String) -> Double {
         if template.hasPrefix("{") { return Int64(text) == nil ? 0.2 : 0 }
         guard text.utf8.count <= 2 * template.utf8.count else { return 3 }

@@ -1,7 +1,7 @@
 import UserInput
 import WireJSON
 
-/// Where a test has sent the webhooks of its world: `PUT /__admin/forwarding`. It is no part of the world's state.
+/// The target to which `PUT /__admin/forwarding` redirects a world's webhooks. It is not part of the world's state.
 struct Forwarding {
     /// The executor of the quickstart seed, which `path` and `secret` apply to.
     static let executorID: Int64 = 456

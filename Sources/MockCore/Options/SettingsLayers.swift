@@ -23,11 +23,13 @@ package struct SettingsLayers: Sendable {
         return .object(all)
     }
 
-    /// What a world stores when it loads a seed with these settings.
+    /// Returns the settings that a world stores when it loads a seed whose own settings are `seed`.
     ///
-    /// - Parameter changed: What was changed at run time, when the initial seed is loaded again at another date.
+    /// - Parameter changed: The changes made at run time, which are kept when the initial seed is loaded again at
+    ///   another date.
     func resolve(seed: JSON, changed: JSON) -> JSON {
-        // A saved state names everything, so quirks switched since it was saved do not stay.
+        // A saved state has complete settings, so it inherits none. Quirks that were switched since it was saved are
+        // thereby reset.
         let isComplete = ["apiLevel", "profile", "quirks", "deliveries"].allSatisfy { seed[$0] != nil }
         return Self.resolve([isComplete ? [:] : inherited, Self.removing(commandLine, from: seed), overrides, changed])
     }
@@ -43,7 +45,7 @@ package struct SettingsLayers: Sendable {
 }
 
 extension WorldOptions {
-    /// What the profile file and the command line chose.
+    /// The settings from the profile file and the command line.
     package var chosenSettings: JSON { layers.commandLine }
 
     /// Validates and applies settings from the profile file or the command line. A later call takes precedence.

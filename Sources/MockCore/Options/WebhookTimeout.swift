@@ -2,7 +2,7 @@ package import CivilTime
 import UserInput
 
 /// The setting for how long a receiver may take to respond. Faults and sinks keep the real server's limit, so that a
-/// test which stages a timeout has the same result under a debugger.
+/// test which injects a timeout has the same result under a debugger.
 package enum WebhookTimeout: Hashable, Sendable {
     case after(Span)
     case unlimited

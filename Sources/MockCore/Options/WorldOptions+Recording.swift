@@ -4,7 +4,7 @@ extension WorldOptions {
     /// The settings as `PUT /__admin/settings` takes them.
     package var recordedSettings: JSON { settingsJSON }
 
-    /// - Parameter chosen: Those of the settings that take precedence over the seed's.
+    /// - Parameter chosen: The settings that take precedence over the seed's.
     package init(recordedSettings json: JSON, chosen: JSON) throws(ControlError) {
         self = try WorldOptions().changed(by: ControlDocument.builtIn.read(json, as: "Settings"))
         try choose(chosen)

@@ -55,10 +55,11 @@ public final class Differences {
     /// The possible differences of the current request, or nil between requests.
     private var pending: [(difference: Difference, condition: Condition)]?
 
-    /// Quirks by name. One that is set to false is absent from the user's server, so it is not a difference.
+    /// The quirks that were switched on or off by name. A quirk that is switched off is taken to be absent from the
+    /// user's server, so it is not reported as a difference.
     var switches: [String: Bool] = [:]
 
-    /// The quirks that are on and have changed a response or a run, in the order met.
+    /// The quirks that are on and have changed a response or a run, in the order in which they were first triggered.
     private(set) var metQuirks: [Quirk] = []
 
     init() {}
@@ -84,7 +85,7 @@ public final class Differences {
         counted[index].count = max(0, counted[index].count - count)
     }
 
-    /// Gives other advice for the differences that the request meets in `body`.
+    /// Runs `body`, and replaces the advice of every difference that it notes with `instead`.
     func advising<Value>(_ instead: String, _ body: () throws -> Value) rethrows -> Value {
         let start = pending?.count ?? 0
         defer {
@@ -173,7 +174,8 @@ public final class Differences {
 }
 
 extension Differences {
-    /// Returns whether the quirk is on. If it is off, this notes a difference, which `there` describes.
+    /// Returns whether the quirk is on. If it is off, this notes a difference. The closure `there` describes what the
+    /// real server would do.
     func isOnElseReport(
         _ quirk: Quirk, of quirks: Set<Quirk>, when condition: Condition, at pointer: String = "", _ there: () -> String
     ) -> Bool {
@@ -184,7 +186,8 @@ extension Differences {
         return false
     }
 
-    /// Whether the quirk is on; if so, it counts as met. Ask only where it changes something.
+    /// Returns whether the quirk is on, and if so records that it was triggered. Call it only where the quirk changes
+    /// the outcome.
     @discardableResult
     func markTriggered(_ quirk: Quirk, of quirks: Set<Quirk>) -> Bool {
         guard quirks.contains(quirk) else { return false }

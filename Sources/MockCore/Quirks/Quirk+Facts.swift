@@ -2,9 +2,9 @@
 public struct QuirkFacts: Sendable {
     /// Rows of server-behaviour 13.2; empty for quirks that are described elsewhere.
     public let rows: [Int]
-    /// What the API documentation says or implies.
+    /// The behaviour that the API documentation states or implies.
     public let documents: String
-    /// What the real server does.
+    /// The behaviour of the real server.
     public let server: String
     /// How to write a client that works with both.
     public let instead: String

@@ -2,7 +2,7 @@ import Cron
 
 /// One way in which the real server departs from the API documentation. `Quirk+Facts.swift` describes each.
 ///
-/// Rules ask for a quirk, never for the profile, so that each can be switched, read and tested alone.
+/// Code checks for a single quirk, never for the profile, so that each quirk can be switched, read and tested alone.
 public enum Quirk: Int, CaseIterable, Sendable {
     // Scheduling, retries and quotas
     case cronSecondsFirst

@@ -1,4 +1,4 @@
-/// How a quirk is known. The 2026 server has only been read; the results of what was run are in observed 2.
+/// The evidence for a quirk. The 2026 server was only read, not run. The results of all runs are in observed 2.
 package enum QuirkEvidence: Hashable, Sendable {
     /// Read in the 2026 source. The 2024 server lacks the feature.
     case source

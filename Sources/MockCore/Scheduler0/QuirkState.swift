@@ -1,6 +1,6 @@
 import Scheduler0API
 
-/// What quirks and faults remember between requests. It is not in the store, so a snapshot keeps a copy.
+/// The state that quirks and faults keep between requests. It is not in the store, so a snapshot keeps a copy.
 struct QuirkState {
     var fewerExecutions = RealQuotaDeficit()
     /// The key is the ID of an account.

@@ -76,7 +76,7 @@ extension Scheduler0 {
         }
         var body = change.json.objectValue ?? [:]
         body["modifiedBy"] = body["modifiedBy"] ?? "page"
-        // The API requires it; here an omitted field keeps its value.
+        // The API requires `projectId`, but the control API lets the caller omit it.
         body["projectId"] = body["projectId"] ?? .int(job.projectID)
         let call = HTTPRequest(method: "PUT", path: "/api/v1/jobs/\(id)")
         _ = try route.handler(

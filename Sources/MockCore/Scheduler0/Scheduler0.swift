@@ -18,7 +18,7 @@ final class Scheduler0 {
     var quirkState = QuirkState()
     var taskPace = TaskPace.immediate
     var prompts = PromptScript.none
-    /// Whether any executor has a script; asking the store at every run would cost too much.
+    /// Whether any executor has scripted outcomes. It is cached, because a query at every run would be too slow.
     var hasScripts = false
     /// The probable mistakes in the seed that was loaded last.
     var seedWarnings: [String] = []
@@ -46,8 +46,8 @@ final class Scheduler0 {
         }
     }
 
-    /// A stand-in that handles one request with the real server's quirks, and is then discarded. It starts with what a
-    /// handler reads from `api`. Whatever the handler changes is the stand-in's own, so it cannot leak.
+    /// Creates a stand-in that handles one request with the real server's quirks, and is then discarded. It gets copies
+    /// of the state that a handler reads from `api`, so a handler's changes to that state do not reach `api`.
     init(standingInFor api: Scheduler0) {
         engine = api.engine
         options = api.options

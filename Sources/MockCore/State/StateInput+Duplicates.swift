@@ -1,7 +1,8 @@
 import WireJSON
 
 extension StateInput {
-    /// The error for a row that repeats what must be unique, at a place that the user's file has.
+    /// Returns the error for a row that violates a unique constraint. Its pointer refers to the user's own file, even
+    /// if the row comes from a built-in seed.
     func duplicate(_ row: JSONObject, in table: StateTable, pointer: String, _ error: DatabaseError) throws
         -> WorldError
     {

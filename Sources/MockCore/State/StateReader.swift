@@ -6,7 +6,7 @@ import WireJSON
 /// Converts a value of a seed or state document to its stored form. An error names the value's JSON pointer.
 struct StateReader {
     let file: String
-    /// Relative dates count from here.
+    /// The time from which relative dates are counted.
     var now: Instant
     /// The zone of dates without an offset.
     var zone = Zone.utc
@@ -106,7 +106,7 @@ struct StateReader {
         return try elements.enumerated().map { try text($1, "\(pointer())/\($0)") }
     }
 
-    /// A date, or a signed duration from now: `+1h30m`, `-2d`.
+    /// Reads a date, or a signed duration from now such as `+1h30m` or `-2d`.
     private func instant(_ json: JSON, _ pointer: @autoclosure () -> String) throws -> Instant {
         let text = try text(json, pointer())
         if let instant = Instant(input: text, in: zone), instant.isWritable { return instant }

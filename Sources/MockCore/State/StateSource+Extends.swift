@@ -1,7 +1,8 @@
 package import WireJSON
 
 extension StateSource {
-    /// With `extends`, the seed together with the rows of that built-in seed.
+    /// If the seed has `extends`, returns it with the rows of that built-in seed added. Otherwise it is returned
+    /// unchanged.
     func extended(_ reader: StateReader) throws -> StateSource {
         guard has("extends") else { return self }
         let seed = try members(keys), rows = BuiltInRows()
@@ -26,7 +27,7 @@ package struct BuiltInRows {
         adding(try JSON.parse(Embedded.quickstart).objectValue ?? [:], to: seed)
     }
 
-    /// The rows come after the seed's own, so that an error's pointer fits the file.
+    /// Appends the built-in rows after the seed's own, so that the JSON pointer in an error matches the user's file.
     fileprivate func adding(_ base: JSONObject, to seed: JSONObject) -> JSONObject {
         var seed = JSONObject(seed.filter { !$0.value.isNull })
         for (list, baseRows) in base {
@@ -39,7 +40,8 @@ package struct BuiltInRows {
     /// Some programs write the ID 123 as 123.0.
     private static func normalised(_ value: JSON?) -> JSON? { value?.intValue.map(JSON.int) ?? value }
 
-    /// A row of the seed that has the same ID or API key changes the fields that it names.
+    /// Adds a built-in row to the seed's rows. If one of those has the same identity, such as its ID or API key, the
+    /// two are merged and the seed's fields win.
     private func adding(to rows: [JSON], _ base: JSON) -> [JSON] {
         // An account has only one row of AI settings, which has no ID.
         let isOnlyRow = base["id"] == .none && base["featureId"] == .none

@@ -1,6 +1,6 @@
 /// The engine's tables in a state document.
 extension StateTable {
-    /// A job without a row here is planned when the document is read.
+    /// A job that has no row in this table is planned when the document is read.
     static let schedules = StateTable(
         name: "schedules", table: "schedules",
         columns: [

@@ -46,17 +46,17 @@ struct StateTable {
     }
 
     /// The largest integer that a JSON parser that uses doubles can read safely, 2^53 - 1.
-    private static let most: Int64 = 9_007_199_254_740_991
+    private static let maxSafeInteger: Int64 = 9_007_199_254_740_991
 
     static let created = column("dateCreated", .instant, .now)
 
     static func id(_ key: String = "id", _ otherwise: Default? = nil) -> Column {
-        column(key, .int(1...most), otherwise)
+        column(key, .int(1...maxSafeInteger), otherwise)
     }
 
     /// A column for a counter or a sequence number.
     static func count(_ key: String, _ otherwise: Default? = .zero) -> Column {
-        column(key, .int(0...most), otherwise)
+        column(key, .int(0...maxSafeInteger), otherwise)
     }
 
     /// A column for a balance or a number that a client chose, which may be any non-negative `Int64`.
@@ -70,7 +70,7 @@ struct StateTable {
         Column(key: key, column: column ?? snakeCase(key), kind: kind, otherwise: otherwise)
     }
 
-    /// `dateCreated` → `date_created`, `apiKey` → `api_key`.
+    /// Converts a field's name to its column's, for example `dateCreated` to `date_created`.
     private static func snakeCase(_ key: String) -> String {
         key.reduce(into: "") { text, letter in
             if letter.isUppercase { text += "_" }

@@ -1,7 +1,7 @@
 package import OpenAPIContract
 import WireJSON
 
-/// What the server and the command can ask about an API without a world.
+/// These facts about an API are available to the server and the command without a world.
 extension APIName {
     /// The API that a command checks unless the user chooses another.
     package static let standard = APIName.scheduler0
@@ -32,7 +32,7 @@ extension APIName {
 
     package var hasMovablePrefix: Bool { implementation.hasMovablePrefix }
 
-    /// The prefix that a request to this API seems to have been sent under.
+    /// Returns the prefix that the client seems to have used in place of this API's, or nil if the path fits none.
     func movedPrefix(of call: HTTPRequest) -> String? {
         if call.path.hasSuffix(pathPrefix) { return call.path }
         return (try? contract)?.prefix(replacing: pathPrefix, in: call.path, method: call.method)

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// The faults of the work behind an API's responses: AI models, tasks, jobs, runs and webhooks.
+/// The faults that affect AI models, tasks, jobs, runs and webhooks.
 extension FaultEntry {
     static let ai: [FaultEntry] = [
         FaultEntry(
@@ -100,7 +100,7 @@ extension FaultEntry {
         },
     ]
 
-    /// These webhooks do reach their receiver.
+    /// Under these faults the webhook still reaches its receiver, but in an unusual way.
     static let unusualWebhooks: [FaultEntry] = [
         FaultEntry(
             "webhook-twice", .webhook, sees: "The webhook is sent again after the receiver has accepted it.",

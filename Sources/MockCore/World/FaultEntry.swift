@@ -23,9 +23,9 @@ public struct FaultEntry: Sendable {
     public let parameters: JSONObject
     /// The default of `for`, which is the fault's duration on the world's clock.
     let lasts: Span?
-    /// What a client sees.
+    /// A description of what a client sees under this fault.
     public let sees: String
-    /// When the real server behaves like this, or nil if no such case is known.
+    /// A description of when the real server behaves like this, or nil if no such case is known.
     public let there: String?
     let effect: @Sendable (ControlValues) -> any FaultEffect
 
@@ -49,7 +49,7 @@ public struct FaultEntry: Sendable {
 
     public static let all = answers + wire + cluster + ai + tasks + jobs + runs + webhooks + unusualWebhooks
 
-    /// Where the fault `follower` redirects to unless it is given a leader.
+    /// The URL to which the fault `follower` redirects unless it is given a leader.
     package static let defaultLeader = "http://127.0.0.1:7080"
 
     static func named(_ name: String) -> FaultEntry? { all.first { $0.name == name } }

@@ -13,7 +13,7 @@ struct FaultReader {
 
     /// `setting` must already be valid against the schema `FaultSetting`.
     func read(_ setting: ControlValues, name: String, isStored: Bool = false) throws(ControlError) -> ActiveFault {
-        // Earlier versions stored such paths, and their data must still load.
+        // A stored path is not checked, because earlier versions accepted any notation and their data must still load.
         if !isStored, let path = setting.json["where"]?["path"]?.stringValue { try checkNotation(of: path) }
         let fault = try entry(setting.text("fault") ?? name)
         var given = JSONObject()
@@ -154,7 +154,7 @@ struct FaultReader {
                 ? "scheduler0-mock routes lists all calls" : "did you mean \(similar.joined(separator: ", "))?")
     }
 
-    /// A nil argument matches any operation.
+    /// Whether the operation matches the method, the path and the operation ID. A nil argument matches any operation.
     private static func fits(
         _ operation: OpenAPIContract.Operation, _ method: String?, _ path: PathPattern?, _ name: String?
     ) -> Bool {

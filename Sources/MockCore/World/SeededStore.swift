@@ -2,10 +2,11 @@ import CivilTime
 import Synchronization
 import WireJSON
 
-/// The store of the last world that loaded a built-in seed for a test. Most tests of a suite begin at the same time with
-/// the same settings, and then share its pages.
+/// Caches the store of the last world that loaded a built-in seed for a test. Most tests of a suite begin at the same
+/// time with the same settings, so their worlds can share that store's database pages.
 ///
-/// It serves the worlds of one server. A user's seed is always loaded, because that also reports hints and differences.
+/// The worlds of one server share one cache. A user's seed is never cached, because loading it also reports hints and
+/// differences.
 package final class SeededStore: Sendable {
     struct Key: Equatable {
         let now: Instant

@@ -13,7 +13,8 @@ struct StateDocument {
 
     // MARK: Reading
 
-    /// Fills empty tables from `source`. Throws `WorldError.seed`; the caller's transaction undoes the rest.
+    /// Fills empty tables from the document. If it throws `WorldError.seed`, the caller's transaction rolls back the
+    /// rows that were already inserted.
     func read(_ given: StateSource, file: String) throws {
         var reader = StateReader(file: file, now: engine.clock.now)
         let source = try given.extended(reader)
@@ -35,7 +36,7 @@ struct StateDocument {
         }
     }
 
-    /// The tables that belong to no API.
+    /// Reads the tables that belong to no API: schedules, timers and sinks.
     private func readOwnRows(_ input: StateInput) throws {
         for table in [StateTable.schedules, .timers] {
             try input.rows(of: table) { try input.insert($0, into: table, pointer: $1) }

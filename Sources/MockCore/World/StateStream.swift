@@ -62,7 +62,8 @@ final class StateStream {
 
     private static func json(_ row: Row, _ index: Int, _ kind: StateTable.Kind) -> JSON {
         switch kind {
-        // A counter that was loaded at its limit stays there.
+        // A counter that was loaded at its limit may have passed it since. It is clamped so that the export loads
+        // again.
         case .int(let range) where range.lowerBound == 0:
             (row[index] as Int64?).map { .int(min($0, range.upperBound)) } ?? .null
         case .int: (row[index] as Int64?).map(JSON.int) ?? .null

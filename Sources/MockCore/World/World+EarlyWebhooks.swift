@@ -28,7 +28,7 @@ extension World {
         let isOld = options.usesOldRule(.earlyWebhooksLeaveNoTrace)
         lazy var withinQuota = (try? engine.upcoming(until: engine.clock.now + DueWebhook.dueWithin, each: 20)) ?? []
         for var delivery in dueWebhooks(after: response) {
-            // A run that has begun is paid for, and already has its place in the delivery log.
+            // A run that has begun is already counted against the quota, and has its place in the delivery log.
             let hasBegun = hasRunBegun(of: delivery)
             guard hasBegun || isOld || withinQuota.contains(where: { [$0.job] == delivery.cause.jobs }),
                 let met = engine.triggerFault(EarlyWebhookFault.self, delivery.faultSubject)
@@ -57,7 +57,7 @@ extension World {
         }
     }
 
-    /// - Parameter succeeded: Nil removes the outcome.
+    /// Stores the outcome of an early webhook, or removes it if `succeeded` is nil.
     package func setEarlyOutcome(of run: EarlyWebhook.RunID, succeeded: Bool?) {
         do {
             try engine.store.access { db in

@@ -2,8 +2,8 @@ package import CivilTime
 import WireJSON
 
 extension World {
-    /// A world in memory that loads its seed only after a test has chosen its settings and its time. Loaded earlier, the
-    /// seed's jobs could run by the wrong rules, or at the wall clock's time.
+    /// Creates a world in memory that loads its seed only after a test has chosen its settings and its time. If the
+    /// seed were loaded earlier, its jobs could run with the wrong settings, or at the wall clock's time.
     package convenience init(
         awaitingSeed options: WorldOptions, sharing shared: SeededStore, document: APIDocument, wall: Instant
     ) throws {
@@ -57,7 +57,7 @@ extension World {
             try engine.store.access { try Raft(engine: engine, db: $0).pastElections() }
         }
         try engine.store.clear()
-        // Setting the clock of an untouched world is not a reset.
+        // Setting the clock of an untouched world does not count as a reset, so the generation is kept.
         let generation = engine.generation
         defer { if clock != nil { engine.generation = generation } }
         if clock == nil { shared.differences.forgetAll() }
@@ -160,7 +160,7 @@ extension World {
     private func resume(_ db: Database) throws {
         if case .frozen(let instant) = options.clock, !engine.clock.isFrozen { engine.clock.set(.frozen(instant)) }
         try engine.transaction(db) {
-            // An option has to lift a limit that the database has stored.
+            // A command-line option overrides the limit that is stored in the database.
             if options.executionQuota != nil { try WorldSettings.forget("executionQuota", of: self, db) }
             if options.webhookTimeout != nil { try WorldSettings.forget("webhookTimeout", of: self, db) }
             try Quota(api: scheduler0, db: db).applySettingIfChanged()

@@ -23,7 +23,7 @@ extension World {
         return response
     }
 
-    /// The API's result, marked with the differences from the real server that the request met.
+    /// Calls `serve`, and adds to its response the differences from the real server that the request triggered.
     private func notingDifferences(_ serve: () -> HandlerResult) -> HandlerResult {
         shared.differences.beginRequest()
         let result = serve()
@@ -37,17 +37,18 @@ extension World {
 
     private func withFaults(_ request: APIRequest, _ respond: (any MockedAPI) -> HandlerResult) -> HandlerResult {
         let api = apis.first { $0.name == request.api } ?? scheduler0
-        // A page never sees the response to its preflight, so a fault there would hide the one that the test is about.
+        // A web page never sees the response to its CORS preflight. A fault that hit the preflight would hide the
+        // failure that the test is about, so preflights are spared.
         let isSpared =
             request.call.headers.isPreflight(method: request.call.method)
             && !options.usesOldRule(.faultsApplyToPreflights)
         func example(status: Int) -> JSON? {
             request.operation.flatMap { APIDocument.example(of: $0, status: status, in: scheduler0) }
         }
-        let answer = engine.applyFaults(to: request, isSpared: isSpared, refuse: api.errorResponse, example: example) {
+        let result = engine.applyFaults(to: request, isSpared: isSpared, refuse: api.errorResponse, example: example) {
             respond(api)
         }
-        guard case .response(var response) = answer else { return answer }
+        guard case .response(var response) = result else { return result }
         response.notes.at = engine.clock.latest
         return .response(response)
     }

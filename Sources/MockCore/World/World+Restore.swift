@@ -20,7 +20,7 @@ extension World {
         try reload(db)
         (engine.clock, engine.advance, sinkUsage) = kept
         try engine.transaction(db) {
-            // The term is not in the real database either.
+            // The real server does not keep the Raft term in its database, so a restore must not lower it.
             if try term > raft.term() { try raft.setPastElections(raft.pastElections() + term - raft.term()) }
             // As after a restart, recurring jobs skip the runs that they have missed.
             try Housekeeping.clockWasSet(api: scheduler0, db: db)

@@ -38,7 +38,7 @@ public final class World {
     /// Builds the empty database and table descriptions ahead of time, so that the first world opens faster.
     public static func prepareTables() { _ = (blank, StateTable.scheduler0, FlaskAPScheduler.stateTables) }
 
-    /// Opens the database at `databasePath` (nil: in memory) and seeds it when it is new.
+    /// Opens the database at `databasePath`, or one in memory if that is nil. A new database gets the seed.
     public convenience init(
         options: WorldOptions, databasePath: String? = nil, document: APIDocument, wall: Instant
     ) throws {
@@ -127,7 +127,7 @@ public final class World {
     /// The wall-clock time at which to call `tick`, or nil if nothing will fall due by itself.
     public var nextWakeUp: Instant? { engine.nextWakeUp }
 
-    /// Runs what fell due. Call at `nextWakeUp`, then take the deliveries.
+    /// Runs everything that has fallen due. Call it at `nextWakeUp`, and then call `takeDeliveries`.
     public func tick(wall: Instant) {
         engine.clock.observe(wall)
         do { try loadAwaitedSeed() } catch { engine.failures.append("\(error)") }
@@ -161,12 +161,12 @@ public final class World {
         }
     }
 
-    /// Whether the outcome of the delivery still matters: a world that was reset has forgotten it.
+    /// Whether the world still waits for this delivery's outcome. After a reset it no longer does.
     public func awaits(_ id: Delivery.ID) -> Bool { engine.deliveries.awaits(id) }
 
     package var lastWebhookID: Delivery.ID { engine.deliveries.lastID }
 
-    /// How long a receiver may take to respond; nil when there is no limit.
+    /// How long a receiver may take to respond, or nil if there is no limit.
     package var webhookTimeout: Span? { (scheduler0.options.webhookTimeout ?? .after(Delivery.timeLimit)).limit }
 
     package var isClockFrozen: Bool { engine.clock.isFrozen }

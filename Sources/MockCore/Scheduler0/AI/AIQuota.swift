@@ -45,7 +45,8 @@ struct AIQuota {
 
     var remaining: Int64 { max(0, limit - used) }
 
-    /// The quota as a read shows it: used up while `ai-quota-used` rejects its requests. The fault counts no match.
+    /// Returns the quota as responses report it. It appears used up while the fault `ai-quota-used` rejects the
+    /// requests that use it. Reading the quota does not count as a match of that fault.
     func shown(to request: Request) -> AIQuota {
         let subjects = kind.paths.map { path in
             let call = HTTPRequest(method: "POST", path: Scheduler0.pathPrefix + path)

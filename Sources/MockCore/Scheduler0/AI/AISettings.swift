@@ -5,7 +5,7 @@ import WireJSON
 enum AISettings {
     static let handlers: [String: Handler] = ["getAISettings": get, "updateAISettings": update]
 
-    /// The keys a provider needs, by their snake_case names.
+    /// The snake_case names of the fields that hold the providers' keys.
     private static let keyNames = [
         "openai_api_key", "anthropic_api_key", "bedrock_access_key_id", "bedrock_secret_key", "openrouter_api_key",
     ]

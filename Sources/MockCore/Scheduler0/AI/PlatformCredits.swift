@@ -20,7 +20,7 @@ struct PlatformCredits {
     /// A new account's credit, in millionths of a dollar.
     private static let welcome: Int64 = 5_000_000
     /// The number of ledger entries to keep, for all accounts together.
-    private static let most: Int64 = 100_000
+    private static let maxLedgerEntries: Int64 = 100_000
 
     /// The settings for automatic top-ups, in millionths of a dollar.
     private struct TopUp {
@@ -86,7 +86,7 @@ struct PlatformCredits {
                 account, entry.amount, entry.kind, balance, entry.model, entry.promptRequest, entry.payment, entry.key,
                 request.now,
             ])
-        try request.db.prune("credit_ledger", newest: id, keeping: Self.most)
+        try request.db.prune("credit_ledger", newest: id, keeping: Self.maxLedgerEntries)
     }
 
     private func save() throws {

@@ -13,12 +13,12 @@ enum Suggestion {
         let quota = try AIQuota(.classify, account: request.accountID, request)
         switch analyze(json, now: request.now, requestNumber: UInt64(max(0, number))) {
         case .failure(let problem): throw Problem.analysis(problem)
-        case .success(let answer):
+        case .success(let result):
             try quota.check(request)
             if request.fault(.classifier) != nil { throw Problem.classifierDown }
             try PromptLog.add(
                 PromptLog.Entry(kind: .classify, prompt: "", output: "", status: "success"), request)
-            return .success(answer)
+            return .success(result)
         }
     }
 
@@ -29,7 +29,7 @@ enum Suggestion {
         let requestID = "req_" + request.api.identifiers.requestID(number)
         switch suggestSendTimes(json, now: request.now, requestID: requestID) {
         case .failure(let problem): throw Problem.sendTime(problem)
-        case .success(let answer): return .success(answer)
+        case .success(let result): return .success(result)
         }
     }
 }

@@ -30,7 +30,8 @@ enum Accounts {
     static let ordinaryExecutions: Int64 = 1000
     static let featuredExecutions: Int64 = 100_000
 
-    /// The level an account is pinned to: `.some(nil)` when it follows the server, nil when there is no such account.
+    /// Returns the API level that an account is pinned to. The result is `.some(nil)` if the account uses the server's
+    /// level, and nil if the account does not exist.
     static func level(of id: Int64, _ db: Database) throws -> APILevel?? {
         try db.first("SELECT api_level FROM accounts WHERE id = ?", [id]) { row in
             (row[0] as String?).flatMap(APILevel.init(rawValue:))
@@ -207,7 +208,7 @@ enum Accounts {
 }
 
 extension Instant {
-    /// The same time of day one month later in UTC, on the month's last day when it has no such day.
+    /// Returns the same time of day one month later in UTC. If that month is too short, its last day is used.
     func addingMonth() -> Instant { adding(months: 1) }
 
     func adding(months count: Int) -> Instant {

@@ -15,7 +15,7 @@ struct Backup {
     private var folder: BackupFolder { BackupFolder(api.options.backupDirectory) }
     private var queue: TaskQueue { TaskQueue(api: api, db: db) }
 
-    /// The value in a backup file that has the ID of the task that wrote it.
+    /// A backup file stores the ID of the task that wrote it under this key.
     private static let writerKey = "written_by_task"
 
     func write(_ task: StoredTask) throws {
@@ -81,7 +81,7 @@ struct Backup {
         var description: String { "it has no data in a format that this version reads" }
     }
 
-    /// A backup task as the file has it, and as the world had it just before the restore.
+    /// An unfinished backup task in two versions: from the backup file, and from the world just before the restore.
     private typealias UnfinishedBackup = (restored: StoredTask, latest: StoredTask?)
 
     private func unfinishedBackups(in copy: Database) throws -> [UnfinishedBackup] {
@@ -98,7 +98,8 @@ struct Backup {
     private func settle(_ unfinished: [UnfinishedBackup], restoredBy restore: StoredTask) throws {
         let tasks = unfinished.map(\.restored), writerID = try api.engine.number(Self.writerKey, db)
         try api.engine.forget(Self.writerKey, db)
-        // A file of 0.2.0 or earlier does not name its task, and may have been renamed.
+        // A backup of version 0.2.0 or earlier does not record its task, so the file name is tried next. The file may
+        // have been renamed, so the last resort is the first task.
         let writer = tasks.first { $0.id == writerID } ?? tasks.first { $0.fileName == restore.fileName } ?? tasks.first
         for (task, latest) in unfinished {
             let path = folder.url(task.file).path

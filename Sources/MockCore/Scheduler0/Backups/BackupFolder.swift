@@ -22,7 +22,7 @@ struct BackupFolder {
         return resolved.hasPrefix(folder + "/")
     }
 
-    /// Writing through such a link would make a file wherever it points.
+    /// Whether the path is a dangling symbolic link. Writing through one would create a file wherever it points.
     private func isLinkToNothing(_ path: String) -> Bool {
         let files = FileManager.default
         return (try? files.destinationOfSymbolicLink(atPath: path)) != nil && !files.fileExists(atPath: path)
@@ -32,8 +32,8 @@ struct BackupFolder {
         path.hasPrefix("/") ? URL(fileURLWithPath: path) : root.appendingPathComponent(path)
     }
 
-    /// Creates the folder and an empty file, where they are missing. It calls the system itself, because the errors of
-    /// Foundation and SQLite do not give the cause in words.
+    /// Creates the folder and an empty file if they are missing. It makes the system calls directly, because the errors
+    /// of Foundation and SQLite do not describe the cause.
     func prepareFile(at path: String) throws {
         var folder = root.path.hasPrefix("/") ? "" : "."
         for name in root.path.split(separator: "/") {

@@ -1,8 +1,8 @@
 import CivilTime
 import WireJSON
 
-/// Names a world's backups, and never gives a name twice. The folder is not consulted, so a new world's names do not
-/// depend on the files of earlier runs.
+/// Generates the names of a world's backups, and never repeats one. The folder is not consulted, so a new world's names
+/// do not depend on the files of earlier runs.
 struct BackupNames {
     let api: Scheduler0
     let db: Database
@@ -10,7 +10,8 @@ struct BackupNames {
     /// Each used name is a counter of the store, so that restarts and checkpoints keep it.
     private static let prefix = "backup_named_"
 
-    /// A name such as `db-20260212-114810.db`, from the time in UTC. A second one in that second ends in `-2.db`.
+    /// Reserves a name such as `db-20260212-114810.db`, from the time in UTC. The next backup within the same second
+    /// gets a name that ends in `-2.db`.
     func take(at now: Instant) throws -> String {
         let digits = now.rfc3339().prefix(19).filter(\.isNumber)
         let stem = "db-\(digits.prefix(8))-\(digits.dropFirst(8))"
@@ -22,7 +23,7 @@ struct BackupNames {
         return name
     }
 
-    /// Code that restores the database must pass these to `remember` afterwards.
+    /// Returns the names used so far. Code that restores the database must pass them to `remember` afterwards.
     func used() throws -> Set<String> { try used(with: filesOfTasks()) }
 
     private func used(with filesOfTasks: [String]) throws -> Set<String> {

@@ -86,13 +86,13 @@ enum Cluster {
 
     // MARK: Dumps (server-behaviour 11.3)
 
-    /// What is due next, in the order in which it will run.
+    /// Lists the planned runs in the order in which they will happen.
     private static func scheduleQueue(_ request: Request) throws -> HTTPResponse {
         let queue = try Schedules(engine: request.api.engine, db: request.db, source: JobRuns.number).queue(limit: 1000)
         return .success(.array(queue.map { ["jobId": .int($0.job), "executionTime": .string($0.dueAt.rfc3339())] }))
     }
 
-    /// One node has all jobs, in one queue.
+    /// The mock has a single node, so one queue holds all jobs.
     private static func jobQueues(_ request: Request) throws -> HTTPResponse {
         let bounds = try request.db.first("SELECT MIN(id), MAX(id) FROM jobs WHERE date_deleted IS NULL") {
             ($0[0] as Int64?, $0[1] as Int64?)

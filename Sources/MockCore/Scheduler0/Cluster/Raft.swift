@@ -19,11 +19,13 @@ struct Raft {
     let engine: Engine
     let db: Database
 
-    /// The role under the first fault that takes the leadership from this node.
+    /// This node's role. It is the leader unless a fault in effect gives it another role, and the first such fault
+    /// wins.
     var role: Role {
         for fault in engine.faults.active where fault.isInEffect(at: engine.clock.now) {
             guard let role = (fault.effect as? AdmissionFault)?.role else { continue }
-            // `starting` counts health checks too, so the check that asks may itself be the last skipped request.
+            // The fault `starting` also counts health checks, so the current check may be the last request that `after`
+            // skips. The role therefore changes only once the fault has applied.
             if role == .shutdown, fault.rule.after > 0, fault.applied == 0 { continue }
             return role
         }
@@ -34,12 +36,12 @@ struct Raft {
 
     func term() throws -> Int64 { try Self.firstTerm + pastElections() + Self.elections(in: engine.faults.active) }
 
-    /// The elections of the faults that have been switched off.
+    /// Returns the number of elections caused by faults that have since been switched off.
     func pastElections() throws -> Int64 { try engine.number("past_elections", db) }
 
     func setPastElections(_ count: Int64) throws { try engine.keep("past_elections", min(count, 1_000_000_000), db) }
 
-    /// Keeps the term from falling when these faults are switched off.
+    /// Stores the elections that these faults caused, so that the term does not decrease when they are switched off.
     func keepElections(of faults: [ActiveFault]) throws {
         let count = Self.elections(in: faults)
         if count > 0 { try setPastElections(pastElections() + count) }

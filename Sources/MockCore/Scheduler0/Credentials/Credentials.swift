@@ -66,9 +66,9 @@ enum Credentials {
     /// The lifetime is 90 days by default, and is clamped to between 5 minutes and 90 days.
     /// Read in source: server-behaviour 4.2, POST expiry.
     private static func lifetime(_ seconds: Int64?) -> Span {
-        let most: Int64 = 90 * 86_400
-        guard let seconds, seconds != 0 else { return .seconds(most) }
-        return .seconds(min(max(seconds, 300), most))
+        let maxSeconds: Int64 = 90 * 86_400
+        guard let seconds, seconds != 0 else { return .seconds(maxSeconds) }
+        return .seconds(min(max(seconds, 300), maxSeconds))
     }
 
     /// Checks the right to grant admin, then for an empty list, then each scope.

@@ -10,7 +10,7 @@ enum SecretRotation {
         "rotateSecret": rotate, "rotateCredentialSecret": rotateCredentials,
     ]
 
-    /// The mock has no configuration to read a new key from: it makes the next one itself.
+    /// The mock has no configuration from which to read a new key, so it generates the next key itself.
     private static func rotate(_ request: Request) throws -> HTTPResponse {
         guard let sent = request.body else { throw Problem.bodyRequired(second: nil) }
         guard let json = try? sent.get(), let fields = try? Fields(json, structName: "Rotate"),

@@ -55,7 +55,7 @@ struct StoredCredential {
         try db.first("SELECT \(columns) FROM credentials WHERE api_key = ?", [key], StoredCredential.init)
     }
 
-    /// The credential of this account that is not deleted.
+    /// Finds a credential of this account, unless it has been deleted.
     static func find(id: Int64, account: Int64, in db: Database) throws -> StoredCredential? {
         try db.first(
             "SELECT \(columns) FROM credentials WHERE id = ? AND account_id = ? AND date_deleted IS NULL",

@@ -76,7 +76,7 @@ enum Executions {
             WHERE account_id = ? AND date_created >= ? AND date_created < ? GROUP BY 1, 2
             """, [window.start, bucket, request.accountID, window.start, window.end]
         ) { (Int($0[0] as Int64), $0[1] as Int64, $0[2] as Int64) }
-        // The real server's window is the wider one, since it has whole hours.
+        // Differences are checked over the real server's window, which is wider because it consists of whole hours.
         let hours = try AnalyticsWindow(request, bucket: 3_600_000)
         let hasRows = try request.db.count(
             "SELECT EXISTS (SELECT 1 FROM executions WHERE account_id = ? AND date_created >= ? AND date_created < ?)",

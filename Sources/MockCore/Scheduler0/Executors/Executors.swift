@@ -94,7 +94,8 @@ enum Executors {
 
     private static func ifSet(_ secret: String) -> String? { secret.isEmpty ? nil : secret }
 
-    /// A client that reads an executor again does not depend on the response to its update.
+    /// Withdraws the differences reported for this executor's updates. A client that reads the executor again does not
+    /// depend on the response to its update.
     private static func noteRead(of id: Int64, _ api: Scheduler0) {
         guard let count = api.quirkState.unreadUpdates.removeValue(forKey: id) else { return }
         api.differences.withdraw(.executorUpdateAnswersFirst, count: count)

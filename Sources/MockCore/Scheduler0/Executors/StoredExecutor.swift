@@ -69,8 +69,8 @@ struct StoredExecutor {
             [id, account, evenDeleted], StoredExecutor.init)
     }
 
-    /// Finds an executor of the request's account. The real server only hides a deleted executor from lists, and
-    /// `there` describes what it would do with one.
+    /// Finds an executor of the request's account. The real server only hides a deleted executor from lists. The
+    /// argument `evenDeleted` describes what it would do with one.
     static func find(_ id: Int64, _ request: Request, evenDeleted there: String) throws -> StoredExecutor? {
         guard let found = try find(id, account: request.accountID, in: request.db, evenDeleted: true) else {
             return nil

@@ -3,7 +3,7 @@ import OpenAPIContract
 import Scheduler0API
 package import WireJSON
 
-/// The fault `other-jobs`.
+/// The fault `other-jobs`, which adds other people's jobs to the API's responses.
 struct OtherJobsFault: RequestFaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation]
 
@@ -30,7 +30,7 @@ struct OtherJobs {
 
     fileprivate static let author: JSON = "someone-else"
     fileprivate static let firstID: Int64 = 9_000_001
-    /// The key of the one state that `OldRule.accountsShareOtherJobs` has.
+    /// Under `OldRule.accountsShareOtherJobs`, all accounts share one state, which is stored under this key.
     fileprivate static let anyAccount: Int64 = 0
 
     /// How many of the account's latest jobs are searched for secrets.
@@ -77,7 +77,8 @@ struct OtherJobs {
     /// Returns whether the ID was that of an invented job.
     func delete(_ id: Int64) throws -> Bool { try find(id).map { _ in state.deleted.insert(id).inserted } == true }
 
-    /// A job's data may repeat a secret that only another job or an executor shows to be one.
+    /// Returns the row without the secrets in its data. The account's other jobs and its executors are searched too,
+    /// because a value may be recognisable as a secret only from how they use it.
     private func model(from row: JSON) throws -> JSON {
         guard var row = row.objectValue, let data = row["data"]?.stringValue else { return row }
         let account = try request.accountID, db = request.db
@@ -142,7 +143,8 @@ extension JSON {
     }
 }
 
-/// The accounts' states as a recording's checkpoint has them. Up to 0.2.0 it had one object instead of a list.
+/// Converts the accounts' states to and from the JSON of a recording's checkpoint. Up to version 0.2.0, a checkpoint
+/// had one object instead of a list.
 extension [Int64: OtherJobs.State] {
     init(json: JSON) {
         self = [:]

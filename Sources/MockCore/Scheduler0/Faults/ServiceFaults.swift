@@ -54,7 +54,7 @@ struct UnfinishedTaskFault: FaultEffect {
     static let conditions: [FaultCondition] = [.task]
 }
 
-/// The fault `job-gone`.
+/// The fault `job-gone`, which deletes a job just before a request updates it.
 struct GoneJobFault: RequestFaultEffect {
     static let conditions: [FaultCondition] = [.method, .path, .operation, .job]
 

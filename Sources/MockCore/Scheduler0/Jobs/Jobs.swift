@@ -119,7 +119,7 @@ enum Jobs {
         if try isDeletedByFault(id, request),
             !request.api.isOnElseReport(.deletedJobsComeBack, when: .status(200), back)
         {
-            // Throwing would roll the deletion back.
+            // The error is returned, because throwing it would roll the deletion back.
             return request.api.response(to: .jobUnknown)
         }
         let project = try updatedProject(body, stored, request)

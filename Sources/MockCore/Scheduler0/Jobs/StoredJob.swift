@@ -14,7 +14,7 @@ struct StoredJob {
     var dateCreated: Instant
     var dateModified: Instant?
     var dateDeleted: Instant?
-    /// The instant of the last run; nil before the first.
+    /// The time of the last run, or nil if the job has not run yet.
     var lastRun: Instant?
 
     subscript<Value>(dynamicMember member: WritableKeyPath<JobValues, Value>) -> Value {

@@ -42,10 +42,10 @@ struct ListIndex: Hashable {
     func make(_ request: Request) throws {
         let db = request.db
         guard !request.api.listIndexes.contains(self) else { return }
-        let mostRows = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
-        guard try !db.isInMemory || db.count(mostRows) >= Self.fewRows else { return }
+        let idRangeQuery = "SELECT (SELECT MAX(id) FROM \(table)) - (SELECT MIN(id) FROM \(table))"
+        guard try !db.isInMemory || db.count(idRangeQuery) >= Self.fewRows else { return }
         try db.run(sql)
-        // Other methods run in a transaction, whose rollback would remove the index again.
+        // The index is remembered only for a GET. Other methods run in a transaction, whose rollback would remove it.
         if request.call.method == "GET" { request.api.listIndexes.insert(self) }
     }
 

@@ -27,7 +27,7 @@ enum Leases {
 
     private static let columns = Column.list
 
-    /// What `GET /__admin/local-executors` shows.
+    /// Returns the body of `GET /__admin/local-executors`.
     static func overview(_ db: Database, now: Instant) throws -> JSON {
         .array(
             try db.all(

@@ -6,7 +6,7 @@ public struct APIDocument: Sendable {
     /// The exact contents of `openapi.json`.
     public var bytes: [UInt8] { Embedded.openapi }
     public let contract: OpenAPIDocument
-    /// Its operations with their handlers, bound once for all worlds.
+    /// The document's operations with their handlers. They are bound once, and all worlds share them.
     let routes: Routes
 
     /// The document compiled into this binary.
@@ -22,8 +22,9 @@ extension APIDocument {
     /// `contract` has no examples. Few servers need them, so the text is parsed again at the first use.
     private static let source = (try? JSON.parse(Embedded.openapi)) ?? .null
 
-    /// An example of a response's body, or nil if there is none. Those of the profile `server` go with its quirk
-    /// of error objects. One with an object in `data` is preferred, because the usual error has a string there.
+    /// Returns an example of a response's body, or nil if there is none. The examples for the profile `server` apply
+    /// when the quirk `error-objects` is on. An example with an object in `data` is preferred, because the usual error
+    /// response has a string in that field.
     static func example(of operation: OpenAPIContract.Operation, status: Int, in api: Scheduler0) -> JSON? {
         func resolved(_ node: JSON?) -> JSON? {
             guard let reference = node?["$ref"]?.stringValue else { return node }

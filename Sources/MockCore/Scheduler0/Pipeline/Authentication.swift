@@ -30,9 +30,9 @@ struct Authentication {
         let found = entry.credential
         guard found.dateDeleted == nil, serves(found) else { return nil }
         let still = "the real server still accepts an archived credential"
-        // The nightly clean-up archives expired credentials, and the real server refuses those too.
-        let statusThere = found.hasExpired(at: now) ? Problem.credentialExpired.status : 200
-        if found.archived, !api.isOnElseReport(.archivedAuthenticates, when: .status(statusThere), still) {
+        // The nightly clean-up archives expired credentials, and the real server still rejects those as expired.
+        let realStatus = found.hasExpired(at: now) ? Problem.credentialExpired.status : 200
+        if found.archived, !api.isOnElseReport(.archivedAuthenticates, when: .status(realStatus), still) {
             throw Problem.credentialArchived
         }
         if found.hasExpired(at: now) { throw Problem.credentialExpired }

@@ -12,13 +12,13 @@ final class CredentialCache {
         func matches(_ secret: String) -> Bool { constantTimeEqual(Array(secret.utf8), self.secret) }
     }
 
-    private static let mostEntries = 1000
+    private static let maxEntries = 1000
     private var entries: [String: Entry] = [:]
 
     func find(key: String, _ db: Database) throws -> Entry? {
         if let known = entries[key] { return known }
         guard let entry = try StoredCredential.find(key: key, in: db).map(Entry.init) else { return nil }
-        if entries.count >= Self.mostEntries { forget() }
+        if entries.count >= Self.maxEntries { forget() }
         entries[key] = entry
         return entry
     }

@@ -6,7 +6,7 @@ import WireJSON
 package struct OldCall {
     /// For example, `POST /prompt`.
     package let form: String
-    /// Names the successor.
+    /// A sentence that tells the user what has replaced this form.
     package private(set) var advice: String
 
     package init?(_ request: APIRequest) {

@@ -43,8 +43,8 @@ extension Scheduler0 {
                 }
                 route.handler = handler
             }
-            let answer = runHandler(request, route: route, parameters: parameters)
-            guard case .response(var response) = answer else { return answer }
+            let result = runHandler(request, route: route, parameters: parameters)
+            guard case .response(var response) = result else { return result }
             if handlers == nil { response.operation = operation }
             return .response(response)
         }
@@ -135,10 +135,10 @@ extension Scheduler0 {
     /// Runs a handler in one transaction. A successful write advances the Raft index.
     private func write(_ route: Route, _ request: Request) throws -> HandlerResult {
         try engine.transaction(request.db) {
-            let answer = try route.handler(request).result
-            if case .response(let response) = answer, response.status >= 400 { return answer }
+            let result = try route.handler(request).result
+            if case .response(let response) = result, response.status >= 400 { return result }
             try countWrite(request.db)
-            return answer
+            return result
         }
     }
 

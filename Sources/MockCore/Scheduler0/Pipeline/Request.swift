@@ -31,7 +31,7 @@ struct Request {
     var apiLevel: APILevel { account?.apiLevel ?? api.options.apiLevel }
 }
 
-/// What the pipeline knows of the account of a request.
+/// The ID and API level of the account that a request is for.
 struct AccountContext: Hashable {
     let id: Int64
     let apiLevel: APILevel

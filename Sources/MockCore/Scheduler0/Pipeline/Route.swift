@@ -14,10 +14,12 @@ struct Route {
     let isOpen: Bool
     /// Whether `x-account-header` is `required`.
     let needsAccount: Bool
-    /// `x-account-read-by-handler`: the real server's middleware does not ask for the account header here.
+    /// Whether `x-account-read-by-handler` is set, which means that the real server's middleware does not require the
+    /// account header for this operation.
     let handlerReadsAccount: Bool
     let writes: Bool
-    /// `x-bypasses-leader-check`: the node handles the request even if it is not the leader.
+    /// Whether `x-bypasses-leader-check` is set, which means that a node handles the request even if it is not the
+    /// leader.
     let bypassesLeaderCheck: Bool
     var handler: Handler
 }
@@ -26,7 +28,8 @@ struct Route {
 struct Routes {
     let byID: [String: Route]
 
-    /// Binds each operation to its handler; `x-alias-of` names the operation whose handler serves.
+    /// Binds each operation to its handler. An operation with `x-alias-of` may use the handler of the operation it
+    /// names.
     init(_ document: OpenAPIDocument, handlers: [String: Handler]) throws {
         var byID: [String: Route] = [:]
         for operation in document.operations {

@@ -1,6 +1,7 @@
 extension Scheduler0 {
-    /// Returns whether the quirk is on, and otherwise notes a difference that `there` describes. Call it only where the
-    /// quirk would change the outcome. For a difference in format alone, use `markTriggered` or `quirks`.
+    /// Returns whether the quirk is on, and otherwise notes a difference. `there` describes what the real server would
+    /// do. Call it only where the quirk would change the outcome. For a difference in format alone, use `markTriggered`
+    /// or `quirks`.
     func isOnElseReport(
         _ quirk: Quirk, when condition: Differences.Condition = .taken, at pointer: String = "",
         _ there: @autoclosure () -> String
@@ -8,11 +9,12 @@ extension Scheduler0 {
         differences.isOnElseReport(quirk, of: quirks, when: condition, at: pointer, there)
     }
 
-    /// Whether the quirk is on, at a place where it changes something. Unlike `isOnElseReport`, it reports no difference.
+    /// Returns whether the quirk is on, and if so records that it was triggered. Call it only where the quirk changes
+    /// the outcome. Unlike `isOnElseReport`, it reports no difference.
     @discardableResult
     func markTriggered(_ quirk: Quirk) -> Bool { differences.markTriggered(quirk, of: quirks) }
 
-    /// The error response, with the quirks of its format counted as met.
+    /// Builds the error response, and records the quirks that change its format as triggered.
     func response(to problem: Problem) -> HTTPResponse {
         if problem.allowed != nil { markTriggered(.noAllowHeader) }
         if problem.objectThere != nil { markTriggered(.errorObjects) }

@@ -30,7 +30,7 @@ struct StoredProject {
         dateModified = row[.dateModified]
     }
 
-    /// The project of the request's account that is not deleted.
+    /// Finds a project of the request's account, unless it has been deleted.
     static func find(_ id: Int64, _ request: Request) throws -> StoredProject? {
         try request.db.first(
             "SELECT \(columns) FROM projects WHERE id = ? AND account_id = ? AND date_deleted IS NULL",

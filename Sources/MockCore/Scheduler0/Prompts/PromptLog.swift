@@ -18,7 +18,7 @@ enum PromptLog {
     }
 
     /// The number of log entries to keep, for all accounts together.
-    private static let most: Int64 = 100_000
+    private static let maxEntries: Int64 = 100_000
 
     /// Returns the ID of the new row.
     @discardableResult
@@ -32,7 +32,7 @@ enum PromptLog {
                 request.accountID, entry.kind.rawValue, entry.prompt, entry.provider, entry.model, entry.output,
                 entry.inputTokens, entry.outputTokens, entry.status, entry.error, request.now,
             ])
-        try request.db.prune("prompt_requests", newest: id, keeping: most)
+        try request.db.prune("prompt_requests", newest: id, keeping: maxEntries)
         return id
     }
 

@@ -119,7 +119,8 @@ struct PromptPipeline {
         return request.has(.promptSizesLast)
     }
 
-    /// Only clients of level 1.2 know the routes under `/ai`, and at that level the classifier decides first.
+    /// Reports a difference if the classifier, which level 1.0 skips, would have rejected the prompt. Only clients of
+    /// level 1.2 use the routes under `/ai`, and at that level the classifier runs first.
     private func reportSkippedClassifier(_ body: PromptBody) {
         guard request.apiLevel == .v1_0, request.operation.id != Prompts.oldOperation else { return }
         let classified = PromptEngine.classified(body.prompt)
@@ -132,7 +133,7 @@ struct PromptPipeline {
         }
     }
 
-    /// The world's clock, or `X-Mock-Now` for this one request.
+    /// Returns the time in the request's `X-Mock-Now` header, or else the world's time.
     private func now() throws -> Instant {
         guard let text = request.call.header("X-Mock-Now") else { return request.now }
         guard let instant = Instant(rfc3339: text) else { throw Problem.queryInvalid("X-Mock-Now (expected RFC3339)") }

@@ -4,7 +4,7 @@ public import WireJSON
 
 /// The output of the `prompt` command, which runs the schedule generator without an account, a quota or a log.
 public struct PromptPreview: Sendable {
-    /// The job configurations as `POST /prompt` has them, or the object of its 422.
+    /// The job configurations as `POST /prompt` returns them, or the object of its 422 response.
     public let json: JSON
     public let isRefused: Bool
 

@@ -146,7 +146,7 @@ enum PromptScheduling {
         if let zone = body.timezone.flatMap(Zone.init(identifier:)) {
             body.timezoneOffset = Int64(zone.offsetSeconds(at: request.now))
         }
-        // The caller has sent neither the spec nor the dates that the usual advice is about.
+        // The usual advice is about a spec and dates, which this caller did not write, so it gets other advice.
         let advice =
             "Use POST /ai/prompt, and create the job yourself with six fields and a startDate that matches them."
         return try request.api.differences.advising(advice) {

@@ -1,11 +1,11 @@
 import WireJSON
 
-/// What a test logs in with: the seed's first usable credential and the operator's login.
+/// Finds the login that a test uses, which consists of the seed's first usable credential and the operator's login.
 struct SeedLogin {
     let api: Scheduler0
     let db: Database
 
-    /// Remembers the row just inserted as the first of its list in the seed. IDs need not be in order there.
+    /// Remembers the row just inserted as the first of its list, because a seed need not list its rows in order of ID.
     func noteFirstRow(of table: String) throws {
         guard table == "credentials" || table == "accounts" else { return }
         try api.engine.keep("first_of_\(table)", try db.count("SELECT COALESCE(MAX(id), 0) FROM \(table)"), db)

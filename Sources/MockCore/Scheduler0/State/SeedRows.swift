@@ -57,7 +57,8 @@ final class SeedRows {
         var warnings = executors.map {
             "\(reader.file): at /executors/\($0): webhookUrl is missing, so its jobs fail unless it is given outcomes"
         }
-        // Flask-APScheduler needs no key. Saved state always has that list.
+        // A seed with `flaskJobs` gets no warning, because Flask-APScheduler needs no key. A saved state always has
+        // that list.
         let needsKey = !lists.contains("flaskJobs") && reader.file != "empty"
         if needsKey, try number("SELECT id FROM credentials LIMIT 1") == nil {
             warnings.append(
@@ -67,7 +68,7 @@ final class SeedRows {
         return warnings
     }
 
-    /// Plans what the document leaves open: next runs, monthly resets and the nightly clean-up.
+    /// Plans the next runs, monthly resets and nightly clean-up that the document does not specify.
     func plan() throws {
         let planner = Planner(api: api, db: db)
         try planner.planMissing()
@@ -96,7 +97,8 @@ final class SeedRows {
         try reportSpec(of: row)
     }
 
-    /// Only a job that will run can differ from the real server.
+    /// Reports a seeded spec that the real server would read differently. Inactive jobs do not run, so they are
+    /// skipped.
     private func reportSpec(of row: JSONObject) throws {
         guard let spec = row["spec"]?.stringValue, !spec.isEmpty, !api.timetables.isPortable(spec),
             let id = row["id"]?.intValue, let job = try StoredJob.find(id, in: db), job.status == .active

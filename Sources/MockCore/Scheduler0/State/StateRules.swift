@@ -28,7 +28,7 @@ struct StateRules {
         }
     }
 
-    /// Names the reference that the database rejected.
+    /// Throws an error that names the missing row, if the database has rejected this row for referring to one.
     func checkReferences(_ row: JSONObject, pointer: String, in source: StateSource) throws {
         for kind in ["account", "project", "executor", "job"] {
             guard let id = row["\(kind)Id"]?.intValue,
@@ -43,8 +43,8 @@ struct StateRules {
         }
     }
 
-    /// The indices of hand-written webhook executors whose every run would fail.
-    /// Exported state always has the field and a creation date.
+    /// Returns the indices of hand-written webhook executors that have no URL, so that every run would fail. An
+    /// exported executor always has `webhookUrl` and `dateCreated`, and so is never included.
     func executorsWithoutURL(in source: StateSource) throws -> [Int] {
         var places: [Int] = []
         _ = try source.rows(of: "executors") { index, row in

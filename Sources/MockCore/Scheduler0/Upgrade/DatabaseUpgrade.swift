@@ -26,7 +26,7 @@ struct DatabaseUpgrade {
             try keepCopy(of: file)
             // The converted file has unencrypted secrets, so only its owner may read it.
             for name in [path, "\(path)-wal"] where FileManager.default.fileExists(atPath: name) {
-                // Only the owner may change the mode, and some file systems have none.
+                // A failure is ignored, because only the owner may change the mode and some file systems have no modes.
                 try? FileManager.default.setAttributes([.posixPermissions: 0o600], ofItemAtPath: name)
             }
             try converted.copy(to: file)

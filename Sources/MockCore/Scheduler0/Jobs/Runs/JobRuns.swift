@@ -7,7 +7,7 @@ final class JobRuns: JobSource {
     static let number: Int64 = 0
     static let mostRunsASecond: Int64 = 1
 
-    /// What firing needs to know of a job and its executor.
+    /// The fields of a job and its executor that are needed to run the job.
     struct Job {
         let accountID: Int64
         let projectID: Int64
@@ -222,7 +222,7 @@ final class JobRuns: JobSource {
         {
             return
         }
-        // A paused job has no next run, even where the real server leaves it in the queue.
+        // The log shows no next run for a paused job, even if the real server would leave the job in the queue.
         let isPaused = run.isManual && !run.job.isActive
         try ExecutionLog(db: db).attempted(run, outcome, next: isPaused ? nil : next)
     }
@@ -249,7 +249,7 @@ final class JobRuns: JobSource {
 private struct RealRetries {
     /// The number of executor calls that the real server logs as one attempt.
     let round: Int64
-    /// The most executor calls that one run makes.
+    /// The maximum number of executor calls in one run.
     let calls: Int64
 
     init(_ job: JobRuns.Job, retryMax: Int64) {

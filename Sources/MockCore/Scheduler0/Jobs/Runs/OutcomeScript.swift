@@ -27,14 +27,14 @@ enum OutcomeScript {
         try db.count("SELECT COUNT(*) FROM executors WHERE id = ? AND date_deleted IS NULL", [executor]) == 1
     }
 
-    /// The executor's script and how many of its outcomes have been used.
+    /// Returns the executor's script and the number of its outcomes that have been used.
     static func find(executor: Int64, _ db: Database) throws -> (JSON, Int64)? {
         try db.first("SELECT script, position FROM outcome_scripts WHERE executor_id = ?", [executor]) {
             (try JSON.parse($0[0] as String), $0[1] as Int64)
         }
     }
 
-    /// The scripts after which no webhook is sent any more.
+    /// Returns the scripts whose `then` is not `live`, so that their executor never returns to sending webhooks.
     static func endless(_ db: Database) throws -> [(executor: Int64, then: String)] {
         let scripts = try db.all("SELECT executor_id, script FROM outcome_scripts ORDER BY executor_id") { row in
             let script = ControlValues(try JSON.parse(row[1] as String))
@@ -43,7 +43,7 @@ enum OutcomeScript {
         return scripts.filter { $0.then != "live" }
     }
 
-    /// The next step of the executor's script; nil when it has none.
+    /// Consumes and returns the next step of the executor's script, or returns nil if the executor has no script.
     static func take(_ executor: Int64, _ db: Database) throws -> Step? {
         guard let (json, position) = try find(executor: executor, db) else { return nil }
         let script = ControlValues(json)

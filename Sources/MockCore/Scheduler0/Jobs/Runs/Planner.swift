@@ -9,7 +9,8 @@ struct Planner {
     private var now: Instant { api.engine.clock.now }
     private var schedules: Schedules { Schedules(engine: api.engine, db: db, source: JobRuns.number) }
 
-    /// Plans the next run after a job was made or changed. A run that has begun is left alone: its end plans the next.
+    /// Plans the next run after a job was created or changed. A run that has begun is left alone, because the next run
+    /// is planned when it ends.
     func plan(job id: Int64) throws {
         guard let job = try StoredJob.find(id, in: db, evenDeleted: true) else { return }
         guard let old = try schedules.find(job: id) else {
@@ -21,7 +22,7 @@ struct Planner {
         if next == nil { _ = try endIfOver(job) }
         if old.runAt == next, old.dueAt == next { return }
         try schedules.change(job: id, next: next, version: old.version)
-        // A job that was paused and resumed before its run already has this row.
+        // If the run's time is unchanged, as after a pause and a resume, the execution log already has its row.
         if old.runAt != next { try note(job, next: next, version: old.version) }
     }
 
@@ -75,7 +76,7 @@ struct Planner {
     /// Reports how the real server would schedule a new or changed job differently.
     private func reportDifferences(of job: StoredJob, next: Instant?) {
         guard job.status == .active else { return }
-        if let (quirk, there) = firstRunThere(of: job) {
+        if let (quirk, there) = firstRunOnRealServer(of: job) {
             let documented = api.quirks.contains(quirk) ? documentedRun(of: job) : next
             var here: String { documented.map { "it first runs at \($0)" } ?? "it never runs" }
             if there != documented {
@@ -97,9 +98,9 @@ struct Planner {
         job.status == .active && job.dateDeleted == nil ? possibleRun(of: job) : nil
     }
 
-    /// The run from now on that the job has, or would have if it were active.
+    /// Returns the time of the job's next run, as if the job were active.
     func possibleRun(of job: StoredJob) -> Instant? {
-        if let (quirk, there) = firstRunThere(of: job), api.quirks.contains(quirk) { return there }
+        if let (quirk, there) = firstRunOnRealServer(of: job), api.quirks.contains(quirk) { return there }
         return documentedRun(of: job)
     }
 
@@ -108,7 +109,7 @@ struct Planner {
     }
 
     /// The real server's time for a recurring job's first run, and the quirk that selects that time.
-    private func firstRunThere(of job: StoredJob) -> (Quirk, Instant)? {
+    private func firstRunOnRealServer(of job: StoredJob) -> (Quirk, Instant)? {
         guard job.lastRun == nil, let there = timetable(of: job).firstThere(from: now, created: job.dateCreated) else {
             return nil
         }

@@ -42,7 +42,7 @@ struct Quota {
     /// The name under which the store keeps the `executionQuota` setting that the accounts' counts come from.
     private static let appliedName = "execution_quota"
 
-    /// Gives every account a full quota, and restarts the jobs that the last one stopped.
+    /// Gives every account a full quota, and restarts the jobs that were stopped when the previous quota ran out.
     func applySetting() throws {
         for account in try db.all("SELECT id FROM accounts WHERE id <> ?", [Accounts.systemID], { $0[0] as Int64 }) {
             let count = try monthly(account: account)
@@ -54,7 +54,7 @@ struct Quota {
         try noteApplied(api.options.executionQuota?.json ?? .null)
     }
 
-    /// Applies the setting to a seed, a saved state or a database that was written under another one.
+    /// Applies the setting if the seed, saved state or database was written with a different value of it.
     func applySettingIfChanged() throws {
         let setting = api.options.executionQuota?.json ?? .null
         if try api.engine.value(Self.appliedName, db) ?? "null" != setting.text { try applySetting() }
@@ -125,7 +125,7 @@ struct RealQuotaDeficit {
         counts[account] = (Int64(clamping: sum), quirk)
     }
 
-    /// Reports that a response shows another execution count than the real server's would.
+    /// Reports a difference if the real server would return another execution count for this account.
     func reportCount(_ api: Scheduler0, account: Int64) {
         guard let fewer = counts[account], fewer.count != 0 else { return }
         _ = api.isOnElseReport(fewer.because, "the real server has a different execution count for account \(account)")

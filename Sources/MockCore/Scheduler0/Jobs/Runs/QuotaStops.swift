@@ -13,7 +13,7 @@ struct QuotaStops {
     let api: Scheduler0
     let db: Database
 
-    /// Makes the jobs of an account without executions inactive.
+    /// Deactivates the jobs of an account whose quota is used up, and records them as stopped.
     func stop(account: Int64) throws {
         let now = api.engine.clock.now, planner = Planner(api: api, db: db)
         let waiting = Set(try Schedules(engine: api.engine, db: db, source: JobRuns.number).waiting())
@@ -21,7 +21,7 @@ struct QuotaStops {
             "SELECT id, spec <> '' FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'",
             [account]
         ) { (id: $0[0] as Int64, recurs: $0[1] as Bool) }
-        // A one-time job whose run has begun loses nothing.
+        // A one-time job whose run has begun misses no run, so it does not count as stopped.
         let jobs = active.filter { $0.recurs || waiting.contains($0.id) }
         for job in jobs { try db.run("INSERT OR REPLACE INTO quota_stops VALUES (?, ?)", [job.id, now]) }
         try planner.deactivateAll(ofAccount: account)
@@ -57,7 +57,7 @@ struct QuotaStops {
         return "The execution quota stopped \(stops.prefix(3).map(Self.words).joined(separator: ", "))\(more)."
     }
 
-    /// What `GET /__admin/quota` returns.
+    /// Returns the body of `GET /__admin/quota`.
     func overview() throws -> JSON {
         let stops = Dictionary(try stops().map { ($0.account, $0) }) { first, _ in first }
         let quota = api.options.executionQuota ?? .runs(Accounts.ordinaryExecutions)

@@ -16,7 +16,8 @@ struct ReportedResult {
     /// Call this after the report's row has been logged.
     func apply() throws {
         if !api.options.usesOldRule(.reportsAreOnlyAdded) { try giveToItsRun() }
-        // A row without a time counts for now, so a repeated one would pass for the awaited run's result.
+        // A report without a time is dated now. It is not recorded while a run of the job is awaited, because a
+        // repeated report would be mistaken for that run's result.
         if report.lastExecution == nil, api.engine.awaitedRuns.contains(where: { $0.job == job.id }) { return }
         try schedules.recordRun(job: job.id, at: time, state: outcome.rawValue)
         guard job.spec.isEmpty else { return }
@@ -35,7 +36,7 @@ struct ReportedResult {
         }
     }
 
-    /// A worker sends a row again if it got no response.
+    /// Whether this report was logged before. A worker sends a report again if it got no response.
     private func isRepeated() throws -> Bool {
         try db.count(
             """
@@ -54,7 +55,7 @@ struct ReportedResult {
             """, [job.accountID, job.id, time], StoredExecution.init)
         guard let row, row.state == Outcome.failure.rawValue else { return nil }
         var nextRuns = [row.nextExecution]
-        // A change of the job since then may have brought its next run forward.
+        // If the job was changed after that failure, its next run may have moved to an earlier time.
         if let changed = job.dateModified, changed >= row.dateCreated {
             let timetable = planner.timetable(of: job)
             nextRuns.append(timetable.first(from: changed, created: job.dateCreated, lastRun: row.lastExecution))
@@ -62,8 +63,8 @@ struct ReportedResult {
         return nextRuns.compactMap(\.self).allSatisfy { time < $0 } ? row.id : nil
     }
 
-    /// Whether the result is that of a past run which had none yet. A time that fits no such run, such as one from the
-    /// real clock, is taken to mean the current run.
+    /// Whether the report is for an earlier run that has no result yet. A report whose time fits no such run, for
+    /// example because it comes from the real clock, is taken to be for the current run.
     private func isOfEarlierRun() throws -> Bool {
         guard let plan = try schedules.find(job: job.id), plan.version > 1, let run = plan.runAt, time < run else {
             return false

@@ -15,11 +15,12 @@ struct Timetable {
     func first(from now: Instant, created: Instant, lastRun: Instant?) -> Instant? {
         guard let spec else { return once(from: now, lastRun: lastRun) }
         var earliest = max(start ?? now, now)
-        // A change at the very instant of a run must not repeat it.
+        // A job that is changed at the exact time of a run must not repeat that run.
         if let lastRun { earliest = max(earliest, lastRun + Self.tick) }
         guard let interval = spec.interval else { return within(spec.next(atOrAfter: earliest, in: zone)) }
         if let start, earliest == start { return within(start) }
-        // `@every` has no instants of its own: it counts from the start date, else from creation.
+        // An `@every` spec has no fixed times. It counts from the start date, or from the job's creation if there is
+        // none.
         let origin = Instant(seconds: (start ?? created).secondsRoundedDown)
         let steps = ((earliest - origin).milliseconds + interval.milliseconds - 1) / interval.milliseconds
         return within(spec.next(after: origin + interval * (max(1, steps) - 1), in: zone))
@@ -62,7 +63,7 @@ final class TimetableCache {
     private var specs: [String: CronSpec] = [:]
     private var portable: Set<String> = []
     private var zones: [String: Zone] = [:]
-    private static let mostEntries = 10_000
+    private static let maxEntries = 10_000
 
     init(quirks: Set<Quirk>) { self.quirks = quirks }
 
@@ -75,7 +76,7 @@ final class TimetableCache {
     func spec(_ text: String) -> CronSpec? {
         if let known = specs[text] { return known }
         guard let spec = try? quirks.storedCronSpec(text) else { return nil }
-        if specs.count >= Self.mostEntries { specs.removeAll() }
+        if specs.count >= Self.maxEntries { specs.removeAll() }
         specs[text] = spec
         return spec
     }
@@ -86,7 +87,7 @@ final class TimetableCache {
         guard let documented = try? CronSpec(parsing: text), (try? Quirk.all.cronSpec(text)) != nil,
             documented == (try? Set([Quirk.cronSecondsFirst]).cronSpec(text))
         else { return false }
-        if portable.count >= Self.mostEntries { portable.removeAll() }
+        if portable.count >= Self.maxEntries { portable.removeAll() }
         portable.insert(text)
         return true
     }

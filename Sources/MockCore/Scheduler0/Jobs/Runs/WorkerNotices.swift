@@ -1,10 +1,11 @@
 import CivilTime
 
-/// Remembers where the clock and a worker have missed each other, for the report of a failed test.
+/// Records the runs that a worker missed or did not report in time, for the report of a failed test.
 struct WorkerNotices {
-    /// For each executor, the interval of the plain advances in which its runs fell due without a lease.
+    /// For each executor, the interval covered by advances without `waitForWorkers` in which its runs fell due while it
+    /// held no lease.
     private var missedRuns: [Int64: (from: Instant, to: Instant)] = [:]
-    /// For each executor, the sentence about its first timeout.
+    /// For each executor, the message about its first timeout.
     private var timeouts: [Int64: String] = [:]
     /// The executors that an advance stopped waiting for, because they timed out or it was cut short.
     var abandoned: Set<Int64> = []
@@ -14,7 +15,7 @@ struct WorkerNotices {
         missedRuns[executor] = (missedRuns[executor]?.from ?? advance.from, advance.target)
     }
 
-    /// Returns the notice, unless the executor has one already.
+    /// Records a timeout and returns its message. Returns nil if the executor has timed out before.
     mutating func noteTimeout(of run: AwaitedRun, at now: Instant, under faults: [ActiveFault]) -> String? {
         guard timeouts[run.executor] == nil else { return nil }
         var advice =
@@ -31,8 +32,8 @@ struct WorkerNotices {
 
     func sentences(_ db: Database) throws -> [String] {
         let outrun = try missedRuns.filter { executor, advance in
-            // An advance is often shorter than the pause between two pulls. So a pull at its last instant also shows
-            // a running worker, and so do repeated pulls at its first.
+            // An advance is often shorter than the pause between two pulls. A worker therefore counts as running even
+            // if it pulled only at the advance's last instant, or more than once at its first.
             try db.count(
                 """
                 SELECT COUNT(*) > 1 OR TOTAL(date_created > ?) > 0 FROM pulls
