@@ -9,9 +9,9 @@ import NIOSSL
     import Darwin
 #endif
 
-/// Why another server cannot be reached, did not answer, or cannot be listened for, in a few words.
+/// Short messages that tell the user why a connection, a request or a bind has failed.
 ///
-/// The words of the libraries are for those who work on the libraries: some hold places in their source.
+/// The libraries' own messages are written for their developers, and some contain source locations.
 public enum NetworkErrorWords {
     public static func describe(_ error: any Error) -> String {
         switch error {
@@ -61,7 +61,7 @@ public enum NetworkErrorWords {
         return words.contains("WRONG_VERSION_NUMBER") ? "it does not speak TLS" : "the TLS handshake failed"
     }
 
-    /// Why a file cannot be opened, as the system says it or in our words.
+    /// Why a file cannot be opened. It is the system's message, unless this type has a plainer one.
     public static func words(errno: Int32) -> String { describe(errno: errno) ?? String(cString: strerror(errno)) }
 
     private static func describe(errno: Int32) -> String? {

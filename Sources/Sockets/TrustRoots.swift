@@ -12,11 +12,11 @@ import NIOSSL
     import Darwin
 #endif
 
-/// Which certificate authorities outgoing connections trust.
+/// The certificate authorities that outgoing connections trust.
 ///
-/// Those of the system, with `SSL_CERT_FILE` and `SSL_CERT_DIR` as OpenSSL reads them: each stands in for its part of the
-/// system's, so that only both together replace it, and of a folder the files count that `openssl rehash` has named
-/// (`5ad8a5d6.0`). A file given by `--ca-file` is trusted besides.
+/// These are the system's, and those in `--ca-file`. `SSL_CERT_FILE` and `SSL_CERT_DIR` are read as OpenSSL reads them:
+/// each overrides only its own part of the system's roots, so it takes both to replace them. In a folder, only the
+/// files that `openssl rehash` has named are read, such as `5ad8a5d6.0`.
 public struct TrustRoots: Sendable {
     /// Why certificates cannot be used, in one line for the person who named them.
     public struct Fault: Error, Hashable, CustomStringConvertible {
@@ -26,7 +26,7 @@ public struct TrustRoots: Sendable {
     private let replacesSystem: Bool
     private let files: [String]
     private let folders: [String]
-    /// Of `--ca-file`.
+    /// The certificates in `--ca-file`.
     let certificates: [NIOSSLCertificate]
 
     /// - Parameters:
@@ -42,14 +42,15 @@ public struct TrustRoots: Sendable {
         certificates = try caFile.map(Self.certificates(in:)) ?? []
     }
 
-    /// For every TLS connection to another server. Reads all certificates: some milliseconds.
+    /// Creates the context for outgoing TLS connections. It reads all certificates, which takes some milliseconds.
     func tlsContext(_ identity: TLSIdentity?) throws -> NIOSSLContext {
         var configuration = ClientTLS.configuration(identity)
         let paths = files + folders.flatMap(Self.hashedFiles)
-        // As OpenSSL does, what cannot be read is passed over: the others may be all that is needed.
+        // Unreadable files are skipped, as OpenSSL does, because the other certificates may be enough.
         let found = paths.flatMap { (try? NIOSSLCertificate.fromPEMBytes(Self.pemText(at: $0))) ?? [] }
         configuration.additionalTrustRoots = [.certificates(found + certificates)]
-        // With those of the system it fails where there are none, as in an empty container: the others count all the same.
+        // Loading the system's roots fails if there are none, as in an empty container. The other roots are then used
+        // alone.
         if !replacesSystem, let context = try? NIOSSLContext(configuration: configuration) { return context }
         configuration.trustRoots = .certificates([])
         return try NIOSSLContext(configuration: configuration)

@@ -1,7 +1,7 @@
 import NIOCore
 import NIOHTTP1
 
-/// One request and what comes of it. Lives on the event loop of its connection.
+/// Sends one request and collects its response. Use it only on the event loop of its connection.
 final class ClientExchange {
     let head: HTTPRequestHead
     let body: [UInt8]
@@ -12,10 +12,11 @@ final class ClientExchange {
     private let promise: EventLoopPromise<HTTPClient.Answer>
     private var timers: [Scheduled<Void>] = []
     private var connection: ExchangeConnection?
-    /// Whether the connection has carried another call before: its end may then only mean that the server had closed it.
+    /// Whether the connection is reused. If such a connection closes, the server may only have closed it for being
+    /// idle.
     private(set) var isOnKeptConnection = false
     private var repeatedAfter: String?
-    /// There once the head of the response is.
+    /// This is nil until the head of the response has arrived.
     private var answer: HTTPClient.Answer?
     private var isOver = false
     private var holdsSlot = false
@@ -85,7 +86,7 @@ final class ClientExchange {
                 let pipeline = try result.get().pipeline.syncOperations
                 self.carry(on: try pipeline.handler(type: ExchangeConnection.self))
             } catch ChannelError.connectTimeout where self.client.pacer != nil && !self.isOver {
-                // Nothing has been sent yet.
+                // Nothing has been sent yet, so it is safe to try again.
                 self.connectTimeouts += 1
                 self.connect()
             } catch {
@@ -105,13 +106,13 @@ final class ClientExchange {
     func take(_ head: HTTPResponseHead) {
         switch head.status.code {
         case ..<100: end(.failure(.unanswered("answered with \(head.status.code), which is no status")))
-        // Interim responses: the one that counts follows.
+        // Interim responses are skipped, because the final response follows.
         case 100, 102..<200: break
         default:
             answer = HTTPClient.Answer(
                 status: Int(head.status.code), headers: head.headers.map { (name: $0.name, value: $0.value) },
                 repeatedAfter: repeatedAfter)
-            if case .beginning(_, let limit) = reading { end(after: TimeAmount(limit)) { self.whatIsHere } }
+            if case .beginning(_, let limit) = reading { end(after: TimeAmount(limit)) { self.partialResult } }
         }
     }
 
@@ -119,11 +120,11 @@ final class ClientExchange {
         if let receiver, answer?.status == 200 { return receiver(Array(bytes.readableBytesView)) }
         let room = reading.limitBytes - (answer?.body.count ?? 0)
         answer?.body.append(contentsOf: bytes.readableBytesView.prefix(room))
-        if bytes.readableBytes > room { end(whatIsHere) }
+        if bytes.readableBytes > room { end(partialResult) }
     }
 
-    /// Of a response that is longer than wanted, or does not come to its end.
-    private var whatIsHere: Result<HTTPClient.Answer, HTTPClient.Failure> {
+    /// The result for a response that exceeds the size limit, or does not finish.
+    private var partialResult: Result<HTTPClient.Answer, HTTPClient.Failure> {
         switch (reading, answer) {
         case (.beginning, let answer?): .success(answer)
         case (.beginning, nil): .failure(.timedOut)
@@ -131,24 +132,25 @@ final class ClientExchange {
         }
     }
 
-    /// The response is complete; its connection is the next call's.
+    /// Ends the exchange with its complete response, and leaves the connection open for the next request.
     func takeEnd() {
         connection = nil
         if let answer { end(.success(answer)) }
     }
 
-    /// Sends the request again if it met the end of a reused connection. Only reads are given such a connection.
+    /// Sends the request again if a reused connection closed before the response. Only reads reuse connections.
     func connectionClosed(_ error: (any Error)?) {
         connection = nil
         guard !isOver else { return }
-        if answer != nil, case .beginning = reading { return end(whatIsHere) }
+        if answer != nil, case .beginning = reading { return end(partialResult) }
         let words = error.map(NetworkErrorWords.describe) ?? "the connection was closed before the answer was complete"
         guard isOnKeptConnection, answer == nil else { return end(.failure(.unanswered(words))) }
         repeatedAfter = words
         connect()
     }
 
-    /// The first end counts. A connection that still belongs to the call is closed: the rest of the response is in it.
+    /// Completes the exchange; later calls do nothing. If the exchange still holds its connection, that is closed,
+    /// because the rest of the response may arrive on it.
     func end(_ result: Result<HTTPClient.Answer, HTTPClient.Failure>) {
         guard !isOver else { return }
         isOver = true

@@ -8,7 +8,7 @@ import Synchronization
 final class ConnectionPacer: Sendable {
     /// The backlog of Python's `http.server`.
     private static let slots = 5
-    /// Short, so that requests that hang do not hold up the others.
+    /// This is short, so that requests that hang do not hold up the others.
     static let holdLimit = TimeAmount.milliseconds(10)
 
     private struct Queue {
@@ -38,7 +38,7 @@ final class ConnectionPacer: Sendable {
             if queues[server]?.active == 0 { queues[server] = nil }
             return nil
         }
-        // Not inline: a long queue of cancelled calls would recurse.
+        // The promise is not fulfilled inline, because a long queue of cancelled requests would recurse.
         if let next { next.futureResult.eventLoop.execute { next.succeed() } }
     }
 }

@@ -10,9 +10,10 @@ public final class Dialer: Sendable {
     private let environment: [String: String]?
     private let identity: TLSIdentity?
     private let proxy: ForwardProxy?
-    /// Added to every request.
+    /// These headers are added to every request.
     package let headers: [(name: String, value: String)]
-    /// Made for the first https address: reading the roots takes longer than a call.
+    /// This is created at the first https connection, because reading the root certificates takes longer than a
+    /// request.
     private let tls = Mutex<(context: NIOSSLContext, given: [NIOSSLCertificate])?>(nil)
 
     /// - Parameters:
@@ -33,10 +34,10 @@ public final class Dialer: Sendable {
         self.headers = headers
     }
 
-    /// Connects on the event loop of whoever needs the connection, without a hop between the two. Framing and interim
-    /// answers pass as they come.
+    /// Opens a connection on the caller's event loop, which avoids a hop between threads. The pipeline adds no framing
+    /// headers, and passes interim responses on.
     ///
-    /// - Parameter setUp: Adds what is to read the responses; called on the event loop.
+    /// - Parameter setUp: Adds the handlers that read the responses. It is called on the event loop.
     public func connect(
         to server: HTTPAddress.Server, on eventLoop: any EventLoop, within limit: TimeAmount,
         setUp: @escaping @Sendable (any Channel) throws -> Void
@@ -66,7 +67,7 @@ public final class Dialer: Sendable {
             try self.addRewriter(for: server, to: channel)
             try setUp(channel)
             guard channel.isActive else { throw ChannelError.ioOnClosedChannel }
-            // The handlers were added after the channel's own event.
+            // The handlers were added after the channel became active, so they need that event again.
             try channel.pipeline.syncOperations.context(handlerType: LineEndingCheck.self).fireChannelActive()
             return channel.eventLoop.makeSucceededVoidFuture()
         }
@@ -153,7 +154,7 @@ public final class Dialer: Sendable {
 }
 
 extension NIOHTTPDecoderLimitConfiguration {
-    /// More than any server sends or takes, so that a refusal of a long head is the server's own.
+    /// Limits above those of any server, so that it is the server that rejects a long head, and never this parser.
     public static var beyondAnyServer: NIOHTTPDecoderLimitConfiguration {
         var limits = NIOHTTPDecoderLimitConfiguration()
         limits.maxHeaderFieldSize = 512 << 10

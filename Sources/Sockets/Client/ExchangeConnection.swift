@@ -3,12 +3,12 @@ import NIOHTTP1
 import NIOSSL
 import Synchronization
 
-/// A connection to another server, which carries one call after the other.
+/// A connection to another server, which carries one request at a time.
 final class ExchangeConnection: ChannelInboundHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias OutboundOut = HTTPClientRequestPart
 
-    /// Many servers close an idle connection after a few seconds, and a request that meets the close is lost.
+    /// Many servers close an idle connection after a few seconds, and a request that is sent at that moment is lost.
     private static let idleLimit = TimeAmount.seconds(1)
 
     let server: HTTPAddress.Server
@@ -41,14 +41,14 @@ final class ExchangeConnection: ChannelInboundHandler {
         context.writeAndFlush(wrapOutboundOut(.end(nil))).assumeIsolated().whenSuccess { self.isRequestOut = true }
     }
 
-    // MARK: - What comes in
+    // MARK: - Inbound events
 
     func handlerAdded(context: ChannelHandlerContext) { self.context = context }
 
     func handlerRemoved(context: ChannelHandlerContext) { self.context = nil }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        // Nothing was asked that this could answer.
+        // No request is in flight, so close the connection.
         guard let call else { return close() }
         switch unwrapInboundIn(data) {
         case .head(let head) where head.isIdleTimeout && call.isOnKeptConnection:
@@ -66,8 +66,8 @@ final class ExchangeConnection: ChannelInboundHandler {
         }
     }
 
-    /// Lets the server close first. The side that does keeps the connection in TIME_WAIT, and a client would run out of
-    /// ports.
+    /// Lets the server close first. The side that closes first keeps the connection in TIME_WAIT, and a client that
+    /// always did so would run out of ports.
     private func linger(_ eventLoop: any EventLoop) {
         idleTimer = eventLoop.assumeIsolated().scheduleTask(in: .milliseconds(20)) { self.close() }
     }
@@ -75,15 +75,15 @@ final class ExchangeConnection: ChannelInboundHandler {
     private func rest(_ eventLoop: any EventLoop) {
         guard idle.keep(self, eventLoop) else { return close() }
         idleTimer = eventLoop.assumeIsolated().scheduleTask(in: Self.idleLimit) {
-            // It may be due together with the next call, and then cancelling it comes too late.
+            // The timer may fire just as the next request begins, too late to be cancelled.
             if self.call == nil { self.close() }
         }
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // The end of TLS without a goodbye: whether the response was complete is for HTTP to say.
+        // The peer closed without a TLS close_notify. HTTP's own framing shows whether the response was complete.
         if case NIOSSLError.uncleanShutdown = error { return }
-        // The first one is the cause.
+        // Only the first error is kept, because later ones are its consequences.
         if self.error == nil { self.error = Self.cause(of: error, context) }
         close()
     }
@@ -105,7 +105,7 @@ final class ExchangeConnection: ChannelInboundHandler {
     }
 }
 
-/// Connections between two calls; the one used last is used next.
+/// The pool of idle connections. The most recently used one is reused first.
 final class IdleConnections: Sendable {
     private struct Entry {
         let id: ObjectIdentifier
@@ -123,7 +123,7 @@ final class IdleConnections: Sendable {
         state.withLock { $0.entries[server]?.popLast()?.connection }
     }
 
-    /// False when none is kept any more.
+    /// Adds the connection to the pool. Returns false if the pool has been closed.
     func keep(_ connection: ExchangeConnection, _ eventLoop: any EventLoop) -> Bool {
         let entry = Entry(id: ObjectIdentifier(connection), connection: NIOLoopBound(connection, eventLoop: eventLoop))
         let server = connection.server

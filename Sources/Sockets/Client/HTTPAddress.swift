@@ -6,9 +6,9 @@ import HTTPSyntax
     import Foundation
 #endif
 
-/// Where an http or https URL leads: to which server, and what is asked for there.
+/// An http or https URL, split into the server to connect to and the request target.
 public struct HTTPAddress: Hashable, Sendable {
-    /// A server, as connections are made to it.
+    /// The host and port to connect to, and whether to use TLS.
     public struct Server: Hashable, Sendable {
         public var usesTLS: Bool
         /// A name or an address, without the brackets of IPv6.
@@ -21,7 +21,7 @@ public struct HTTPAddress: Hashable, Sendable {
             self.port = port
         }
 
-        /// For the Host header: the port is left out where it goes without saying.
+        /// The value of the Host header. It omits the scheme's default port.
         public var authority: String {
             let name = host.contains(":") ? "[\(host)]" : host
             return port == (usesTLS ? 443 : 80) ? name : "\(name):\(port)"
@@ -32,7 +32,7 @@ public struct HTTPAddress: Hashable, Sendable {
     /// The path and the query, percent-encoded.
     public let target: String
 
-    /// Nil for what is no http or https URL, or has a port that cannot be.
+    /// Returns nil if the text is not an http or https URL, or if its port is out of range.
     public init?(_ text: String) { self.init(text, defaultHTTPPort: 80) }
 
     init?(_ text: String, defaultHTTPPort: Int) {

@@ -10,13 +10,13 @@ import NIOPosix
 public final class HTTPClient: Sendable {
     public struct Request: Sendable {
         public var method: String
-        /// Absolute, http or https.
+        /// An absolute http or https URL.
         public var url: String
         /// `Host`, `User-Agent` and `Content-Length` are added where they are missing.
         public var headers: [(name: String, value: String)]
         public var body: [UInt8]
         public var reading: Reading
-        /// Receives the body of a 200 piece by piece, instead of the response.
+        /// If this is set, it receives the body of a 200 piece by piece, and the returned response has an empty body.
         package var receiver: (@Sendable ([UInt8]) -> Void)?
 
         public init(
@@ -31,11 +31,12 @@ public final class HTTPClient: Sendable {
         }
     }
 
-    /// How much of a response's body counts.
+    /// How much of a response's body is read.
     public enum Reading: Sendable {
-        /// All of it: a longer one, or one that breaks off, is a failure.
+        /// Reads the whole body. The request fails if the body exceeds the limit or is cut short.
         case whole(limitBytes: Int)
-        /// What has come within that time of the head; the rest is not missed.
+        /// Reads up to the limit, for at most this long after the head has arrived. The rest is discarded without an
+        /// error.
         case beginning(limitBytes: Int, within: Duration)
 
         var limitBytes: Int {
@@ -62,7 +63,7 @@ public final class HTTPClient: Sendable {
     public enum Failure: Error, Hashable, CustomStringConvertible {
         case timedOut
         case cancelled
-        /// For a person: "nothing listens there".
+        /// The request failed for another reason. The string explains it to the user, as in "nothing listens there".
         case unanswered(String)
 
         public var description: String {
@@ -76,7 +77,7 @@ public final class HTTPClient: Sendable {
 
     let dialer: Dialer
     let idle = IdleConnections()
-    /// Set when every request gets a new connection.
+    /// This is nil if connections are reused. Otherwise every request opens a new one, and the pacer spreads them out.
     let pacer: ConnectionPacer?
 
     public convenience init(_ dialer: Dialer = Dialer()) { self.init(dialer, reusesConnections: true) }
@@ -87,12 +88,12 @@ public final class HTTPClient: Sendable {
         pacer = reusesConnections ? nil : ConnectionPacer()
     }
 
-    /// Closes the connections that are kept, and keeps none from now on.
+    /// Closes the idle connections, and stops keeping connections for reuse.
     public func close() { idle.close() }
 
     /// Sends a request and reads its response, whatever its status.
     ///
-    /// - Parameter limit: From now to the end of the response.
+    /// - Parameter limit: The time allowed from now until the end of the response.
     public func send(_ request: Request, within limit: Duration) async throws(Failure) -> Answer {
         guard !Task.isCancelled else { throw .cancelled }
         guard let address = HTTPAddress(request.url) else { throw .unanswered("its URL is not valid") }
@@ -119,7 +120,8 @@ public final class HTTPClient: Sendable {
 }
 
 extension HTTPClient.Request {
-    /// What would break out of its line. A header's value is not quoted, because it may be a secret.
+    /// Why the method or a header cannot be sent, or nil if all are valid. The message does not quote a header's value,
+    /// because it may be a secret.
     fileprivate var syntaxProblem: String? {
         guard Self.isToken(method) else { return "\(method.debugDescription) is not a valid method" }
         for (name, value) in headers {
@@ -142,7 +144,7 @@ extension HTTPClient.Request {
             version: .http1_1, method: HTTPMethod(rawValue: method), uri: address.target, headers: fields)
     }
 
-    /// RFC 9110, 5.6.2.
+    /// Whether the text is a token as RFC 9110, 5.6.2 defines it.
     package static func isToken(_ text: String) -> Bool {
         !text.isEmpty
             && text.utf8.allSatisfy { byte in

@@ -7,7 +7,7 @@ import NIOSSL
     import Darwin
 #endif
 
-/// The certificates of `--ca-file` that are a server's own.
+/// The certificates in `--ca-file` that belong to the server itself rather than to an authority.
 ///
 /// curl and Go trust a server that presents one of them. BoringSSL does so only if it may also sign certificates.
 struct PinnedCertificates: Sendable {

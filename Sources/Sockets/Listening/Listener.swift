@@ -3,12 +3,12 @@ import NIOPosix
 
 /// Listens on one address.
 ///
-/// Binding comes before accepting, so that a server can make its worlds once its port is known to be its own. Connections
-/// are limited: beyond the limit the one that has been idle longest gives way to the next, and while none is idle the
-/// next one waits in the system's queue.
+/// Binding and accepting are separate steps, so that a server can create its worlds once it knows that it has the port.
+/// At the connection limit, the connection that has been idle longest is closed to make room. If none is idle, new
+/// connections wait in the system's backlog.
 public final class Listener: Sendable {
     public enum Address: Hashable, Sendable, CustomStringConvertible {
-        /// A name, an IPv4 or an IPv6 address; port 0 is any free one.
+        /// The host is a name, an IPv4 address or an IPv6 address. Port 0 lets the system choose a free port.
         case tcp(host: String, port: Int)
         case unix(path: String)
 
@@ -31,13 +31,13 @@ public final class Listener: Sendable {
         self.connections = connections
     }
 
-    /// The port listened on, also when any free one was asked for; 0 for a Unix socket.
+    /// The port that is bound, even if the system chose it. It is 0 for a Unix socket.
     public var port: Int { server.localAddress?.port ?? 0 }
 
     /// Sets the number of threads for all connections of this process. Call it at most once, before any is used.
     package static func use(threads: Int) { NIOSingletons.groupLoopCountSuggestion = threads }
 
-    /// Takes the address; connections wait until ``accept(_:)``.
+    /// Binds the address. Connections wait in the backlog until ``accept(_:)`` is called.
     public static func bind(_ address: Address, connectionLimit: Int) async throws(StartError) -> Listener {
         if case .unix(let path) = address { try await refuseTakenSocket(path) }
         let connections = OpenConnections(limit: min(connectionLimit, DescriptorLimit.connections))
@@ -66,7 +66,8 @@ public final class Listener: Sendable {
         }
     }
 
-    /// A socket file left over from a crash is replaced by the bind; one that a living server listens on is not.
+    /// Throws if another server listens on the socket file. Binding replaces the file, which is right only after a
+    /// crash.
     private static func refuseTakenSocket(_ path: String) async throws(StartError) {
         let client = ClientBootstrap(group: MultiThreadedEventLoopGroup.singleton)
         guard let other = try? await client.connect(unixDomainSocketPath: path).get() else { return }
@@ -74,14 +75,14 @@ public final class Listener: Sendable {
         throw StartError("cannot listen on \(path): the address is in use")
     }
 
-    /// Serves connections from now on, those that have waited first.
+    /// Starts to accept connections, beginning with those in the backlog.
     public func accept(_ setUp: @escaping SetUp) async throws {
         connections.open(setUp)
         try await server.setOption(.autoRead, value: true).get()
     }
 
-    /// Accepts no more, lets what is under way finish (`ChannelShouldQuiesceEvent` tells each connection), and returns
-    /// when all is closed. What is not done after `limit` is broken off.
+    /// Stops accepting, sends `ChannelShouldQuiesceEvent` to each connection so that it can finish its request, and
+    /// returns when all have closed. Connections that are still open after `limit` are closed by force.
     public func close(within limit: Duration) async throws {
         try await server.close()
         let closed = server.eventLoop.makePromise(of: Void.self)

@@ -1,14 +1,14 @@
 import NIOCore
 import Synchronization
 
-/// An accepted connection, as its listener knows it.
+/// Tracks whether an accepted connection is idle, so that its listener can close it to make room.
 public final class AcceptedConnection: Sendable {
     fileprivate let channel: any Channel
     private let all: OpenConnections
-    /// Since when it has had no request, in nanoseconds of the machine's uptime; 0 while it has one.
+    /// When the connection became idle, in nanoseconds of the machine's uptime. It is 0 during a request.
     private let idleSince = Atomic(NIODeadline.now().uptimeNanoseconds)
     private let hasStartedTLS = Atomic(false)
-    /// How long one without a request is left alone: its client may just be sending one, and that would be lost.
+    /// A connection must be idle for this long before it is evicted, because its client may be about to send a request.
     fileprivate static let grace = TimeAmount.seconds(1)
 
     fileprivate init(_ channel: any Channel, _ all: OpenConnections) {
@@ -16,48 +16,49 @@ public final class AcceptedConnection: Sendable {
         self.all = all
     }
 
-    /// To be called with the first byte of a request: the connection is needed until it is answered.
+    /// Call this at the first byte of a request, so that the connection is not closed to make room.
     public func becameBusy() { idleSince.store(0, ordering: .relaxed) }
 
-    /// To be called when a response is out: from now on the connection may give way to another.
+    /// Call this when a response has been written. The connection may then be closed to make room for another.
     public func becameIdle() { idleSince.store(NIODeadline.now().uptimeNanoseconds, ordering: .relaxed) }
 
     package var usesTLS: Bool { hasStartedTLS.load(ordering: .relaxed) }
 
     func startedTLS() { hasStartedTLS.store(true, ordering: .relaxed) }
 
-    /// Whether others wait for its place. The next response should say that it is the last: a client that is told loses no
-    /// request.
+    /// Whether the listener is waiting for room. If so, the next response should have `Connection: close`, which frees
+    /// a place without making the client lose a request.
     public var isWantedByOthers: Bool { all.isCrowded }
 
-    /// Since when it could give way; nil for one that is needed, or was a moment ago.
+    /// When the connection became idle, or nil if it is busy or has been idle for less than `grace`.
     fileprivate var isIdleSince: UInt64? {
         let since = idleSince.load(ordering: .relaxed)
         return since == 0 || NIODeadline.uptimeNanoseconds(since) + Self.grace > NIODeadline.now() ? nil : since
     }
 
-    /// Closes it, unless a request has come meanwhile.
+    /// Closes the connection, unless a request has arrived meanwhile.
     fileprivate func giveWay() {
         channel.eventLoop.execute { [self] in if isIdleSince != nil { channel.close(promise: nil) } }
     }
 }
 
-/// The connections of one listener, and who gives way when there are too many.
+/// Tracks the connections of one listener, and closes idle ones when there are too many.
 final class OpenConnections: Sendable {
     private struct State {
         var open: [ObjectIdentifier: AcceptedConnection] = [:]
         var setUp: Listener.SetUp?
-        /// Has the listener accept again; there while it waits for room.
+        /// Makes the listener accept again. It is set only while the listener waits for room.
         var resume: (@Sendable () -> Void)?
         /// Whether a timer is set to look for room again.
         var looksAgain = false
-        /// Fulfilled when the last connection has closed; there once nothing more is accepted.
+        /// This is set when the listener shuts down, and succeeds when the last connection has closed.
         var closed: EventLoopPromise<Void>?
     }
 
     private let limit: Int
     private let state = Mutex(State())
-    /// Whether the listener waits, and nobody has been idle for long. It is looked at for each response, the state is not.
+    /// Whether the listener waits for room and no connection can be evicted. Every response reads this, so it is an
+    /// atomic outside the lock.
     private let isWaitedFor = Atomic(false)
 
     init(limit: Int) { self.limit = max(1, limit) }
@@ -87,11 +88,12 @@ final class OpenConnections: Sendable {
         resume?()
     }
 
-    // MARK: - Room
+    // MARK: - The connection limit
 
     fileprivate var isCrowded: Bool { isWaitedFor.load(ordering: .relaxed) }
 
-    /// Whether one more may be accepted. If not, `resume` is called when one has ended.
+    /// Returns whether another connection may be accepted. If not, it evicts idle ones, and `resume` is called when a
+    /// connection has closed.
     func hasRoom(on eventLoop: any EventLoop, orElse resume: @escaping @Sendable () -> Void) -> Bool {
         let hasRoom = state.withLock { state in
             if state.open.count <= limit { return true }
@@ -102,7 +104,7 @@ final class OpenConnections: Sendable {
         return hasRoom
     }
 
-    /// Looks for those that can go, and again each second while the listener waits.
+    /// Closes idle connections, and tries again every second while the listener waits.
     private func makeRoom(on eventLoop: any EventLoop) {
         closeLongestIdle()
         let isTimed = state.withLock { state in
@@ -119,8 +121,8 @@ final class OpenConnections: Sendable {
         }
     }
 
-    /// A hundredth of them at once: to look through all for every newcomer would cost more than to serve it. When there
-    /// are none, the next answers end their connections.
+    /// Closes up to a hundredth of the limit at once, because a scan for each new connection would cost more than
+    /// serving it. If none is idle, busy connections are asked to close after their next response.
     private func closeLongestIdle() {
         let idle = state.withLock { Array($0.open.values) }
             .compactMap { connection in connection.isIdleSince.map { (since: $0, connection) } }
@@ -129,7 +131,7 @@ final class OpenConnections: Sendable {
         state.withLock { isWaitedFor.store(idle.isEmpty && $0.resume != nil, ordering: .relaxed) }
     }
 
-    // MARK: - The end
+    // MARK: - Shutting down
 
     func windDown(_ closed: EventLoopPromise<Void>) {
         let open = state.withLock { state in

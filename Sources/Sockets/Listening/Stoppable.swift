@@ -1,9 +1,9 @@
-/// What runs until it is told to stop, and then ends in order, once.
+/// Runs a server's shutdown code once, however many callers stop it or wait for it.
 public final class Stoppable: Sendable {
     private let notice: AsyncStream<Void>.Continuation
     private let running: Task<Void, any Error>
 
-    /// - Parameter end: What is to be done when ``stop()`` is called for the first time.
+    /// - Parameter end: Runs when ``stop()`` is called for the first time.
     public init(_ end: @escaping @Sendable () async throws -> Void) {
         let (notices, notice) = AsyncStream.makeStream(of: Void.self)
         self.notice = notice
@@ -13,12 +13,12 @@ public final class Stoppable: Sendable {
         }
     }
 
-    /// Returns when all is ended.
+    /// Starts the shutdown, and returns when it has finished.
     public func stop() async throws {
         notice.finish()
         try await waitUntilStopped()
     }
 
-    /// Returns when all is ended, whoever has asked for it.
+    /// Returns when the shutdown has finished, without starting it.
     public func waitUntilStopped() async throws { try await running.value }
 }
