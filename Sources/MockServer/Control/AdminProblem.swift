@@ -1,7 +1,7 @@
 import MockCore
 import WireJSON
 
-/// What can go wrong with a control call in the server; the world's own control calls have theirs in the core.
+/// The errors that the server itself returns for a control request. Those of a world are defined in the core.
 enum AdminProblem {
     case noToken
     case wrongToken

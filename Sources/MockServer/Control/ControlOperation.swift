@@ -68,7 +68,7 @@ extension ControlOperation {
 }
 
 extension HTTPResponse {
-    /// The control API's response to whatever a handler has thrown.
+    /// Converts an error that a handler has thrown into the control API's error response.
     static func control(error: any Error) -> HTTPResponse {
         if let problem = error as? WorldProblem { return problem.adminResponse }
         return (error as? ControlError ?? .ours(error)).response

@@ -36,7 +36,7 @@ enum ServerControl {
         return ControlResponse.done
     }
 
-    /// A browser that reconnects says in a header where it left off.
+    /// Opens the event stream. A browser that reconnects sends the ID of its last event in `Last-Event-ID`.
     static func listen(_ context: ServerCall) async throws -> HTTPResponse {
         let since = context.call.parameters.number("since") ?? context.headers["Last-Event-ID"].flatMap { Int64($0) }
         let world = try await context.worlds.open(context.name)

@@ -6,7 +6,7 @@ import MockCore
 enum DeliveryOutcome: Equatable, Sendable, CustomStringConvertible {
     case answered(status: Int)
     case failed(reason: String)
-    /// A fault or a sink has staged a timeout.
+    /// A fault or a sink has simulated a timeout.
     case timedOut
     /// The server stopped, or the world was reset or deleted. The receiver may or may not have the webhook.
     case cancelled

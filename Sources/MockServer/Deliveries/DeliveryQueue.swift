@@ -42,7 +42,7 @@ struct DeliveryQueue {
         }
     }
 
-    /// The next delivery that its receiver has room for.
+    /// Removes and returns the next delivery that can start.
     mutating func popStartable() -> Delivery? { ready.popFirst() }
 
     mutating func started(_ delivery: Delivery, _ task: Task<Void, Never>) {

@@ -29,7 +29,7 @@ final class ExtraWebhooks {
         return delivered
     }
 
-    /// The run has succeeded if either copy has: a handler may well reject the one that loses.
+    /// Sends two copies at once. The run succeeds if either does, because a correct handler may reject the duplicate.
     private func overlap(
         _ delivery: Delivery, _ sinkResponse: SinkResponse?, through world: isolated WorldActor
     ) async -> Delivered {

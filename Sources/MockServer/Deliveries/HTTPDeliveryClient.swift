@@ -6,11 +6,11 @@ import Sockets
 
 /// Delivers webhooks over HTTP.
 ///
-/// Redirects are followed as Go's client does, since that is what the real server's receivers meet.
-/// Read in source: server-behaviour 6.5.
+/// Redirects are followed as Go's client follows them, because the real server uses that client. Read in source:
+/// server-behaviour 6.5.
 struct HTTPDeliveryClient: Sendable {
     static let redirectLimit = 10
-    /// Stands in for no timeout. It is the most that `HTTPClient` accepts, which is over eleven days.
+    /// This is used when there is no timeout. It is the maximum that `HTTPClient` accepts, which is over eleven days.
     private static let longestWait = Duration.seconds(1_000_000)
     private static let bodyLimitBytes = 64 << 10
     /// Only the status decides the outcome, as with Go's client, so a long or slow body is cut short.
@@ -65,7 +65,7 @@ struct HTTPDeliveryClient: Sendable {
                     request.method, urlToCall(request.url), headers: request.headersOnTheWire, body: request.body,
                     reading: Self.reading),
                 within: limit - clock.uptime)
-            // SwiftNIO leaves the blanks after a value in it.
+            // SwiftNIO does not trim trailing whitespace from header values.
             answer.headers = answer.headers.map { ($0.name, String($0.value.trimmingBlanks)) }
             guard let next = try request.following(status: answer.status, location: answer.header("Location")) else {
                 return Delivered(

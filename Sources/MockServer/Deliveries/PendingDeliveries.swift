@@ -15,7 +15,7 @@ final class PendingDeliveries: WorldObserver {
         let notice: Task<Void, any Error>?
     }
 
-    /// A pending webhook as it is shown.
+    /// A pending webhook as the control API and the event stream report it.
     struct Row: Sendable {
         let delivery: Delivery
         let waited: Duration

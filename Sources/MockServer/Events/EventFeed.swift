@@ -21,7 +21,7 @@ final class EventFeed: Sendable {
         var nextBell = 0
     }
 
-    private static var mostEvents: Int { 4_000 }
+    private static var maximumEvents: Int { 4_000 }
     let firstID: Int64
     private let contents: Mutex<Contents>
 
@@ -43,7 +43,7 @@ final class EventFeed: Sendable {
         contents.withLock { contents in
             contents.lastID += 1
             contents.events.append(Event(id: contents.lastID, name: name, data: bytes))
-            if contents.events.count > Self.mostEvents { contents.events.removeFirst() }
+            if contents.events.count > Self.maximumEvents { contents.events.removeFirst() }
             for bell in contents.bells.values { bell.yield() }
         }
     }

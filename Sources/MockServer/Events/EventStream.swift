@@ -17,7 +17,7 @@ struct EventStream: Sendable {
             headers: [
                 ("Content-Type", "text/event-stream"),
                 ("Cache-Control", "no-store"),
-                // nginx would keep events until it has a buffer full of them.
+                // Without this header, nginx would hold events back until its buffer is full.
                 ("X-Accel-Buffering", "no"),
             ], encoded: .produced(length: nil, by: produce))
     }

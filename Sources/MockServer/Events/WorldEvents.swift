@@ -10,7 +10,7 @@ final class WorldEvents: WorldObserver {
     private static let progressPause = Duration.milliseconds(100)
 
     private struct Published {
-        /// What the world was when its listeners last heard of it.
+        /// The world's summary when events were last published.
         var summary: World.Summary?
         var progressAt = Duration.zero
     }
@@ -110,7 +110,7 @@ final class WorldEvents: WorldObserver {
             ])
     }
 
-    /// Publishes what is no response to a call, such as a job that has run.
+    /// Publishes the changes that no request has caused directly, such as a job that has run.
     func didChange(in turn: WorldTurn) {
         guard feed.isHeard else { return }
         if let progress = turn.world.advanceProgress {

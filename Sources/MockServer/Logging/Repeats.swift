@@ -2,13 +2,13 @@ import Synchronization
 
 /// Keeps a recurring problem from flooding the log: a line is logged the 1st, 10th and 100th time, and so on.
 final class Repeats: Sendable {
-    private static let mostLines = 1_000
+    private static let maximumLines = 1_000
     private let counts = Mutex<[String: Int]>([:])
 
     /// Counts `times` occurrences. Returns the line to log, or nil if it is suppressed.
     func line(_ text: String, times: Int = 1) -> String? {
         let count = counts.withLock { counts in
-            if counts.count >= Self.mostLines, counts[text] == nil { counts = [:] }
+            if counts.count >= Self.maximumLines, counts[text] == nil { counts = [:] }
             counts[text, default: 0] += times
             return counts[text] ?? 1
         }

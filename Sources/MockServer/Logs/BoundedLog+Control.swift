@@ -18,7 +18,7 @@ extension BoundedLog {
         return query.result(total: page.total, .object(list))
     }
 
-    /// The row that the path names.
+    /// Returns the row whose ID is in the request's path, or throws a 404.
     func row(_ parameters: ControlValues, kind: String, path: String) throws(ControlError) -> Row {
         let id = parameters.number("id") ?? 0
         guard let row = find(id) else {

@@ -7,7 +7,8 @@ extension BoundedLog where Row: SearchableRow {
 
     /// Responds to a control call that may have the parameter `search`. The search runs outside the world's actor.
     ///
-    /// - Parameter list: Makes the response in a turn of the actor. It is told which rows the search found.
+    /// - Parameter list: Makes the response in a turn of the actor. Its `isFound` says whether the search matched a
+    /// row.
     func searching(
         _ filters: ControlValues, in actor: isolated WorldActor,
         list: (WorldTurn, _ isFound: (Row) -> Bool) throws -> HandlerResult

@@ -11,7 +11,7 @@ extension CompletedDelivery: LogRow {
 
     private var outcome: DeliveryOutcome { delivered.outcome }
 
-    /// Whether the filters of a list let the row pass.
+    /// Whether the row matches the filters `job`, `executor` and `outcome`.
     func passes(_ filters: ControlValues) -> Bool {
         if let job = filters.json["job"], !delivery.cause.jobs.contains(job) { return false }
         if let executor = filters.number("executor"), delivery.cause.executorID != executor { return false }
@@ -19,7 +19,7 @@ extension CompletedDelivery: LogRow {
         return true
     }
 
-    // MARK: As the control API shows it
+    // MARK: JSON for the control API
 
     var maskedURL: String { SecretMask.shown(url: delivery.url) }
 

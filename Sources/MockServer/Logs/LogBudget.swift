@@ -16,7 +16,7 @@ extension Clearable {
 final class LogBudget: Sendable {
     /// The maximum number of rows in each log. Zero turns logs and recordings off.
     let mostRows: Int
-    private static let mostBytes = 96 << 20
+    private static let maximumBytes = 96 << 20
 
     private struct Tenant {
         weak var record: (any Clearable)?
@@ -44,11 +44,11 @@ final class LogBudget: Sendable {
             state.writes += 1
             state.tenants[id] = Tenant(record: record, bytes: bytes, lastWrite: state.writes)
             state.bytes += bytes
-            guard state.bytes > Self.mostBytes else { return [] }
+            guard state.bytes > Self.maximumBytes else { return [] }
             var emptied: [any Clearable] = []
             // An eighth of the budget is freed at once, so that the logs need not be sorted at every write.
             for (other, tenant) in state.tenants.sorted(by: { $0.value.lastWrite < $1.value.lastWrite })
-            where other != id && state.bytes > Self.mostBytes / 8 * 7 {
+            where other != id && state.bytes > Self.maximumBytes / 8 * 7 {
                 state.remove(other)
                 if let record = tenant.record { emptied.append(record) }
             }

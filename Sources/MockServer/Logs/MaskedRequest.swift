@@ -5,7 +5,7 @@ import WireJSON
 
 /// A logged request and what is wrong with it, with secrets masked. The request log and the failure report show this.
 struct MaskedRequest {
-    /// A violation of the OpenAPI document, in words.
+    /// A violation of the OpenAPI document, with a message for the user.
     struct Problem {
         /// This is `request` or `answer`.
         let side: String

@@ -44,7 +44,7 @@ struct RequestRow: LogRow {
 
     var bytes: Int { 500 + call.memoryBytes + responseHeaders.memoryBytes + responseBody.count }
 
-    /// Reads the request again, for a row that is shown. The log does not keep the parsed body.
+    /// Parses the request again, because the log does not keep the parsed body.
     var request: APIRequest { isInAPI ? APIRequest(call) : APIRequest(call, outside: api) }
 
     private var milliseconds: JSON { .double((took / .microseconds(10)).rounded() / 100) }
@@ -56,7 +56,7 @@ struct RequestRow: LogRow {
         return path.hasSuffix("*") ? paths.contains { $0.hasPrefix(path.dropLast()) } : paths.contains(path)
     }
 
-    // MARK: As the control API shows it
+    // MARK: JSON for the control API
 
     var summary: JSONObject {
         let shown = MaskedRequest(self)
@@ -72,7 +72,8 @@ struct RequestRow: LogRow {
 
     /// The operations that a request to an unknown path or with a wrong method resembles.
     var nearest: [String] {
-        // Under a prefix that can be chosen, the path may be right and the world's setting wrong. The hint says so.
+        // If the API's prefix is configurable, the path may be right and the world's setting wrong. The hint covers
+        // that.
         guard operation == nil, request.operation == nil, isInAPI || !api.hasMovablePrefix else { return [] }
         return (try? api.contract)?.lookalikes(method: call.method, path: call.path) ?? []
     }

@@ -35,7 +35,8 @@ struct SearchText {
         }
     }
 
-    /// Also replaces zero bytes with spaces. The result says whether the text needs the slower steps too.
+    /// Lowers ASCII letters and replaces zero bytes with spaces. The result says whether the text needs the slower
+    /// steps too.
     private static func lowercaseASCII(_ bytes: inout [UInt8]) -> (hasEscapes: Bool, isASCII: Bool) {
         bytes.withUnsafeMutableBufferPointer { buffer in
             var (hasEscapes, isASCII) = (false, true)

@@ -129,7 +129,8 @@ final class Recorder: Clearable, WorldObserver {
 
     // MARK: Starting again
 
-    /// A checkpoint has to wait until nothing is half done, apart from an advance that stands between two instants.
+    /// Takes a checkpoint if the window needs one. It is put off while any write is unfinished, except for an advance
+    /// that is paused between two instants.
     private func takeCheckpointIfNeeded(in turn: WorldTurn) {
         let world = turn.world, generation = world.generation
         let isNeeded = contents.withLock {

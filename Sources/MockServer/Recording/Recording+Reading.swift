@@ -104,7 +104,7 @@ extension Recording {
     }
 }
 
-/// An object of the file and its JSON pointer.
+/// Reads the fields of one object in the file. It keeps the object's JSON pointer for error messages.
 private struct Fields {
     let json: JSON
     let place: String

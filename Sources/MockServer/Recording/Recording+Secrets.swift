@@ -72,7 +72,7 @@ extension Recording.Step {
         return step
     }
 
-    /// Passes what came from outside through one walk, and what the mock produced through the other.
+    /// Rewrites the texts that came from outside with `supplied`, and those that the mock produced with `generated`.
     fileprivate func rewritten(supplied: SecretWalk, generated: SecretWalk) -> Self {
         var step = self, responder = generated
         switch action {

@@ -2,7 +2,7 @@ import Synchronization
 
 /// Collects the recording of each world when it is deleted or the server stops.
 package final class RecordingArchive: Sendable {
-    private static let mostBytes = 64 << 20
+    private static let maximumBytes = 64 << 20
 
     private let contents = Mutex<(recordings: [Recording], bytes: Int, omitted: Int)>(([], 0, 0))
 
@@ -17,7 +17,7 @@ package final class RecordingArchive: Sendable {
         let bytes = isDeleted ? recorder.bytes + (recording.checkpoint?.byteCount ?? 0) : 0
         guard !recording.steps.isEmpty || recording.incomplete != nil else { return }
         contents.withLock { contents in
-            if contents.bytes + bytes > Self.mostBytes {
+            if contents.bytes + bytes > Self.maximumBytes {
                 contents.omitted += 1
             } else {
                 contents.recordings.append(recording)

@@ -8,9 +8,9 @@ import MockCore
 struct RecordingWindow {
     private static let intervalBytes = 8 << 20
     /// The hard limit. The window reaches it only with very large steps, or while no checkpoint can be taken.
-    private static let mostBytes = 32 << 20
+    private static let maximumBytes = 32 << 20
 
-    /// The newest checkpoint, and how far the window had come then.
+    /// The newest checkpoint, with the window's next step number and size when it was taken.
     private struct Mark {
         let start: Recording
         let order: Int
@@ -45,7 +45,7 @@ struct RecordingWindow {
     mutating func append(_ action: Recording.Action, at now: Instant, wall: Instant) -> Int {
         let size =
             switch action {
-            case .request(_, let call): call.file == nil ? call.memoryBytes : Self.mostBytes
+            case .request(_, let call): call.file == nil ? call.memoryBytes : Self.maximumBytes
             case .webhook(_, _, let body): body.count
             case .tick, .workerTimeout, .variant: 0
             }
@@ -85,9 +85,9 @@ struct RecordingWindow {
 
     private mutating func reserve(_ size: Int) -> Bool {
         guard !isIncomplete else { return false }
-        if bytes + size > Self.mostBytes { dropStepsBeforeMark() }
-        guard bytes + size <= Self.mostBytes else {
-            held.incomplete = "it reached the limit of \(Self.mostBytes >> 20) MiB"
+        if bytes + size > Self.maximumBytes { dropStepsBeforeMark() }
+        guard bytes + size <= Self.maximumBytes else {
+            held.incomplete = "it reached the limit of \(Self.maximumBytes >> 20) MiB"
             return false
         }
         bytes += size

@@ -24,7 +24,7 @@ struct BodyDifference: CustomStringConvertible {
 
 /// Compares a replayed body with the recorded one.
 enum BodyComparison {
-    /// Measured durations, and a length that changes when a secret is replaced.
+    /// These fields are not compared: they hold measured times, or a length that changes when a secret is replaced.
     private static let ignored: Set<String> = ["milliseconds", "durationMs", "finishedAt", "content-length"]
 
     static func differences(recorded: [UInt8], replayed: [UInt8]) -> [BodyDifference] {
@@ -38,7 +38,8 @@ enum BodyComparison {
         switch (recorded, replayed) {
         case (.object(let old)?, .object(let new)?):
             return (old.keys + new.keys.filter { old[$0] == nil }).flatMap { key -> [BodyDifference] in
-                // What the mock derives from a secret differs for its stand-in. So does an imitation of its form.
+                // A value that the mock derives from a secret changes when the secret is replaced. So does the data of
+                // a job from the fault `other-jobs`, which imitates the form of the user's data.
                 let isImitation = key == "data" && recorded?.isOtherJob == true
                 let isDerived =
                     (isImitation || SecretName.hidesContents(key.utf8)) && old[key]?.kindName == new[key]?.kindName
@@ -58,7 +59,7 @@ enum BodyComparison {
         return [BodyDifference(path: path, recorded: recorded, replayed: replayed)]
     }
 
-    /// A message may show the beginning of a key, or of its stand-in.
+    /// Removes secrets and backup folders, because a message may quote the beginning of a key or of its stand-in.
     private static func comparable(_ text: String) -> String { SecretWalk { _ in "" }.rewrite(withoutFolders(text)) }
 
     /// A replay keeps its backups in another directory, which messages about them name.

@@ -7,9 +7,9 @@ struct Correction {
         case body(String)
         /// Any recorded string that contains this text.
         case text(String)
-        /// The status. The world may then differ from the recorded one, so the next difference ends the replay.
+        /// The status differs. The world may then differ from the recorded one, so the next difference ends the replay.
         case status
-        /// Anything from this step on. The next difference ends the replay.
+        /// Anything may differ from this step on. The next difference ends the replay.
         case laterSteps
     }
 
@@ -60,7 +60,7 @@ struct Correction {
 
     /// The first `Recording.revision` with the corrected result.
     let revision: Int
-    /// `GET /api/v1/jobs/*`, `PUT /__admin/state` or `webhook`. `*` is any one segment.
+    /// The steps that it applies to, such as `GET /api/v1/jobs/*` or `webhook`. A `*` matches any one segment.
     let step: String
     let place: Place
     let reason: String

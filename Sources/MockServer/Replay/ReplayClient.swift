@@ -21,7 +21,7 @@ final class ReplayClient: DeliveryClient, WorldObserver {
     var requestsBegun: Int { state.withLock(\.requestsBegun) }
     /// Webhooks that wait for their recorded outcome.
     var waitingCount: Int { state.withLock(\.webhooks.count) }
-    /// Whether a webhook has its outcome and has not reached the world with it yet.
+    /// Whether a webhook has been given its outcome, but the world has not processed it yet.
     var isReturning: Bool { state.withLock { $0.returning > 0 } }
 
     func body(ofWaiting id: Delivery.ID) -> [UInt8]? { state.withLock { $0.webhooks[id]?.body } }

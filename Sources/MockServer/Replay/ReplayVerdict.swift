@@ -69,7 +69,8 @@ package struct ReplayVerdict: Sendable {
         return nil
     }
 
-    /// Takes the difference that ends the replay at the step at `index`, after `begun` steps have begun.
+    /// Records the difference that ends the replay at step `index`, after `begun` steps have begun. It is a failure
+    /// unless a correction explains it.
     mutating func end(at index: Int, begun: Int, with difference: String) {
         let causes = (0..<begun).lazy.compactMap { [self] step in
             step == divergence

@@ -20,7 +20,7 @@ package final class LiveReport: Sendable {
         return report
     }
 
-    /// What `--accept-difference` and a test's option of that name take.
+    /// The names that `--accept-difference`, and a test's option of that name, accept.
     package static let acceptableNames = Difference.names + Hazard.allCases.map(\.rawValue)
     package static let hintAtAcceptableNames =
         "scheduler0-mock differences lists them; the hazards are "
@@ -92,7 +92,7 @@ struct ReportedFinding: Sendable {
 }
 
 extension Statistics {
-    /// Starts the report over all worlds, with the differences met so far.
+    /// Starts the report over all worlds, with the differences that have occurred so far.
     package func startReport(with report: Report) {
         guard !liveReport.isStarted else { return }
         let earlier = differences

@@ -10,9 +10,10 @@ extension RequestRow {
     /// What is wrong with this exchange by the OpenAPI document of its own API.
     func checked(_ request: APIRequest) -> CheckedExchange { addingResponse(to: checkedRequest(request, of: api)) }
 
-    /// What a report that checks `reported` counts of this exchange, and the findings that it gets.
+    /// Checks the exchange for a report on the API `reported`. Returns what that report counts, and its findings.
     func audit(_ request: APIRequest, for reported: APIName) -> (counted: CheckedExchange, findings: [Finding]) {
-        // A path outside every API is taken for the default API's unless it shows otherwise. The run knows better.
+        // A path outside every API is attributed to the default API, which is only a guess. The report's API overrides
+        // it.
         if api == reported || !isInAPI && api == .standard {
             let checked = addingResponse(to: checkedRequest(request, of: reported))
             return (checked, findings(checked))
@@ -33,7 +34,7 @@ extension RequestRow {
         return checked.findings(exchange, bodyLimitBytes: 16 << 10)
     }
 
-    /// The router has validated the response already.
+    /// Adds the response's violations, which the router has found already.
     private func addingResponse(to request: CheckedExchange) -> CheckedExchange {
         var checked = request
         checked.response = violations

@@ -30,7 +30,7 @@ final class WorldReports: WorldObserver {
         test.withLock { $0 = Test(name: name ?? $0.name, isCounted: isCounted, hasBegun: true) }
     }
 
-    /// For the rest of the test the findings that it accepts fail no run.
+    /// Applies the test's options, so that the findings that it accepts do not fail the run.
     func accept(as mode: StrictMode) throws(ControlError) {
         for difference in mode.acceptedDifferences where !LiveReport.acceptableNames.contains(difference) {
             let guess = Spelling.nearest(to: difference, among: LiveReport.acceptableNames)

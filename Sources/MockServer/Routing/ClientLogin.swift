@@ -11,6 +11,6 @@ enum ClientLogin {
         + "SCHEDULER0_ACTOR and SCHEDULER0_BASE_URL instead, or run the client with "
         + "'scheduler0-mock exec --api-level 1.2 --', which sets them"
 
-    /// The client prints the field `error`.
+    /// The advice goes in the field `error`, because the official client prints that.
     static var response: HTTPResponse { ControlResponse.json(["error": .string(advice)], status: 404) }
 }

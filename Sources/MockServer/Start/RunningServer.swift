@@ -26,7 +26,7 @@ public final class RunningServer: Sendable {
             }
             opened.deliveryClient.close()
             await opened.router.worlds.closeDatabase()
-            // Only now may another server have the data file.
+            // The lock is held until the database is closed, so that no other server opens it earlier.
             withExtendedLifetime(opened.lock) {}
         }
     }

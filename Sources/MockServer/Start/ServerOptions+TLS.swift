@@ -15,7 +15,7 @@ extension ServerOptions {
         return "https://\(Listener.Address.tcp(host: name ?? host, port: port))"
     }
 
-    /// The hosts under which this server knows that an https URL means itself.
+    /// The https addresses that refer to this server itself.
     func httpsServers(port: Int) -> Set<HTTPAddress.Server> {
         guard certificate != nil else { return [] }
         let hosts = allowedHosts.union([host, "localhost", "127.0.0.1"])

@@ -14,7 +14,7 @@ extension FailureReport {
         return lines
     }
 
-    /// What the client was told, and what would have been right.
+    /// The body of an error response, and advice on how to correct the request.
     private func explanation(of request: MaskedRequest) -> [String] {
         let row = request.row
         let advice = row.nearest.first.map { "did you mean \($0)?" } ?? request.hint ?? ""
@@ -39,7 +39,8 @@ extension FailureReport {
         return section("differences from the real server, and contract violations:", differences + violations)
     }
 
-    /// The core does not note the quirks of unset dates, since it asks for them in every response.
+    /// The core does not record the quirks of unset dates, because it checks them for every response. They are found in
+    /// the response bodies instead.
     var quirks: [String] {
         let shown = facts.dateQuirks.filter { quirk in
             let field = quirk == .lastExecutionUnset ? "\"lastExecutionDate\":" : ""

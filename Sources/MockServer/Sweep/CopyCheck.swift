@@ -40,14 +40,16 @@ struct CopyCheck {
         }
     }
 
-    /// A redirect turns a forgery away, unless the original gets the same one.
+    /// Whether the handler accepted the forged webhook. A redirect counts as a rejection, unless the original gets the
+    /// same one.
     private static func accepts(forgery: Response, original: Response) -> Bool {
         guard forgery.outcome.succeeded, !forgery.lostMethod, let status = forgery.status else { return false }
         guard forgery.redirectCount <= original.redirectCount else { return false }
         return status < 300 || status == original.status && forgery.handler.redirect == original.handler.redirect
     }
 
-    /// After a 202 the first copy is still at work, and a 409 rightly asks the server to come back later.
+    /// Whether the handler rejected the repeated webhook. A 409 after a 202 does not count: the first copy is still
+    /// being processed, so it is right to ask the server to retry later.
     private static func refuses(repeat copy: Response, original: Response) -> Bool {
         !copy.outcome.succeeded && copy.outcome != .cancelled && (original.status, copy.status) != (202, 409)
     }

@@ -3,7 +3,8 @@ import MockCore
 import SweepPlanner
 import WireJSON
 
-/// Where a world's webhooks have gone, and where a rerun may send them. It covers set-up and teardown too.
+/// Records where a world's webhooks have gone, and limits where a rerun may send them. It covers set-up and teardown
+/// too.
 struct Destinations {
     /// The hosts of the passing run; nil allows all.
     var allowed: Hosts?

@@ -3,14 +3,14 @@ import OpenAPIContract
 import SweepPlanner
 import WireJSON
 
-/// What a test package says of its handler, as JSON in a header of the webhook's response.
+/// What a test package reports about its webhook handler, as JSON in the response header `X-Mock-Handler`.
 struct HandlerFacts: Decodable {
     /// Whether it only collects webhooks, as a sink does.
     var collects: Bool?
     var seesHeaders: Bool?
     /// The file and line at which it is defined.
     var location: String?
-    /// A checksum of the place to which a function's result redirects. The response itself does not lead there.
+    /// A checksum of the target, if the handler's function returned a redirect. The HTTP response does not lead to it.
     var redirect: Int?
     /// Whether it had to run on another event loop, because the test's was blocked.
     private var metBlockedLoop: Bool?

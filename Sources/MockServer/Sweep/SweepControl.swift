@@ -11,7 +11,7 @@ import WireJSON
     import Foundation
 #endif
 
-/// `/__admin/sweep`: the planner for front ends in other processes.
+/// The operations under `/__admin/sweep`, which let test runners in other processes use the sweep's planner.
 enum SweepControl {
     static func beginRun(_ context: WorldCall, _ turn: WorldTurn) throws -> HandlerResult {
         let id = context.call.body.text("variant") ?? ""
@@ -129,7 +129,8 @@ extension ControlValues {
 extension JSON {
     func decoded<Value: Decodable>() throws -> Value { try JSONDecoder().decode(Value.self, from: Data(serialized())) }
 
-    /// The planner adds and subtracts these numbers, and an overflow would end the server.
+    /// Rejects numbers that are out of range. The planner adds and subtracts them, and an overflow would crash the
+    /// server.
     fileprivate func checkNumbers(field: String) throws(SweepError) {
         for element in arrayValue ?? [] { try element.checkNumbers(field: field) }
         for (key, value) in objectValue ?? [:] { try value.checkNumbers(field: key) }

@@ -45,7 +45,7 @@ extension SweepRun {
         stage.variant?.requestEvent == Variant.webhookEarly && !delivery.cause.faults.isEmpty
     }
 
-    /// Marks the handler runs in progress, because a handler that meets an injected failure is right to fail.
+    /// Marks the handler runs in progress, because a handler is right to fail when it encounters an injected failure.
     mutating func noteInjectedFailure() {
         for index in webhooks.pendingRuns { trace.handlerRuns[index].metInjectedFailure = true }
     }

@@ -4,7 +4,8 @@ import OpenAPIContract
 import SweepPlanner
 import WireJSON
 
-/// One run of a test under a sweep. It traces what the test does, and tells its `stage` where the test is.
+/// One run of a test under a sweep. It traces what the test does, and passes each call to `stage`, which injects the
+/// fault.
 struct SweepRun {
     /// Its place in the server's `SweepSession`.
     let sessionIndex: Int?
@@ -13,14 +14,14 @@ struct SweepRun {
     var webhooks = SweptWebhooks()
     /// This count includes the calls beyond the trace's limit.
     private(set) var applicationCalls = 0
-    /// What a test does after its first failure says nothing about the application.
+    /// The trace stops at the first failure, because what a test does after that says nothing about the application.
     private(set) var traceAtFailure: Trace?
 
     /// The variant as it was asked for. Unlike the stage's, it may add a check of the handler.
     private let variant: Variant?
     /// The calls without a response, by the ID of their input: their index in the trace, and the time when they came.
     private var open: [Int: (index: Int, began: Instant)] = [:]
-    /// The request that got Retry-After, until the next call comes.
+    /// The request that got Retry-After. It is kept until the next call, to check that a retry waited long enough.
     private var toBeRetried: (digest: Int, wall: Instant, now: Instant)?
 
     init(_ variant: Variant?, sessionIndex: Int?, in turn: WorldTurn) {
@@ -94,7 +95,7 @@ struct SweepRun {
         var hasher = Hasher()
         hasher.combine([request.method, request.path] + request.query.flatMap { [$0.name, $0.value] })
         hasher.combine(request.body)
-        // Any JSON reader can hold 32 bits.
+        // The digest is cut to 32 bits, so that any JSON reader holds it exactly.
         call.digest = hasher.finalize() & 0xFFFF_FFFF
         if webhooks.isAnyBeingHandled { call.isInWebhook = true }
         if operation == OperationID.reportExecutions { call.reportedRows = Self.reportedRows(in: request) }

@@ -3,24 +3,24 @@ import MockCore
 import SweepPlanner
 import WireJSON
 
-/// Stages one variant: switches its fault on at its place, and off again.
+/// Injects the fault of one variant: it switches the fault on at the right point in the test, and off again.
 struct VariantStage {
     /// Without this limit, a handler that creates a job for each webhook would double the jobs without end.
-    private static let mostCopies = 10
+    private static let maximumCopies = 10
 
     let variant: Variant?
-    /// Whether the event has taken place.
+    /// Whether the variant has taken effect.
     private(set) var isApplied = false
 
     private let quirks: Set<Quirk>
-    /// The application's calls of the variant's operation so far.
+    /// How many times the application has called the variant's operation so far.
     private var matches = 0
     private var hidesNextTaskResult = false
     /// Whether the injected fault is meant only for the current request.
     private var endsWithRequest = false
     /// An outage ends when the test goes on with a control call.
     private var outage: Outage?
-    /// The jobs or URLs that have had the variant's copy.
+    /// The jobs or URLs that have already been sent the variant's extra copy of a webhook.
     private var copied: Set<JSON> = []
     /// The lines from which handlers have called the variant's dependency.
     private var dependencyLines: [String] = []
@@ -89,7 +89,7 @@ struct VariantStage {
     mutating func prepare(_ delivery: Delivery) -> Delivery {
         guard case .test(let event)? = variant, !delivery.isForSink, delivery.fault == nil, let key = copyKey(delivery)
         else { return delivery }
-        let needsCopy = copied.count < Self.mostCopies && !copied.contains(key)
+        let needsCopy = copied.count < Self.maximumCopies && !copied.contains(key)
         switch event {
         // The copy follows only after a success, so `didSend` counts it.
         case .webhookTwice where needsCopy: break
@@ -124,6 +124,6 @@ struct VariantStage {
 }
 
 extension Instant {
-    /// A running clock has moved on a little by the time it is read.
+    /// Whether two instants are less than a minute apart. A running clock has moved on a little by the time it is read.
     func isNear(_ other: Instant) -> Bool { max(self - other, other - self) < .minutes(1) }
 }

@@ -5,11 +5,11 @@ import SweepPlanner
 import Synchronization
 import WireJSON
 
-/// The sweep in one world: it holds the current `SweepRun`, and passes it what happens.
+/// The sweep in one world. It holds the current `SweepRun`, and passes the world's events to it.
 ///
-/// As the middleware it stages the variant and traces requests. As an observer it only traces webhooks.
+/// As the middleware it injects the variant's fault and traces requests. As an observer it only traces webhooks.
 final class WorldSweep: WorldMiddleware, WorldObserver {
-    /// What a test of a swept command has said of itself.
+    /// What a test has reported about itself at its set-up, under `sweep -- command`.
     private struct Announcement {
         let test: WorldUse.Test?
         let setsClock: Bool

@@ -4,7 +4,7 @@ import Synchronization
 /// What a world remembers of its test, from the set-up to the verdict.
 final class RunningTest: Sendable {
     private let current = Mutex<TestSetUp?>(nil)
-    /// How often each cause had been met at the last verdict.
+    /// How often each cause had occurred at the last verdict.
     private let judged = Mutex<[String: Int64]>([:])
 
     func begin(_ setUp: TestSetUp) { current.withLock { $0 = setUp } }

@@ -3,7 +3,7 @@ import MockCore
 import OpenAPIContract
 import WireJSON
 
-/// The control calls of a test runner that set a test's world up and end it, and the reports.
+/// The control operations with which a test runner sets up and ends a test, and those that start and read reports.
 enum TestControl {
     static func begin(_ context: ServerCall) async throws -> HTTPResponse {
         let body = context.call.body, worlds = context.worlds, setUp = try TestSetUp(context.call.body)

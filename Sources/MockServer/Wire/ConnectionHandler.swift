@@ -18,17 +18,17 @@ final class ConnectionHandler: ChannelDuplexHandler {
     enum Phase {
         /// No byte of the next request has arrived.
         case idle
-        /// Some bytes of a head are here.
+        /// Part of a request's head has arrived.
         case head
-        /// The head is complete, the body is not.
+        /// The head is complete, but the body is not.
         case body
-        /// A complete request is with the responder.
+        /// A complete request is being handled.
         case answering
-        /// The response is on its way out.
+        /// The response is being written.
         case writing
         /// A fault withholds the response for as long as the client waits.
         case stalled
-        /// The last response is out; what still comes in is thrown away until the client closes.
+        /// The last response has been written. Further input is discarded until the client closes.
         case lingering
         case closed
     }
@@ -79,7 +79,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
         assembler = RequestAssembler(bodyLimitBytes: limits.bodyBytes, stateLimitBytes: limits.stateBytes)
     }
 
-    /// Puts NIO's HTTP parser and a handler of its own on an accepted connection.
+    /// Adds NIO's HTTP parser and a new `ConnectionHandler` to an accepted connection.
     static func install(
         in channel: any Channel, _ connection: AcceptedConnection, _ limits: WireLimits, _ respond: @escaping Respond
     ) throws {
@@ -131,7 +131,7 @@ final class ConnectionHandler: ChannelDuplexHandler {
     }
 
     func channelReadComplete(context: ChannelHandlerContext) {
-        // Bytes that the parser has made no part of yet are the beginning of a head.
+        // If bytes have arrived but the parser has produced nothing yet, they are the beginning of a head.
         if case .idle = phase, !sawPartInThisRead {
             phase = .head
             // The close is deferred, because NIO asserts if it happens while NIO handles the end of the input.

@@ -84,7 +84,7 @@ struct RequestAssembler {
     /// Checks the head, so that a bad request is rejected before its body is read.
     private static func examine(_ head: HTTPRequestHead, bodyLimitBytes: Int) -> Decision {
         if head.version == .http1_1 {
-            // RFC 9112, 3.2: a request with no Host or with several is answered 400.
+            // RFC 9112, 3.2: a request with no Host or with several gets a 400.
             switch head.headers["Host"].count {
             case 0: return .refuse(.malformed("missing Host header"))
             case 1: break

@@ -56,7 +56,7 @@ extension Double {
 }
 
 extension WireError {
-    /// What the parser's error means for the client.
+    /// Translates an error of NIO's parser into one for the client.
     init(_ error: HTTPParserError) {
         switch error {
         case .headerOverflow: self = .headTooLarge

@@ -15,7 +15,7 @@ final class ClockMoves {
     private var current: Ticket?
     private var waiting: [CheckedContinuation<Void, Never>] = []
     private var sleeper: CheckedContinuation<Void, Never>?
-    /// The moves that were asked to stop at the instant that they have reached.
+    /// The moves that were asked to stop early, at whatever instant they have reached.
     private var ended: Set<Ticket> = []
     /// The callers of `endCurrent` that wait for the current move's response.
     private var enders: [CheckedContinuation<HTTPResponse, Never>] = []
@@ -87,7 +87,7 @@ final class ClockMoves {
         while world.awaitedRunCount == count, goesOn(ticket) {
             await withCheckedContinuation { sleeper = $0 }
         }
-        // The report's request has ended and the next run has not begun, so a recording can take a checkpoint.
+        // The worker's report has been handled and the next run has not begun, so a recording can take a checkpoint.
         actor.worldChanged()
     }
 

@@ -1,11 +1,12 @@
-/// Lets requests into an advance with `waitForWorkers` only while its clock stands for a worker or a webhook handler.
+/// During an advance with `waitForWorkers`, admits requests only while the clock waits for a worker or a webhook
+/// handler.
 ///
-/// A worker polls at any moment. What it saw between two steps of the advance would depend on the timing of threads,
+/// A worker may poll at any moment. What it saw between two steps of the advance would depend on the timing of threads,
 /// and no replay could repeat that. The gate lives inside the world's actor.
 final class RequestGate {
-    /// The advances that wait for workers, and any reset that is ending one.
+    /// The number of advances that wait for workers, and of resets that are ending one.
     var callsInProgress = 0 { didSet { admitIfOpen() } }
-    /// The webhooks that an outside receiver is handling. It may call the API.
+    /// The number of webhooks that outside receivers are handling. Such a receiver may call the API.
     var webhooksInProgress = 0 { didSet { admitIfOpen() } }
     var standsForWorkers = false { didSet { admitIfOpen() } }
 

@@ -1,6 +1,6 @@
 import MockCore
 
-/// A step around everything that a world handles. Unlike an observer it may change the world, so it runs before them.
+/// Runs before and after everything that a world handles. Unlike an observer it may change the world, so it runs first.
 protocol WorldMiddleware: Sendable {
     func prepare(_ input: WorldInput, in turn: WorldTurn)
     func conclude(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn)

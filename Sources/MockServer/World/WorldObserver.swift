@@ -43,14 +43,14 @@ struct WorldTurn {
     var now: Instant { world.now(wall: wall) }
 }
 
-/// Something that a world takes from outside.
+/// A request, a webhook or a tick of the clock, as the middleware and the observers see it.
 struct WorldInput: Sendable {
     enum Kind: Sendable {
         case api(HTTPRequest)
         case control(ControlCall, ControlProperties)
         /// A request to a built-in sink.
         case sink(HTTPRequest)
-        /// A webhook leaves; its outcome will come from outside.
+        /// A webhook is being sent. It counts as an input because its outcome comes from outside.
         case webhook(Delivery)
         /// A running clock reached something that was due.
         case tick
