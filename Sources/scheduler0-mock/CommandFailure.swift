@@ -1,12 +1,12 @@
-/// Why a command ends with another exit code than 0.
+/// Why a command ends with a nonzero exit code.
 enum CommandFailure: Error, Equatable {
-    /// What was to be checked is not so: exit code 1.
+    /// A check has failed. The exit code is 1.
     case checkFailed(String)
-    /// Wrong use, or something in the way of starting: exit code 2.
+    /// The usage or the input is invalid, or something else prevents the start. The exit code is 2.
     case cannotStart(String)
-    /// The server to control does not respond: exit code 2.
+    /// The server to control does not respond. The exit code is 2.
     case noServer(String)
-    /// Another program's exit code, passed on.
+    /// The command exits with this code and prints no message, for example to pass on another program's code.
     case exit(Int32)
 
     var exitCode: Int32 {

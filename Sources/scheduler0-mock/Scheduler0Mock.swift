@@ -1,8 +1,8 @@
 import ArgumentParser
 import MockServer
 
-/// The command `scheduler0-mock`. Its subcommands, each in a file of its own, are listed here and nowhere else.
-/// Each says its own name: to derive it from the type would cost every start some milliseconds.
+/// The command `scheduler0-mock`. This is the only list of its subcommands. Each sets `commandName`, because deriving
+/// the name from the type would add some milliseconds to every start.
 struct Scheduler0Mock: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "scheduler0-mock",

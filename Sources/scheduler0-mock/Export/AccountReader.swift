@@ -36,7 +36,7 @@ struct AccountReader: Sendable {
 
     func read() async throws -> (projects: [JSON], executors: [JSON], jobs: [JSON]) {
         do {
-            // Jobs first: whatever they refer to was created before them, so the later lists have it.
+            // Jobs are read first. Whatever they refer to was created before them, so the later lists include it.
             let jobs = try await allJobs()
             let projects = try await all("projects"), executors = try await allExecutors(of: jobs)
             return try await (
@@ -78,7 +78,7 @@ struct AccountReader: Sendable {
                 Standard.error.write("note: \(kind) \(id) is deleted at the source; it is copied for its jobs\n")
                 rows.append(row)
             } catch let response as ErrorResponse where [400, 404].contains(response.status) {
-                // The seed gets a placeholder.
+                // The row no longer exists, so the seed gets a placeholder for it.
                 continue
             }
         }

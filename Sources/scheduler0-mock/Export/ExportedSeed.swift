@@ -19,7 +19,7 @@ struct ExportedSeed: Sendable {
     ]
 
     private(set) var json = JSON.null
-    /// Where the copy departs from the source.
+    /// Messages about where the copy differs from the source.
     private(set) var notes: [String] = []
     private let account: JSON
     private var secrets: SecretRemoval
@@ -48,7 +48,7 @@ struct ExportedSeed: Sendable {
         json = .object(seed)
     }
 
-    /// The named fields that have a value. The real server writes a missing date as the year 1.
+    /// Copies those of the named fields that have a value. The real server writes a missing date as the year 1.
     private func copy(_ row: JSON, _ fields: [String]) -> JSONObject {
         var copy: JSONObject = ["id": row["id"] ?? .null, "accountId": account]
         let empty: [JSON] = [.null, "", 0, false, [], "0001-01-01T00:00:00Z"]

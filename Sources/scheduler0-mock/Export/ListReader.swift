@@ -7,13 +7,13 @@ import WireJSON
 struct ListReader {
     static let pageSize = 100
     private static let overlap = 10
-    /// Requests in a row that may bring no new row.
+    /// The reader gives up after this many consecutive pages without a new row.
     private static let idleLimit = 30
 
     private let name: String
     private var byID: [Int64: JSON] = [:]
     private var idleRequests = 0
-    /// Of the next page; nil when the list is complete.
+    /// The offset of the next page, or nil when the list is complete.
     private(set) var offset: Int? = 0
     private(set) var total = 0
 

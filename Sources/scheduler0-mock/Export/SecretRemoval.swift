@@ -4,9 +4,10 @@ import WireJSON
 /// Removes the secrets from the rows of an export, and remembers where.
 struct SecretRemoval: Sendable {
     static let removed = "REMOVED"
-    /// What `--keep-data` copies.
+    /// The fields that `--keep-data` copies unchanged.
     private static let dataFields = ["data", "command"]
-    /// These have values of the API's own. One that a secret happens to equal must stay, or the seed would not load.
+    /// These fields have values that the API defines. One that happens to equal a secret must stay, or the seed would
+    /// not load.
     private static let fixedFields = ["type", "status", "timezone", "spec", "webhookMethod"]
 
     private struct Change: Hashable {

@@ -4,7 +4,7 @@
     import Darwin
 #endif
 
-/// A program run in place of this one as far as its user can tell: same terminal, same standard streams, same signals.
+/// Runs another program that shares this one's terminal and standard streams, and receives its signals.
 struct ChildProcess {
     /// Signals that are passed on to the child.
     private static let forwarded = [SIGINT, SIGTERM, SIGHUP, SIGQUIT]
@@ -17,8 +17,8 @@ struct ChildProcess {
 
     let processID: pid_t
 
-    /// To be called on the main thread before any other thread is there: the signals are waited for in ``wait()``, and
-    /// every thread made later leaves them alone too.
+    /// Call this on the main thread before any other thread exists. It blocks the signals, so that only ``wait()``
+    /// receives them; threads that start later inherit the mask.
     static func prepareSignals() {
         // An ignored SIGCHLD is never delivered, and the child's exit status is discarded. macOS also drops a signal
         // whose default action is to ignore it, so this needs a handler. It never runs: the signal is blocked.
@@ -29,7 +29,7 @@ struct ChildProcess {
 
     /// Starts `command`, which is looked up in `PATH`.
     ///
-    /// - Parameter actions: Other standard streams. The child then leads a process group of its own.
+    /// - Parameter actions: Redirects the standard streams. The child then leads a process group of its own.
     init(command: [String], environment: [String: String], ownGroupWith actions: UnsafePointer<FileActions>? = nil)
         throws(CommandFailure)
     {
@@ -65,7 +65,7 @@ struct ChildProcess {
             let (signal, isTyped) = Self.next(&signals)
             if Self.forwarded.contains(signal) {
                 onSignal()
-                // What is typed at the terminal (Ctrl-C) has reached the child already.
+                // A signal from the terminal, such as Ctrl-C, has reached the child already.
                 if !isTyped { kill(processID, signal) }
             } else if let code = exitCode() {
                 return code
@@ -73,7 +73,7 @@ struct ChildProcess {
         }
     }
 
-    /// Waits for a signal.
+    /// Waits for a signal, and returns it with whether it came from the terminal.
     private static func next(_ signals: inout sigset_t) -> (signal: Int32, isTyped: Bool) {
         #if canImport(Glibc)
             var details = siginfo_t()
@@ -87,13 +87,13 @@ struct ChildProcess {
         #endif
     }
 
-    /// Nil while the child runs.
+    /// Returns nil while the child is running.
     private func exitCode() -> Int32? {
         var status: Int32 = 0
         guard waitpid(processID, &status, WNOHANG) == processID else { return nil }
         let signal = status & 0x7f
         if signal == 0 { return (status >> 8) & 0xff }
-        // 0x7f: stopped, not ended; the shell that stopped it will continue it.
+        // 0x7f means that the child is stopped but has not ended. The shell that stopped it will continue it.
         return signal == 0x7f ? nil : 128 + signal
     }
 

@@ -12,7 +12,7 @@ struct CommandSweep {
     private let selectors: [TestSelector]
     /// For each variant, the run that applied it to all tests at once. A test that passed there has passed.
     private var together: [Variant: SweepRunner.Run] = [:]
-    /// For each test that needed it, the command to run and what that prints when it passes.
+    /// For each test that was rerun, the command that runs it, and that command's output when it passes.
     private var commands: [TestSelector: (words: [String], output: String)] = [:]
     private var reruns = 1
 
@@ -136,7 +136,7 @@ struct CommandSweep {
         selector.indices(in: passing.uses).first.flatMap { passing.uses[$0].test }
     }
 
-    /// The command that the test has offered, if the test passes under it.
+    /// Returns the first command that the test has proposed for running it alone, and under which it passes.
     private mutating func commandForOneTest(_ selector: TestSelector) throws -> (words: [String], output: String)? {
         for words in announced(selector)?.alone(insteadOf: runner.command) ?? [] {
             reruns += 1
@@ -146,7 +146,7 @@ struct CommandSweep {
         return nil
     }
 
-    /// A run of the command as a run of one of its tests.
+    /// Extracts the part of one test from a run of the whole command.
     private func view(of run: SweepRunner.Run, _ selector: TestSelector, variant: String) -> TestRun {
         let usualOutput = commands[selector]?.output ?? passing.output
         let worlds = selector.indices(in: run.uses).map { run.uses[$0].trace }
@@ -177,7 +177,7 @@ struct CommandSweep {
         case .world(let world): if selectors.count > 1 { words.append("--world=\(world)") }
         }
         let alone = commands[selector]?.words ?? runner.command
-        // Swift's test program alone would still run the old code after a fix, where `swift test` builds it again.
+        // `swift test` is kept in the command, because the test binary alone would still run the old code after a fix.
         let skipsBuild = alone[0].hasSuffix(".xctest") && !runner.command[0].hasSuffix(".xctest")
         return (words + ["--"] + (skipsBuild ? runner.command : alone)).map(Self.quoted).joined(separator: " ")
     }

@@ -24,7 +24,8 @@ enum ExecEnvironment {
         return variables
     }
 
-    /// Clients prefer one spelling or the other, so a spelling that was not set inherits the other's list.
+    /// Adds the host to `no_proxy` and `NO_PROXY`. Clients prefer one or the other, so one that is unset inherits the
+    /// other's list.
     private static func exempt(_ host: String, fromProxiesOf variables: inout [String: String]) {
         let given = variables.filter { !$0.value.isEmpty }
         for (name, other) in [("no_proxy", "NO_PROXY"), ("NO_PROXY", "no_proxy")] {

@@ -34,7 +34,7 @@ enum Interruptible {
         return (result, wasInterrupted.load(ordering: .relaxed))
     }
 
-    /// Of a program that SIGINT has ended.
+    /// The exit code of a program that SIGINT has ended.
     static let exitCode: Int32 = 130
 
     private static func interrupt<Value>(_ task: Task<Value, any Error>) {
@@ -44,7 +44,7 @@ enum Interruptible {
     }
 }
 
-/// One line on a terminal that tells how far the checks are.
+/// Shows the progress of the checks on one line, if standard error is a terminal.
 final class ProgressLine: Sendable {
     private let isShown = Standard.error.isTerminal
     private let counts = Mutex((done: 0, failed: 0))

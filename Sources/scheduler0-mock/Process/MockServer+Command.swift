@@ -2,7 +2,7 @@ import MockServer
 import Sockets
 
 extension MockServer {
-    /// Starts a server for a command, whose failure is one line for the person at the keyboard.
+    /// Starts a server, and turns a failure into a one-line message and exit code 2.
     static func startForCommand(_ options: ServerOptions) async throws(CommandFailure) -> RunningServer {
         do { return try await start(options) } catch { throw .cannotStart(error.description) }
     }

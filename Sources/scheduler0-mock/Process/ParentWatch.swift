@@ -19,7 +19,7 @@ enum ParentWatch {
         }
         DispatchQueue.global(qos: .utility).async {
             while isDirect ? getppid() == parent : isRunning(parent) { usleep(250_000) }
-            // Again and again: one signal may come while nobody hears it yet.
+            // The signal is repeated, because the first may arrive before its handler is installed.
             while true {
                 kill(getpid(), SIGTERM)
                 usleep(250_000)

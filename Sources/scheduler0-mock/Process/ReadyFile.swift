@@ -10,13 +10,13 @@
     import Darwin
 #endif
 
-/// The file that tells a script the server's base URL. It is either not there or complete.
+/// The file that tells a script the server's base URL. It is written atomically, so a reader never sees part of it.
 struct ReadyFile: Sendable {
     let path: String
 
-    /// Takes away what an earlier run has left, so that nobody takes it for news of this one.
+    /// Removes the file of an earlier run, so that no script takes this server to be ready too soon.
     func remove() throws(CommandFailure) {
-        // `unlink` leaves a folder alone, which FileManager would take away with all that is in it.
+        // `unlink` fails on a directory, whereas FileManager would delete it with all its contents.
         guard unlink(path) == 0 || errno == ENOENT else {
             throw .cannotStart("the ready file \(path) cannot be replaced")
         }

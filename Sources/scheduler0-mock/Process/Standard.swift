@@ -6,17 +6,15 @@ import ContractReport
     import Darwin
 #endif
 
-/// Standard output or standard error, written to without a buffer: what was written has arrived.
+/// Standard output or standard error. Writes are not buffered.
 struct Standard: Sendable {
     static let output = Standard(descriptor: STDOUT_FILENO)
     static let error = Standard(descriptor: STDERR_FILENO)
 
     private let descriptor: Int32
 
-    /// The file descriptor.
     var number: Int32 { descriptor }
 
-    /// Whether a person is reading.
     var isTerminal: Bool { isatty(descriptor) == 1 }
 
     /// Writes text, which may quote a user or a server: terminal escapes and CI commands in it are escaped.

@@ -29,7 +29,7 @@ struct SweepRunner {
     let keepsRecordings: Bool
     /// The API that `--api` has chosen, if it was given.
     var api: APIName?
-    /// Where the command's output is collected; nil shows it.
+    /// The file that collects the command's output. If it is nil, the output goes to this program's streams.
     var outputFile: String?
     var limit: Duration?
     /// Where the passing run sent webhooks.

@@ -1,14 +1,14 @@
 import ContractReport
 import WireJSON
 
-/// Webhooks that are being handled, and the calls that wait for them.
+/// Reads the pending webhooks, and makes the calls that wait for them.
 extension ControlClient {
-    /// A server of an earlier release does not tell.
+    /// This is empty for a server of an earlier release, which lacks the operation.
     var openWebhooks: JSON { (try? call("GET", "deliveries/pending")) ?? [:] }
 
     var pendingWebhooks: [JSON] { openWebhooks.rows("pending") }
 
-    /// Waits for as long as the server does, and says on standard error which webhook holds the call up.
+    /// Makes a call that may take long, and says on standard error which webhook is holding it up.
     @discardableResult
     func callAndWait(_ method: String, _ path: String, _ body: JSON? = .none, showsClock: Bool = false) throws -> JSON {
         try waitFor {

@@ -36,7 +36,7 @@ struct QuotaCommand: ParsableCommand {
 }
 
 extension ControlClient {
-    /// Says on standard error if the quota has stopped jobs. A server of an earlier release does not tell.
+    /// Says on standard error if the quota has stopped jobs. A server of an earlier release does not report that.
     func warnOfQuota() {
         guard let message = (try? call("GET", "quota"))?.shown("message"), !message.isEmpty else { return }
         note("\(message) 'scheduler0-mock quota unlimited' lifts it and restarts them.")

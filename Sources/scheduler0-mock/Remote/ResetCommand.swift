@@ -17,7 +17,7 @@ struct ResetCommand: ParsableCommand {
         let clock = try client.call("GET", "clock")
         let isSkipped = result["reloaded"] == false && !result.shown("seedFile").isEmpty
         if isSkipped { client.note(result.shown("message")) }
-        // Scripts may compare the piped line.
+        // Only a terminal gets the file's name, because scripts may compare the piped line.
         let namesFile = Terminal.current != nil && result["reloaded"] == true
         let line = namesFile ? result.shown("message") : "Reset to the seed."
         client.print(["clock": clock], or: [line, ClockCommand.line(clock)])

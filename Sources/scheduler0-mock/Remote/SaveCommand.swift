@@ -73,7 +73,8 @@ struct SaveCommand: ParsableCommand {
         }
     }
 
-    /// Why the file will not replay. Only a replay can tell, and the user can still repeat the steps now.
+    /// Returns why the recording does not replay, or nil if it does. It is replayed now, while the user can still
+    /// repeat the steps.
     private static func problem(of json: JSON) -> String? {
         if let reason = json["incomplete"]?.stringValue { return "The recording is incomplete, because \(reason)" }
         var options = ServerOptions(

@@ -16,14 +16,14 @@ struct Table {
     private static let gap = "  "
     private static let narrowestColumn = 4
 
-    /// All of the same length.
+    /// Every row must have the same number of cells.
     var rows: [[Cell]]
 
     init(header: [String]) { rows = [header.map { Cell($0, colour: .bold) }] }
 
     init(rows: [[String]]) { self.rows = rows.map { $0.map { Cell($0) } } }
 
-    /// Rows of two columns, of which only the first has the title.
+    /// Makes a row of two cells for each line. The title appears only in the first row.
     static func rows(_ title: String, _ lines: [String]) -> [[String]] {
         lines.enumerated().map { [$0.offset == 0 ? title : "", $0.element] }
     }

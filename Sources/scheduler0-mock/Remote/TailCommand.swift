@@ -61,7 +61,7 @@ extension EventReader.Kind {
             cells += (row.rows("violations") + row.rows("ignored")).map { Colour.yellow($0.shown("sentence")) }
         case .webhook:
             let failed = row["outcome"] != "success"
-            // The ID is for `resend`. Scripts may rely on the piped columns.
+            // `resend` needs the ID. Only a terminal gets it, because scripts may rely on the piped columns.
             if Terminal.current != nil { cells[1] += " \(row.shown("id"))" }
             cells += [
                 row.webhookSubject, row.shown("url"),

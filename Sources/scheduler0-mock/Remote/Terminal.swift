@@ -57,14 +57,14 @@ struct Terminal {
         return start + "…"
     }
 
-    /// `in 2h 30m`, `just now` or `3d 4h ago`.
+    /// Formats a relative time, such as `in 2h 30m`, `just now` or `3d 4h ago`.
     static func distance(to instant: Instant, from now: Instant) -> String {
         let seconds = abs((instant - now).milliseconds) / 1000
         guard seconds > 0 else { return instant > now ? "now" : "just now" }
         return instant > now ? "in \(duration(seconds: seconds))" : "\(duration(seconds: seconds)) ago"
     }
 
-    /// `2h 30m`: the two largest units, rounded down.
+    /// Formats a duration in its two largest units, rounded down, such as `2h 30m`.
     static func duration(seconds: Int64) -> String {
         let units = [
             (seconds / 86_400, "d"), (seconds / 3600 % 24, "h"), (seconds / 60 % 60, "m"), (seconds % 60, "s"),
@@ -73,7 +73,7 @@ struct Terminal {
         return parts.isEmpty ? "0s" : parts.joined(separator: " ")
     }
 
-    /// `Thu 1 Jan 2026 09:00:00 UTC`.
+    /// Formats a date as in `Thu 1 Jan 2026 09:00:00 UTC`.
     static func date(_ instant: Instant) -> String {
         let date = Zone.utc.civil(at: instant).date
         let weekday = ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"][(date.daysSinceEpoch % 7 + 7) % 7]
@@ -81,6 +81,6 @@ struct Terminal {
         return "\(weekday) \(date.day) \(month) \(date.year) \(time(instant)) UTC"
     }
 
-    /// `09:00:00`, in UTC.
+    /// Formats the time of day in UTC, as in `09:00:00`.
     static func time(_ instant: Instant) -> String { String(instant.rfc3339().dropFirst(11).prefix(8)) }
 }

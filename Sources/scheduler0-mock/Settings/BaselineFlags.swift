@@ -19,7 +19,7 @@ struct BaselineFlags: ParsableArguments {
     @Flag(help: "Write this run's violations to the --baseline file and exit 0.")
     var writeBaseline = false
 
-    /// What is accepted; nil without a file, and for a run that writes one anew.
+    /// Reads the accepted violations. Returns nil if no file is given, or if this run writes a new one.
     func known(_ environment: Environment) throws(CommandFailure) -> Baseline? {
         let isWritten = try environment.isSet(writeBaseline, "write-baseline")
         guard let path = try environment.value(path, "baseline") else {
@@ -40,9 +40,7 @@ struct BaselineFlags: ParsableArguments {
         }
     }
 
-    /// Writes the file when that was asked for.
-    ///
-    /// - Returns: Whether it was.
+    /// Writes the file if `--write-baseline` is set, and returns whether it did.
     func write(_ report: Report, _ environment: Environment) throws(CommandFailure) -> Bool {
         guard try environment.isSet(writeBaseline, "write-baseline"),
             let path = try environment.value(path, "baseline")

@@ -21,7 +21,7 @@ struct ConnectionFlags: ParsableArguments {
         completion: .file())
     var key: String?
 
-    /// Connects to the server at `url` with these options and the proxy variables.
+    /// Returns a dialer for the server at `url`, configured by these options and the proxy variables.
     func dialer(for url: String, _ environment: Environment) throws(CommandFailure) -> Dialer {
         let server = HTTPAddress(url)?.server
         var proxy: ForwardProxy?

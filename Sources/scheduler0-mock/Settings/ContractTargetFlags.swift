@@ -3,7 +3,7 @@ import ContractSuite
 import Scheduler0Client
 import Sockets
 
-/// The options that name the server to check and say who asks.
+/// The options that give a server's URL and the credentials for it.
 struct ContractTargetFlags: ParsableArguments {
     @Option(name: [.long, .customLong("url")], help: ArgumentHelp("The server's base URL.", valueName: "url"))
     var baseURL: String?

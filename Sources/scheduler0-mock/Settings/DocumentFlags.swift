@@ -6,7 +6,7 @@ import OpenAPIContract
 import UserInput
 import WireJSON
 
-/// The options that name the document to check against, and where its API is; `contract` and `proxy` share them.
+/// The options of `contract` and `proxy` that choose the OpenAPI document, and the API's path prefix in the traffic.
 struct DocumentFlags: ParsableArguments {
     @Option(
         name: .customLong("openapi"),
@@ -32,7 +32,7 @@ struct DocumentFlags: ParsableArguments {
         return APILocation(of: try api.chosen(environment), chosenPrefix: prefix)
     }
 
-    /// The document, and its JSON.
+    /// Loads the OpenAPI document, and returns it with the JSON that it was parsed from.
     func document(
         _ environment: Environment
     ) throws(CommandFailure) -> (contract: OpenAPIDocument, source: JSON) {

@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// `127.0.0.1:7071`, `[::1]:0`, `localhost:7071`
+/// A host and port to listen on, such as `127.0.0.1:7071`, `[::1]:0` or `localhost:7071`.
 struct ListenAddress: ExpressibleByArgument {
     let host: String
     let port: Int

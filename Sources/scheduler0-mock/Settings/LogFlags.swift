@@ -10,7 +10,7 @@ struct LogFlags: ParsableArguments {
     @Option(help: "Log format. (default: text)")
     var logFormat: LineLogHandler.Format?
 
-    /// - Parameter quietest: The level when none is asked for.
+    /// - Parameter level: The level to use if neither the option nor its variable is set.
     func logger(_ environment: Environment, default level: Logger.Level = .info) throws(CommandFailure) -> Logger {
         let level = try environment.value(logLevel, "log-level") ?? level
         let format = try environment.value(logFormat, "log-format") ?? .text

@@ -13,7 +13,7 @@
 /// A file that an option tells a command to write.
 struct OutputFile {
     let path: String
-    /// For messages: `--report`.
+    /// The option's name for error messages, such as `--report`.
     let option: String
 
     /// Whether writing would replace the contents of a regular file.
@@ -111,7 +111,7 @@ struct OutputFile {
 
     private var url: URL { URL(fileURLWithPath: target) }
 
-    /// Where symbolic links lead, whether or not a file is there.
+    /// The path after following symbolic links, whether or not a file exists at it.
     private var target: String {
         var target = path
         for _ in 0..<32 where !Self.isDescriptor(target) {
@@ -133,6 +133,6 @@ struct OutputFile {
         return slash == path.startIndex ? "/" : String(path[..<slash])
     }
 
-    /// Only a folder has a `.` in it.
+    /// Appending `/.` gives an existing path only for a directory.
     private static func isFolder(_ path: String) -> Bool { FileManager.default.fileExists(atPath: "\(path)/.") }
 }

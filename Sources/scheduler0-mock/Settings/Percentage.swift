@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// 0 to 100, with or without a percent sign.
+/// A number from 0 to 100, with or without a percent sign.
 struct Percentage: ExpressibleByArgument {
     let number: Double
 

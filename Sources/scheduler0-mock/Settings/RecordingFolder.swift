@@ -41,7 +41,7 @@ final class RecordingFolder {
         OutputFile(path: "\(path)\(path.hasSuffix("/") ? "" : "/")\(stem).json", option: "--save")
     }
 
-    /// Saves every world of a failed command, and says so.
+    /// Saves the recording of every world of a failed command, and prints each path.
     func save(_ archive: RecordingArchive) throws(CommandFailure) {
         for recording in archive.recordings.sorted(by: { $0.world < $1.world }) {
             let note = recording.incomplete.map { " (incomplete: \($0))" } ?? ""

@@ -9,7 +9,7 @@ struct TrustFlags: ParsableArguments {
             valueName: "file"), completion: .file())
     var caFile: String?
 
-    /// The file, once it is known to contain certificates.
+    /// Returns the path of `--ca-file`, after checking that the file contains certificates.
     func path(_ environment: Environment) throws(CommandFailure) -> String? {
         let path = try environment.value(caFile, "ca-file")
         do {

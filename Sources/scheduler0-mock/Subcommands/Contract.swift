@@ -6,7 +6,7 @@ import MockCore
 import MockServer
 import UserInput
 
-/// `contract`: tells whether a server, or recorded traffic, keeps the contract.
+/// `contract`: checks a server, or recorded traffic, against the contract.
 struct Contract: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "contract",
@@ -109,7 +109,7 @@ struct Contract: ParsableCommand {
                 throw CommandFailure.cannotStart("contract: \(error)")
             }
         }
-        // In full, since the terminal report shortens long notes.
+        // These notes are printed in full, because the terminal report shortens long ones.
         for note in report.notes where note.hasPrefix(Suite.leftoverPrefix) {
             Standard.error.write("scheduler0-mock: contract: \(note)\n")
         }
@@ -148,7 +148,8 @@ struct Contract: ParsableCommand {
         return (given ?? (file?.profile == .server ? .server : .documented), file?.quirks ?? [:])
     }
 
-    /// The report on standard output, unless another one goes there, and wherever it was asked for; then the exit code.
+    /// Prints the report unless `--report` uses standard output, writes the requested files, and throws if the run
+    /// failed.
     private func conclude(
         _ report: Report, _ destinations: [ReportDestination], _ environment: Environment, isInterrupted: Bool = false
     ) throws(CommandFailure) {
@@ -156,7 +157,8 @@ struct Contract: ParsableCommand {
         if !isTaken {
             Standard.output.write(TerminalReport(report, .screen, usesColors: Standard.output.isTerminal).text)
         }
-        // The screen has shown what a new baseline accepts. The reports are for CI, and agree with the exit code.
+        // The terminal has shown the violations that a new baseline accepts. The report files are for CI, so they must
+        // agree with the exit code.
         var result = report
         if !isInterrupted, try baseline.write(report, environment) { result.acceptBreaches() }
         try ReportFlags.write(result, to: destinations, environment)

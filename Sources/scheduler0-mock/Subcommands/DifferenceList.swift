@@ -1,7 +1,7 @@
 import ArgumentParser
 import MockCore
 
-/// `differences`: where the real server departs from its documents.
+/// `differences`: lists where the real server deviates from its documentation.
 struct DifferenceList: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "differences",
@@ -28,7 +28,7 @@ struct DifferenceList: ParsableCommand {
         }.joined()
     }
 
-    // MARK: The page of the documentation
+    // MARK: docs/differences.md
 
     private static var page: String {
         """

@@ -2,7 +2,7 @@ import ArgumentParser
 import MockCore
 import WireJSON
 
-/// `faults`: every edge case by name.
+/// `faults`: lists the faults that can be switched on.
 struct FaultList: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "faults",
@@ -27,7 +27,7 @@ struct FaultList: ParsableCommand {
         }.joined()
     }
 
-    /// Its parameters as they are unless said.
+    /// The fault's default parameters as JSON, or an empty string if it has none.
     private static func example(_ fault: FaultEntry) -> String {
         let members = fault.parameters.filter { !$0.value.isNull }
         return members.isEmpty ? "" : JSON.object(JSONObject(members)).text
@@ -39,7 +39,7 @@ struct FaultList: ParsableCommand {
         return names.isEmpty ? "" : " (optional: \(names.joined(separator: ", ")))"
     }
 
-    // MARK: The page of the documentation
+    // MARK: docs/faults.md
 
     private static var page: String {
         """
@@ -79,7 +79,7 @@ struct FaultList: ParsableCommand {
         """
     }
 
-    /// The raw values are returned by the control API, so they cannot change.
+    /// Headings that differ from a kind's raw value. The control API returns the raw values, so they cannot change.
     private static let headings: [FaultEntry.Kind: String] = [
         .answer: "Responses", .wire: "Connections", .cluster: "Cluster",
     ]

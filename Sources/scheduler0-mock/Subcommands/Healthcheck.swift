@@ -1,7 +1,7 @@
 import ArgumentParser
 import MockServer
 
-/// `healthcheck`: one look at a server, for a container's health.
+/// `healthcheck`: probes a server once, for use as a container's health check.
 struct Healthcheck: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "healthcheck",

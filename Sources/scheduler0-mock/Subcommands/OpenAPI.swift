@@ -1,7 +1,7 @@
 import ArgumentParser
 import MockCore
 
-/// `openapi`: the document, byte for byte. `/openapi.json` serves that of Scheduler0.
+/// `openapi`: prints the built-in document byte for byte. `/openapi.json` serves that of Scheduler0.
 struct OpenAPI: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "openapi", abstract: "Print the OpenAPI document.")
 

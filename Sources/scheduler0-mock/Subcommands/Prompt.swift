@@ -5,7 +5,7 @@ import MockServer
 import UserInput
 import WireJSON
 
-/// `prompt TEXT`: the schedule generator alone, as JSON.
+/// `prompt TEXT`: runs the schedule generator without a server, and prints its result as JSON.
 struct Prompt: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "prompt",

@@ -27,7 +27,7 @@ extension ReportingCommand {
         if let message = failure.message {
             report.abandon(name, because: String(message.trimmingPrefix("\(name): ").prefix { !$0.isNewline }))
         } else {
-            // Before the reports, only a signal ends a command without a message.
+            // Until the reports are written, only a signal can end a command without a message.
             report.isInterrupted = true
         }
         let inputs = inputFiles.compactMap { try? InputFile.identity(of: $0) }

@@ -3,7 +3,7 @@ import MockCore
 import OpenAPIContract
 import WireJSON
 
-/// `routes`: what the document serves, one operation a line.
+/// `routes`: prints the operations of the OpenAPI document, one per line.
 struct Routes: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "routes",

@@ -10,7 +10,7 @@ extension ParsableCommand {
         if let known = subcommands.first(where: { $0.configuration.commandName == word }) {
             return try known.checkSubcommand(in: arguments.dropFirst(), after: "\(words)\(word) ")
         }
-        // Its words may be the arguments of a default subcommand, as in `cron '@daily'`.
+        // The word may be an argument of a default subcommand, as in `cron '@daily'`.
         guard words.isEmpty || configuration.defaultSubcommand == nil else { return }
         let names = subcommands.compactMap { $0.configuration.commandName }
         let guess = names.first { $0.hasPrefix(word) } ?? Spelling.nearest(to: word, among: names)

@@ -1,7 +1,7 @@
 import ArgumentParser
 import MockServer
 
-/// `wait`: returns when a server answers.
+/// `wait`: returns when a server is healthy.
 struct Wait: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "wait",

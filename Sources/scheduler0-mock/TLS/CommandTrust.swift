@@ -10,7 +10,8 @@ import Sockets
 
 /// Makes the command of `exec` or `sweep` trust the server's certificate.
 ///
-/// Most clients let a variable replace their roots, so each variable gets a file with the roots that it stood for and ours.
+/// Most clients let an environment variable replace their root certificates. Each such variable therefore gets a file
+/// with both the mock's certificate and the roots that its clients trusted before.
 struct CommandTrust {
     /// Where Debian, Fedora, openSUSE, and macOS and Alpine keep the system's roots.
     private static let systemFiles = [
@@ -39,8 +40,8 @@ struct CommandTrust {
         }
     }
 
-    /// The roots in PEM that the readers of each variable have without us. curl falls back on OpenSSL's variables, and
-    /// requests on curl's and then on certifi, for which the system's roots stand in.
+    /// For each variable, the roots in PEM that its clients would trust without the mock. curl falls back on OpenSSL's
+    /// variables. Python's requests falls back on curl's and then on certifi, for which the system's roots stand in.
     private func roots() -> [String: [UInt8]] {
         let system = Self.systemFiles.lazy.map(TrustRoots.bundle).first { !$0.isEmpty }
         let file = given("SSL_CERT_FILE"), curl = given("CURL_CA_BUNDLE")
