@@ -62,7 +62,7 @@ def test_correct_requests_pass_every_gate_under_another_prefix(execute):
 
 
 def test_each_wrong_request_fails_a_strict_run(execute, tmp_path):
-    wrong = [INVALID, ("POST", "/scheduler/jobs", {**JOB, "minuts": 5}), ("GET", "/scheduler/job", None)]
+    wrong = [INVALID, ("POST", "/scheduler/jobs", {**JOB, "func": 5}), ("GET", "/scheduler/job", None)]
     wrong += [("GET", "/api/scheduler/jobs", None), ("GET", "/jobs", None)]
     assert execute(wrong, FLASK, "--strict-requests", "--report=json=r.json").returncode == 1
     findings = json.loads((tmp_path / "r.json").read_text())["findings"]
