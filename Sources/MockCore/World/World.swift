@@ -124,6 +124,8 @@ public final class World {
         set { engine.failures = newValue }
     }
 
+    package func takeFailures() -> [String] { exchange(&engine.failures, with: []) }
+
     /// The wall-clock time at which to call `tick`, or nil if nothing will fall due by itself.
     public var nextWakeUp: Instant? { engine.nextWakeUp }
 

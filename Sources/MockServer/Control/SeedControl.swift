@@ -14,7 +14,7 @@ enum SeedControl {
             let response = await WorldControl.reset(reset, actor)
             guard response.status < 400 else { return response }
             // The recording has to start again, because it holds only one seed and a replay reads no file.
-            context.world.recorder.startOver(in: actor.turn)
+            context.world.recorder.startOver(in: actor.turn.observed)
             return ControlResponse.json([
                 "seedFile": path.map(JSON.string) ?? .null, "reloaded": .bool(isReadable),
                 "message": .string(message(path, isReadable: isReadable)),

@@ -53,13 +53,13 @@ final class PendingDeliveries: WorldObserver {
         return .response(ControlResponse.json(.object(lists)))
     }
 
-    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
         guard case .webhook(let delivery) = input.kind else { return }
         let notice = events.isHeard ? Task { try await self.announceLater(input.id) } : nil
         entries.withLock { $0[input.id] = Entry(delivery: delivery, start: clock.uptime, notice: notice) }
     }
 
-    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {
         entries.withLock { $0.removeValue(forKey: input.id) }?.notice?.cancel()
     }
 

@@ -67,7 +67,7 @@ final class WorldEvents: WorldObserver {
         for row in rows { feed.publish("difference", ["row": row]) }
     }
 
-    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
         if wantsRows, case .api = input.kind { differences.withLock { $0.awaitsRequest = true } }
     }
 
@@ -83,9 +83,9 @@ final class WorldEvents: WorldObserver {
         feed.publish("failure", ["row": row])
     }
 
-    func didReset(in turn: WorldTurn) { differences.withLock { $0.forgetCounts() } }
+    func didReset(in turn: ObservedTurn) { differences.withLock { $0.forgetCounts() } }
 
-    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn) {
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: ObservedTurn) {
         guard feed.isHeard else { return }
         switch input.kind {
         case .api(let request):
@@ -101,7 +101,7 @@ final class WorldEvents: WorldObserver {
         }
     }
 
-    func didComplete(_ completed: CompletedDelivery, in turn: WorldTurn) {
+    func didComplete(_ completed: CompletedDelivery, in turn: ObservedTurn) {
         publish(
             "delivery", row: completed.summary, id: completed.id,
             [
@@ -111,7 +111,7 @@ final class WorldEvents: WorldObserver {
     }
 
     /// Publishes the changes that no request has caused directly, such as a job that has run.
-    func didChange(in turn: WorldTurn) {
+    func didChange(in turn: ObservedTurn) {
         guard feed.isHeard else { return }
         if let progress = turn.world.advanceProgress {
             guard clock.uptime - published.withLock(\.progressAt) >= Self.progressPause else { return }
@@ -124,5 +124,5 @@ final class WorldEvents: WorldObserver {
         if summary.plansOtherwise(than: before) { feed.publish("job", [:]) }
     }
 
-    func willStop(isDeleted: Bool, in turn: WorldTurn) { feed.close() }
+    func willStop(isDeleted: Bool, in turn: ObservedTurn) { feed.close() }
 }

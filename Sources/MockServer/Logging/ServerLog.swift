@@ -33,7 +33,7 @@ struct ServerLog: WorldObserver {
         logger.warning("\(line)", metadata: metadata(jobs: [run.job]))
     }
 
-    func didComplete(_ completed: CompletedDelivery, in turn: WorldTurn) {
+    func didComplete(_ completed: CompletedDelivery, in turn: ObservedTurn) {
         let delivery = completed.delivery, outcome = completed.delivered.outcome
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
         let line = "webhook \(delivery.method) \(SecretMask.shown(url: delivery.url)): \(outcome)\(fault)"
@@ -54,14 +54,11 @@ struct ServerLog: WorldObserver {
         }
     }
 
-    func willStop(isDeleted: Bool, in turn: WorldTurn) {
+    func willStop(isDeleted: Bool, in turn: ObservedTurn) {
         if turn.world.quotaNotice != nil { statistics.quotaStops.add(1, ordering: .relaxed) }
     }
 
-    func didChange(in turn: WorldTurn) {
-        for hint in turn.world.takeHints() where statistics.isNew(hint) { logger.warning("\(hint)") }
-        guard !turn.world.failures.isEmpty else { return }
-        for failure in turn.world.failures { logger.error("\(failure)", metadata: metadata) }
-        turn.world.failures = []
-    }
+    func didAdvise(_ hint: String) { if statistics.isNew(hint) { logger.warning("\(hint)") } }
+
+    func didFailInternally(_ error: String) { logger.error("\(error)", metadata: metadata) }
 }

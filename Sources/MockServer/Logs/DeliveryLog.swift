@@ -8,9 +8,11 @@ struct DeliveryLog: WorldObserver {
 
     init(in budget: LogBudget) { rows = BoundedLog(in: budget) }
 
-    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) { _ = rows.append(delivery, id: delivery.id) }
+    func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {
+        _ = rows.append(delivery, id: delivery.id)
+    }
 
-    func didReset(in turn: WorldTurn) { rows.clear() }
+    func didReset(in turn: ObservedTurn) { rows.clear() }
 
     static func list(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         await context.world.deliveries.rows.searching(context.parameters, in: actor) { turn, isFound in

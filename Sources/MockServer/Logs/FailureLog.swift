@@ -35,5 +35,5 @@ final class FailureLog: WorldObserver {
         }
     }
 
-    func didReset(in turn: WorldTurn) { runs.withLock { $0 = FailedRuns() } }
+    func didReset(in turn: ObservedTurn) { runs.withLock { $0 = FailedRuns() } }
 }

@@ -9,7 +9,7 @@ struct RequestLog: WorldObserver {
 
     init(in budget: LogBudget) { rows = BoundedLog(in: budget) }
 
-    func didReset(in turn: WorldTurn) { rows.clear() }
+    func didReset(in turn: ObservedTurn) { rows.clear() }
 
     static func list(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         await context.world.requests.rows.searching(context.parameters, in: actor) { turn, isFound in

@@ -63,7 +63,7 @@ final class Recorder: Clearable, WorldObserver {
 
     // MARK: Observing
 
-    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
         guard isEnabled else { return }
         if input.kind.effect == .resets {
             let counters = (turn.world.lastWebhookID, turn.deliveryNumbers.last)
@@ -80,24 +80,24 @@ final class Recorder: Clearable, WorldObserver {
         contents.withLock { $0.open[input.id] = (step, input.kind) }
     }
 
-    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn) {
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: ObservedTurn) {
         guard let step = takeStep(of: input) else { return }
         complete(step, with: response, in: turn)
         // A document that is too long for a step is recorded as the state that it led to.
         if input.kind.effect == .replacesState { takeCheckpointIfNeeded(in: turn) }
     }
 
-    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {
         if let step = takeStep(of: input) { complete(step, with: delivered, in: turn) }
     }
 
-    func didChange(in turn: WorldTurn) { if isEnabled, turn.world.isAdvancing { takeCheckpointIfNeeded(in: turn) } }
+    func didChange(in turn: ObservedTurn) { if isEnabled, turn.world.isAdvancing { takeCheckpointIfNeeded(in: turn) } }
 
-    func willTimeOutWorkers(in turn: WorldTurn) { if isEnabled { append(.workerTimeout, in: turn) } }
+    func willTimeOutWorkers(in turn: ObservedTurn) { if isEnabled { append(.workerTimeout, in: turn) } }
 
-    func didReset(in turn: WorldTurn) { if contents.withLock(\.window.isIncomplete) { startOver(in: turn) } }
+    func didReset(in turn: ObservedTurn) { if contents.withLock(\.window.isIncomplete) { startOver(in: turn) } }
 
-    func willStop(isDeleted: Bool, in turn: WorldTurn) { archive?.add(self, isDeleted: isDeleted) }
+    func willStop(isDeleted: Bool, in turn: ObservedTurn) { archive?.add(self, isDeleted: isDeleted) }
 
     private func takeStep(of input: WorldInput) -> Int? {
         contents.withLock { $0.open.removeValue(forKey: input.id)?.step }
@@ -107,7 +107,7 @@ final class Recorder: Clearable, WorldObserver {
 
     /// Returns the number that identifies the step.
     @discardableResult
-    func append(_ action: Recording.Action, in turn: WorldTurn) -> Int {
+    func append(_ action: Recording.Action, in turn: ObservedTurn) -> Int {
         let now = turn.now, wall = turn.wall
         defer { budget.note(self, bytes: bytes) }
         return contents.withLock { contents in
@@ -116,12 +116,12 @@ final class Recorder: Clearable, WorldObserver {
         }
     }
 
-    func complete(_ step: Int, with response: HTTPResponse, in turn: WorldTurn) {
+    func complete(_ step: Int, with response: HTTPResponse, in turn: ObservedTurn) {
         let delivered = Delivered(outcome: .answered(status: response.status), body: response.recordedBody)
         complete(step, with: delivered, in: turn)
     }
 
-    private func complete(_ step: Int, with delivered: Delivered, in turn: WorldTurn) {
+    private func complete(_ step: Int, with delivered: Delivered, in turn: ObservedTurn) {
         let wall = turn.wall
         contents.withLock { $0.window.complete(step, with: delivered, wall: wall) }
         budget.note(self, bytes: bytes)
@@ -131,7 +131,7 @@ final class Recorder: Clearable, WorldObserver {
 
     /// Takes a checkpoint if the window needs one. It is put off while any write is unfinished, except for an advance
     /// that is paused between two instants.
-    private func takeCheckpointIfNeeded(in turn: WorldTurn) {
+    private func takeCheckpointIfNeeded(in turn: ObservedTurn) {
         let world = turn.world, generation = world.generation
         let isNeeded = contents.withLock {
             $0.window.needsCheckpoint && !$0.isInVariant && $0.failure?.generation != generation
@@ -152,7 +152,7 @@ final class Recorder: Clearable, WorldObserver {
             ]
         }
         do {
-            start.checkpoint = try Checkpoint(of: world)
+            start.checkpoint = try world.checkpoint()
             contents.withLock { contents in
                 contents.window.addCheckpoint(start)
                 contents.failure = nil
@@ -163,12 +163,12 @@ final class Recorder: Clearable, WorldObserver {
     }
 
     /// Begins a new recording of a world that has just been reset.
-    func startOver(in turn: WorldTurn) {
+    func startOver(in turn: ObservedTurn) {
         guard isEnabled else { return }
         let before = contents.withLock(\.beforeReset)
         var start = Recording(world: name, options: turn.world.options, began: turn.wall)
         start.lastDeliveryID = before.deliveries
-        start.checkpoint = Checkpoint(afterResetOf: turn.world, lastWebhookID: before.webhooks)
+        start.checkpoint = turn.world.checkpointAfterReset(lastWebhookID: before.webhooks)
         contents.withLock { $0 = Contents(window: RecordingWindow(start)) }
     }
 

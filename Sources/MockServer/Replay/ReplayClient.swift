@@ -57,14 +57,14 @@ final class ReplayClient: DeliveryClient, WorldObserver {
         }
     }
 
-    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
         switch input.kind {
         case .api, .control, .sink: state.withLock { $0.requestsBegun += 1 }
         case .webhook, .tick: break
         }
     }
 
-    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {
         state.withLock { $0.returning = max(0, $0.returning - 1) }
     }
 }

@@ -60,16 +60,16 @@ final class WorldReports: WorldObserver {
         server.redirectedWrites.note(row, request, in: world, report: add)
     }
 
-    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {
+    func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {
         if !reports(of: test.withLock { $0 }).isEmpty { missingHandlers.note(delivery, report: add) }
     }
 
-    func didReset(in turn: WorldTurn) {
+    func didReset(in turn: ObservedTurn) {
         missingHandlers.forgetJobs()
         server.redirectedWrites.stopWaiting(in: world)
     }
 
-    func willStop(isDeleted: Bool, in turn: WorldTurn) { server.redirectedWrites.stopWaiting(in: world) }
+    func willStop(isDeleted: Bool, in turn: ObservedTurn) { server.redirectedWrites.stopWaiting(in: world) }
 
     @discardableResult
     private func add(_ finding: Finding) -> ReportedFinding {

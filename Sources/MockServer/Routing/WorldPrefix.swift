@@ -9,7 +9,7 @@ final class WorldPrefix: WorldObserver {
 
     var current: String { prefix.withLock { $0 } }
 
-    func didChange(in turn: WorldTurn) {
+    func didChange(in turn: ObservedTurn) {
         let latest = turn.world.flaskPrefix
         prefix.withLock { $0 = latest }
     }

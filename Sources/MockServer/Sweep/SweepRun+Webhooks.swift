@@ -26,7 +26,7 @@ struct SweptWebhooks {
 }
 
 extension SweepRun {
-    mutating func willSend(_ delivery: Delivery, as input: WorldInput, in world: World) {
+    mutating func willSend(_ delivery: Delivery, as input: WorldInput, in world: ObservedWorld) {
         webhooks.pending[input.id] = delivery
         if isSentEarly(delivery) { trace.chosenDelivery = Trace.ChosenDelivery(retryMax: world.retryMax(of: delivery)) }
         guard !delivery.isCopy, delivery.cause.attempt == 1, !delivery.cause.jobs.isEmpty else { return }
@@ -62,7 +62,7 @@ extension SweepRun {
         return fails
     }
 
-    mutating func didComplete(_ completed: CompletedDelivery, in world: World) {
+    mutating func didComplete(_ completed: CompletedDelivery, in world: ObservedWorld) {
         let delivery = completed.delivery, outcome = completed.delivered.outcome
         guard !delivery.cause.jobs.isEmpty else { return }
         if delivery.cause.attempt == 1, trace.runs.count < Trace.limit {
@@ -96,7 +96,7 @@ extension SweepRun {
         if !trace.handlers.contains(name) { trace.handlers.append(name) }
     }
 
-    private mutating func followFailedDelivery(_ completed: CompletedDelivery, in world: World) {
+    private mutating func followFailedDelivery(_ completed: CompletedDelivery, in world: ObservedWorld) {
         let delivery = completed.delivery
         if webhooks.failed == nil, delivery.fault != nil {
             webhooks.failed = (delivery.cause.jobs, trace.stops.count)
@@ -107,7 +107,7 @@ extension SweepRun {
         }
     }
 
-    private mutating func addAttempt(_ delivery: Delivery, _ response: CopyCheck.Response, in world: World) {
+    private mutating func addAttempt(_ delivery: Delivery, _ response: CopyCheck.Response, in world: ObservedWorld) {
         guard let index = webhooks.latestRuns[delivery.cause.jobs] else { return }
         var run = trace.handlerRuns[index]
         run.attempts += 1

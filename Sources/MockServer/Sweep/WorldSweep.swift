@@ -41,7 +41,7 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
     func beginRun(_ variant: Variant?, sessionIndex: Int? = nil, in turn: WorldTurn) {
         endRun(in: turn)
         setClock(for: variant, in: turn)
-        recorder.append(.variant(variant?.id ?? ""), in: turn)
+        recorder.append(.variant(variant?.id ?? ""), in: turn.observed)
         let new = SweepRun(variant, sessionIndex: sessionIndex, in: turn)
         run.withLock { $0 = new }
     }
@@ -52,7 +52,7 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
         var trace = ended.completedTrace(in: turn)
         destinations.withLock { $0.report(to: &trace, of: turn.world) }
         turn.world.endInjection()
-        if ended.stage.variant != nil { recorder.append(.variant(""), in: turn) }
+        if ended.stage.variant != nil { recorder.append(.variant(""), in: turn.observed) }
         turn.world.injectQuirks([])
         trace.failedSelfChecks = failedSelfChecks.withLock { $0 }
         trace.fixedQuirks = turn.world.fixedQuirks
@@ -76,8 +76,8 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
         let mode: JSON = turn.world.isClockFrozen ? "frozen" : "ticking"
         let body: JSON = ["mode": mode, "now": .string(start.rfc3339())]
         let call = HTTPRequest(method: "PUT", path: "/clock", body: body.serialized())
-        let step = recorder.append(.request(.control, call), in: turn)
-        recorder.complete(step, with: ControlResponse.json(turn.control(call) ?? .null), in: turn)
+        let step = recorder.append(.request(.control, call), in: turn.observed)
+        recorder.complete(step, with: ControlResponse.json(turn.control(call) ?? .null), in: turn.observed)
     }
 
     // MARK: Tests of a command
@@ -118,16 +118,16 @@ final class WorldSweep: WorldMiddleware, WorldObserver {
 
     // MARK: As an observer
 
-    func willHandle(_ input: WorldInput, in turn: WorldTurn) {
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {
         guard case .webhook(let delivery) = input.kind else { return }
         run.withLock { $0?.willSend(delivery, as: input, in: turn.world) }
     }
 
-    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {
         run.withLock { $0?.didSend(input, delivered) }
     }
 
-    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {
+    func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {
         destinations.withLock { $0.noteRedirects(of: delivery) }
         run.withLock { $0?.didComplete(delivery, in: turn.world) }
     }

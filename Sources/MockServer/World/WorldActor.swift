@@ -160,7 +160,7 @@ actor WorldActor {
     func endAdvance() async -> HTTPResponse? { await moves.endCurrent() }
 
     func timeOutWorkers() {
-        for each in hooks.observers { each.willTimeOutWorkers(in: turn) }
+        for each in hooks.observers { each.willTimeOutWorkers(in: turn.observed) }
         world.timeOutWorkers()
         worldChanged()
     }
@@ -208,7 +208,7 @@ actor WorldActor {
         defer { moves.gate.webhooksInProgress -= 1 }
         let delivered = await client.deliver(delivery, sinkResponse: sinkResponse, timeout: world.webhookTimeout)
         readClock()
-        for each in hooks.observers { each.didSend(input, delivered, in: turn) }
+        for each in hooks.observers { each.didSend(input, delivered, in: turn.observed) }
         return delivered
     }
 
@@ -220,7 +220,7 @@ actor WorldActor {
         let id = number ?? numbers.next()
         numbers.close(id)
         let completed = CompletedDelivery(id: id, delivery: delivery, delivered: delivered, took: clock.uptime - start)
-        for each in hooks.observers { each.didComplete(completed, in: turn) }
+        for each in hooks.observers { each.didComplete(completed, in: turn.observed) }
         return completed
     }
 
@@ -288,7 +288,9 @@ actor WorldActor {
         let differences = world.takeDifferences()
         if !differences.isEmpty { for each in hooks.observers { each.didMeet(differences) } }
         for run in world.takeFailedRuns() { for each in hooks.observers { each.didFail(run) } }
-        for each in hooks.observers { each.didChange(in: turn) }
+        for hint in world.takeHints() { for each in hooks.observers { each.didAdvise(hint) } }
+        for error in world.takeFailures() { for each in hooks.observers { each.didFailInternally(error) } }
+        for each in hooks.observers { each.didChange(in: turn.observed) }
         if world.isLarge != (lane != nil) { chosenLane.withLock { $0 = world.isLarge ? .nextLane() : nil } }
     }
 

@@ -27,7 +27,7 @@ struct WorldHooks {
         lastInputID += 1
         let input = WorldInput(id: lastInputID, kind: kind)
         middleware.prepare(input, in: turn)
-        for each in observers { each.willHandle(input, in: turn) }
+        for each in observers { each.willHandle(input, in: turn.observed) }
         return input
     }
 
@@ -35,17 +35,17 @@ struct WorldHooks {
         middleware.conclude(input, response, in: turn)
         // Encoding here lets the recording, the request log and the socket share the bytes.
         if case .api = input.kind { response.encode() }
-        for each in observers { each.didHandle(input, response, in: turn) }
+        for each in observers { each.didHandle(input, response, in: turn.observed) }
         return response
     }
 
     func didReset(in turn: WorldTurn) {
         middleware.restore(in: turn)
-        for each in observers { each.didReset(in: turn) }
+        for each in observers { each.didReset(in: turn.observed) }
     }
 
     func willStop(isDeleted: Bool, in turn: WorldTurn) {
         middleware.stop(in: turn)
-        for each in observers { each.willStop(isDeleted: isDeleted, in: turn) }
+        for each in observers { each.willStop(isDeleted: isDeleted, in: turn.observed) }
     }
 }

@@ -3,33 +3,39 @@ import MockCore
 
 /// Observes what happens in one world. Each method is called synchronously, in a turn of the world's actor.
 protocol WorldObserver: Sendable {
-    func willHandle(_ input: WorldInput, in turn: WorldTurn)
-    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn)
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn)
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: ObservedTurn)
     /// A webhook's receiver has responded or failed. The world does not know yet.
-    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn)
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn)
     /// A delivery has ended, and its outcome still matters to the world.
-    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn)
+    func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn)
     func didMeet(_ differences: [Differences.Entry])
     func didFail(_ run: FailedRun)
+    /// The world has advice for its user, such as a probable mistake in a seed.
+    func didAdvise(_ hint: String)
+    /// The mock itself has failed, for example in an SQL statement.
+    func didFailInternally(_ error: String)
     /// An advance is about to stop waiting for reports that have not come.
-    func willTimeOutWorkers(in turn: WorldTurn)
+    func willTimeOutWorkers(in turn: ObservedTurn)
     /// Called after everything that may have changed the world or moved its clock.
-    func didChange(in turn: WorldTurn)
-    func didReset(in turn: WorldTurn)
-    func willStop(isDeleted: Bool, in turn: WorldTurn)
+    func didChange(in turn: ObservedTurn)
+    func didReset(in turn: ObservedTurn)
+    func willStop(isDeleted: Bool, in turn: ObservedTurn)
 }
 
 extension WorldObserver {
-    func willHandle(_ input: WorldInput, in turn: WorldTurn) {}
-    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: WorldTurn) {}
-    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: WorldTurn) {}
-    func didComplete(_ delivery: CompletedDelivery, in turn: WorldTurn) {}
+    func willHandle(_ input: WorldInput, in turn: ObservedTurn) {}
+    func didHandle(_ input: WorldInput, _ response: HTTPResponse, in turn: ObservedTurn) {}
+    func didSend(_ input: WorldInput, _ delivered: Delivered, in turn: ObservedTurn) {}
+    func didComplete(_ delivery: CompletedDelivery, in turn: ObservedTurn) {}
     func didMeet(_ differences: [Differences.Entry]) {}
     func didFail(_ run: FailedRun) {}
-    func willTimeOutWorkers(in turn: WorldTurn) {}
-    func didChange(in turn: WorldTurn) {}
-    func didReset(in turn: WorldTurn) {}
-    func willStop(isDeleted: Bool, in turn: WorldTurn) {}
+    func didAdvise(_ hint: String) {}
+    func didFailInternally(_ error: String) {}
+    func willTimeOutWorkers(in turn: ObservedTurn) {}
+    func didChange(in turn: ObservedTurn) {}
+    func didReset(in turn: ObservedTurn) {}
+    func willStop(isDeleted: Bool, in turn: ObservedTurn) {}
 }
 
 /// Access to a world during one turn of its actor. It is not `Sendable`, so it cannot leave the actor.

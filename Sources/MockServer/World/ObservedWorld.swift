@@ -1,0 +1,40 @@
+import CivilTime
+import MockCore
+
+/// A turn of a world's actor as an observer gets it, with a world that it can read but not change.
+struct ObservedTurn {
+    let world: ObservedWorld
+    let wall: Instant
+    let deliveryNumbers: DeliveryNumbers
+
+    /// What the world's clock shows.
+    var now: Instant { world.now(wall: wall) }
+}
+
+/// Gives read access to every property of a world, and to those of its methods that change nothing.
+@dynamicMemberLookup
+struct ObservedWorld {
+    private let world: World
+
+    fileprivate init(_ world: World) { self.world = world }
+
+    subscript<Value>(dynamicMember property: KeyPath<World, Value>) -> Value { world[keyPath: property] }
+
+    fileprivate func now(wall: Instant) -> Instant { world.now(wall: wall) }
+
+    func retryMax(of delivery: Delivery) -> Int64 { world.retryMax(of: delivery) }
+
+    func isBeforeMidnight(_ delivery: Delivery) -> Bool { world.isBeforeMidnight(delivery) }
+
+    func checkpoint() throws -> Checkpoint { try Checkpoint(of: world) }
+
+    func checkpointAfterReset(lastWebhookID: Int64) -> Checkpoint {
+        Checkpoint(afterResetOf: world, lastWebhookID: lastWebhookID)
+    }
+}
+
+extension WorldTurn {
+    var observed: ObservedTurn {
+        ObservedTurn(world: ObservedWorld(world), wall: wall, deliveryNumbers: deliveryNumbers)
+    }
+}
