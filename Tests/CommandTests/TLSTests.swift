@@ -9,7 +9,7 @@ import Testing
 @Suite(.alone) struct TLSTests {
     private static let hosts: [(String, CertificateName?)] = [
         (" Mock.Example.:8443 ", .dns("mock.example")), ("https://mock.example/", .dns("mock.example")),
-        ("*.example.test", .dns("*.example.test")), ("my_mock", .dns("my_mock")),
+        ("*.example.test", nil), ("my_mock", .dns("my_mock")),
         ("192.0.2.7:7070", .address([192, 0, 2, 7])), ("::", .address(Array(repeating: 0, count: 16))),
         ("[::1]:7070", .address(Array(repeating: 0, count: 15) + [1])),
         ("", nil), ("*", nil), ("a b", nil), ("a..b", nil), ("a.*.b", nil), ("bücher.example", nil),

@@ -26,7 +26,7 @@ HEALTH = "/api/v1/healthcheck"
 
 @pytest.fixture(scope="module")
 def server():
-    hosts = ["Mock.Example", "*.wild.example", "192.0.2.7", "my_mock"]
+    hosts = ["Mock.Example", "192.0.2.7", "my_mock"]
     with Server(tls=True, allowed_host=hosts, now="1999-01-01") as server:
         yield server
 
@@ -49,7 +49,7 @@ def handshake(server, name="127.0.0.1", ca_file=None):
 
 
 @pytest.mark.parametrize("name", [
-    "localhost", "127.0.0.1", "::1", "mock.example", "a.wild.example", "192.0.2.7", "my_mock",
+    "localhost", "127.0.0.1", "::1", "mock.example", "192.0.2.7", "my_mock",
 ])
 def test_the_certificate_is_for_loopback_and_each_allowed_host(server, name):
     with handshake(server, name) as connection:

@@ -3,7 +3,7 @@ import Sockets
 
 /// A host as a certificate's subject alternative name.
 enum CertificateName: Hashable {
-    /// A name in lower case, whose first label may be `*`.
+    /// A name in lower case.
     case dns(String)
     case address([UInt8])
 
@@ -19,7 +19,7 @@ enum CertificateName: Hashable {
             return
         }
         let name = host.hasSuffix(".") ? String(host.dropLast()) : host
-        let labels = name.trimmingPrefix("*.").split(separator: ".", omittingEmptySubsequences: false)
+        let labels = name.split(separator: ".", omittingEmptySubsequences: false)
         guard name.utf8.count <= 253, labels.allSatisfy(Self.isLabel) else { return nil }
         self = .dns(name)
     }
