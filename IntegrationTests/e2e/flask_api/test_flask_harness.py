@@ -25,6 +25,7 @@ CORRECT = [
     ("GET", "/jobs/absent", None),
     ("PATCH", "/jobs/tea", {"trigger": "interval", "seconds": 30, "max_instances": 2}),
     *[("POST", f"/jobs/tea/{verb}", None) for verb in ["pause", "resume", "run"]],
+    ("POST", "/jobs/tea/pause", {}),
     ("DELETE", "/jobs/tea", None),
     ("POST", "/pause", None),
     ("POST", "/resume", None),
@@ -36,7 +37,7 @@ SENDER = """
 import json, os, sys, http.client
 for method, path, body in json.loads(sys.argv[1]):
     connection = http.client.HTTPConnection(os.environ["SCHEDULER0_BASE_URL"].split("//")[1])
-    connection.request(method, path, body and json.dumps(body))
+    connection.request(method, path, None if body is None else json.dumps(body))
     connection.getresponse().read()
 """
 
@@ -131,6 +132,20 @@ def test_proxy_and_har_files_under_any_prefix(program, cli, tmp_path):
         assert [each["operationId"] for each in json.loads(done.stdout)["findings"]] == ["addJob"]
         assert done.returncode == 1
     assert "no entry could be checked" in cli("contract", FLASK, "--har=all.har", "--flask-prefix=/other").stderr
+
+
+@pytest.mark.parametrize(("path", "content", "code"), [
+    ("/api/jobs", {"mimeType": "application/json", "text": '{"openings": []}'}, 0),
+    ("/jobs", {"mimeType": "text/html", "text": "<h1>Careers</h1>"}, 0),
+    ("/scheduler/jobs", {"mimeType": "application/json", "text": '{"openings": []}'}, 1),
+])
+def test_an_applications_own_route_may_end_like_one_of_the_api(cli, tmp_path, path, content, code):
+    entries = [
+        {"request": {"method": "GET", "url": f"http://127.0.0.1{path}"}, "response": {"status": 200, "content": body}}
+        for path, body in [(path, content), ("/scheduler/jobs", {"mimeType": "application/json", "text": "[]"})]
+    ]
+    (tmp_path / "a.har").write_text(json.dumps({"log": {"entries": entries}}))
+    assert cli("contract", FLASK, "--har=a.har").returncode == code
 
 
 def test_commands_that_print_the_document_or_cannot_use_it(cli, scheduler0_mock):

@@ -11,6 +11,8 @@ package struct APILocation: Sendable {
     package var movablePrefix: String?
     /// The prefix that the application has chosen. If it is nil, it is inferred from the end of each path.
     package var actualPrefix: String?
+    /// Whether the API at this location lets a client send a body to an operation that takes none.
+    package var allowsUnusedBodies = false
 
     package init() {}
 
@@ -26,10 +28,16 @@ package struct APILocation: Sendable {
             movablePrefix + $0.dropFirst(prefix.count)
         }
         if let found = Self.best(of: candidates, in: document) { return found }
-        guard actualPrefix == nil, !isBesideAPI(path), !exchange.isWebPage,
+        guard actualPrefix == nil, !isBesideAPI(path),
             let inferred = document.prefix(replacing: movablePrefix, in: path, method: exchange.method)
         else { return nil }
         return movablePrefix + path.dropFirst(inferred.count)
+    }
+
+    /// Whether only the end of this path can suggest that it belongs to the API.
+    func needsInferredPrefix(_ path: String) -> Bool {
+        guard let movablePrefix, actualPrefix == nil else { return false }
+        return Self.suffixes(of: path, beginningWith: movablePrefix).isEmpty
     }
 
     /// Whether the path is of another API or of the mock itself, in any world: `/__admin/…`, `/__sink/…` or
@@ -58,13 +66,5 @@ package struct APILocation: Sendable {
             if result.count == 8 { break }
         }
         return result
-    }
-}
-
-extension RecordedExchange {
-    /// A dashboard may well have a page whose path ends in `/jobs`.
-    fileprivate var isWebPage: Bool {
-        guard let status, status != 204, status < 400 else { return false }
-        return responseHeaders["Content-Type"]?.lowercased().hasPrefix("text/html") == true
     }
 }

@@ -20,6 +20,10 @@ package struct ExchangeChecker: Sendable {
     package func check(_ exchange: RecordedExchange, responseJSON: JSON? = nil) -> CheckedExchange {
         var checked = checkRequest(exchange)
         if let operation = checked.operation { checkResponse(exchange, operation, responseJSON, into: &checked) }
+        // A path that only resembles the API's, with a response that does not, is a route of the application itself.
+        if !checked.response.isEmpty, location.needsInferredPrefix(exchange.path) {
+            return CheckedExchange(unchecked: "outside the API")
+        }
         return checked
     }
 
@@ -53,6 +57,9 @@ package struct ExchangeChecker: Sendable {
         case .operation(let operation, let pathValues):
             var checked = CheckedExchange(operation: operation)
             checked.request = document.requestViolations(of: request, for: operation, pathValues: pathValues)
+            if location.allowsUnusedBodies, operation.requestBody == nil {
+                checked.request.removeAll { $0.location == .requestBody }
+            }
             if !request.query.isEmpty || json != nil {
                 let query = request.query.map { RecordedExchange.Field($0.0, $0.1) }
                 checked.input = inputs.of(operation, in: document).sort(query: query, body: json)

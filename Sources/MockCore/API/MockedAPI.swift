@@ -12,6 +12,8 @@ protocol MockedAPI: AnyObject {
     static var pathPrefix: String { get }
     /// Whether it is part of an application, which has routes of its own and may choose another prefix for it.
     static var hasMovablePrefix: Bool { get }
+    /// Whether a client may send a body to an operation that takes none, as in `axios.post(url, {})`.
+    static var allowsUnusedBodies: Bool { get }
     static var contract: OpenAPIDocument { get throws }
     /// The text of its OpenAPI document.
     static var documentBytes: [UInt8] { get }

@@ -6,6 +6,7 @@ extension FlaskAPScheduler: MockedAPI {
     static let title = "Flask-APScheduler"
     static let pathPrefix = "/scheduler"
     static let hasMovablePrefix = true
+    static let allowsUnusedBodies = true
     static let jobIDPrefix = FlaskRuns.prefix
     static let wrapsResults = false
     static var contract: OpenAPIDocument { get throws { try document.get() } }

@@ -6,6 +6,7 @@ extension Scheduler0: MockedAPI {
     static let title = "Scheduler0"
     static let pathPrefix = "/api/v1"
     static let hasMovablePrefix = false
+    static let allowsUnusedBodies = false
     static let jobIDPrefix = ""
     static let wrapsResults = true
     static var contract: OpenAPIDocument { get throws { try APIDocument.builtIn.get().contract } }

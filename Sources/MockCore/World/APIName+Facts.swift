@@ -31,6 +31,7 @@ extension APIName {
     package var wrapsResults: Bool { implementation.wrapsResults }
 
     package var hasMovablePrefix: Bool { implementation.hasMovablePrefix }
+    package var allowsUnusedBodies: Bool { implementation.allowsUnusedBodies }
 
     /// Returns the prefix that the client seems to have used in place of this API's, or nil if the path fits none.
     func movedPrefix(of call: HTTPRequest) -> String? {

@@ -8,6 +8,7 @@ extension APILocation {
     package init(of api: APIName, chosenPrefix: String? = nil) {
         self.init()
         otherPrefixes = APIName.allCases.filter { $0 != api }.map(\.pathPrefix)
+        allowsUnusedBodies = api.allowsUnusedBodies
         if api.hasMovablePrefix {
             (movablePrefix, actualPrefix) = (api.pathPrefix, chosenPrefix)
         } else if let chosenPrefix {
