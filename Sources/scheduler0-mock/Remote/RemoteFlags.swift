@@ -9,7 +9,8 @@ import WireJSON
 struct RemoteFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "The server's base URL. (default: SCHEDULER0_BASE_URL, else where serve listens)", valueName: "url"))
+            "The server's base URL. (default: SCHEDULER0_MOCK_URL, SCHEDULER0_BASE_URL, or where serve listens)",
+            valueName: "url"))
     var url: String?
 
     @Option(help: ArgumentHelp("The world to use. (default: the one in the URL)", valueName: "name"))

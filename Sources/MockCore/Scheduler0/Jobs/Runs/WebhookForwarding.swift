@@ -30,6 +30,7 @@ extension Scheduler0 {
         let cause = "executor \(executor.id) has the path of a sink"
         guard executor.id == Forwarding.executorID else { return "\(cause); give it the URL of your handler" }
         guard options.forwardPath == nil else { return nil }
+        if URLParts(base).path.count > 1 { return "\(cause); move the path of --forward-to to --forward-path" }
         return "\(cause); start the server with --forward-path and your handler's path, such as /hooks/due"
     }
 
