@@ -27,7 +27,7 @@ public struct Delivery: Sendable, Identifiable {
     package var isForwarded = false
     /// The addresses of its world, by which the server recognises its own sinks.
     package var addresses: WorldAddresses?
-    /// What to do if the receiver does not know the path.
+    /// Advice to show the user if the receiver responds with 404 or 405.
     package var hintForUnknownPath: String?
     /// The copies that a fault adds.
     package var copies: WebhookCopies?

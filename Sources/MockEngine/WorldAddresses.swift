@@ -30,7 +30,7 @@ package struct WorldAddresses: Sendable {
         return url.origin + url.path
     }
 
-    /// The URL under which the server itself reaches one of its sinks. Nil if `url` is not that of such a sink.
+    /// Returns the URL at which the server can reach its own sink, or nil if `url` is not one of its sinks.
     package func insideURL(ofSink url: String) -> String? {
         let parts = URLParts(url)
         guard parts.isSinkPath, let host = parts.hostAndPort.map(Self.comparable),

@@ -8,7 +8,7 @@ import MockServer
     import Darwin
 #endif
 
-/// Runs the command line and turns its outcome into an exit code: 0 fine, 1 a check failed, 2 wrong use or cannot start.
+/// Runs the command and exits with 0 for success, 1 for a failed check, or 2 for a usage error or a failure to start.
 @main
 enum Main {
     static func main() {
@@ -16,7 +16,7 @@ enum Main {
         let_memory_grow()
         endOnSignalsAsFirstProcess()
         let arguments = Array(CommandLine.arguments.dropFirst())
-        // (`exec` must not have a second thread so early: see ChildProcess.)
+        // Only `serve` prepares the server here, because `exec` must not have a second thread yet. See ChildProcess.
         if arguments.first.map({ $0 == "serve" || $0.hasPrefix("-") }) ?? true { MockServer.prepare() }
         exit(outcome(of: arguments))
     }
@@ -57,7 +57,7 @@ enum Main {
             let code = Scheduler0Mock.exitCode(for: error)
             let message = ValueExamples.adding(to: Scheduler0Mock.fullMessage(for: error))
             let text = OptionSpelling.correcting(message, subcommand: arguments.first)
-            // Help and version are asked for, so they are no error.
+            // Help and the version are not errors, so they go to standard output.
             if !text.isEmpty { (code.isSuccess ? Standard.output : Standard.error).write("\(text)\n") }
             return code == .validationFailure ? 2 : code.rawValue
         }

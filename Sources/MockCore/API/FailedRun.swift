@@ -21,7 +21,7 @@ package struct FailedRuns: Sendable {
         let reason: String
     }
 
-    /// In the order of their first occurrence.
+    /// The runs, in the order of their first occurrence.
     package private(set) var all: [FailedRun] = []
     private var places: [Key: Int] = [:]
 

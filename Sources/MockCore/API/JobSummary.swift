@@ -21,7 +21,7 @@ struct JobSummary {
     var executorID: Int64?
     var executor: String?
     var schedule: Schedules.Entry?
-    /// For a job that has no executor and sends no webhooks: what it does instead, as strings by their headings.
+    /// What the job does, if it has no executor and sends no webhooks. Each key is a heading and each value a string.
     var details: JSONObject?
     /// Why a job that is not paused itself has no next run, such as "the scheduler is paused".
     var blockedBy: String?

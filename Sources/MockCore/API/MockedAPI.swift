@@ -17,7 +17,7 @@ protocol MockedAPI: AnyObject {
     static var contract: OpenAPIDocument { get throws }
     /// The text of its OpenAPI document.
     static var documentBytes: [UInt8] { get }
-    /// What the control API puts before the IDs of its jobs.
+    /// The prefix that the control API adds to the IDs of this API's jobs.
     static var jobIDPrefix: String { get }
     /// Whether a response has its result in the field `data`.
     static var wrapsResults: Bool { get }
@@ -57,7 +57,7 @@ protocol MockedAPI: AnyObject {
     var jobSource: Int64 { get }
     /// The engine's number for a job ID of the control API, or nil if this API has no such job.
     func jobNumber(_ id: JSON, _ db: Database) throws -> Int64?
-    /// The control API's ID for a job that this API's own clients know by another.
+    /// Converts a job's ID in this API to its ID in the control API.
     func controlID(ofJobNamed name: String, _ db: Database) throws -> String?
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary])
     /// Returns nil if the change removed the job.

@@ -50,7 +50,7 @@ package struct SettingsControl {
             throw error
         }
         world.engine.agenda.forgetAll()
-        // An untouched world stays untouched, so setting its clock still reloads the seed.
+        // A change of settings does not count as use of the world, so setting its clock still reloads the seed.
         if isUntouched { world.noteSeeded() }
     }
 }

@@ -20,7 +20,7 @@ extension FlaskAPScheduler {
         behaviours[name] = nil
     }
 
-    /// The newest calls are kept, so that a world does not grow with the time it runs.
+    /// Only this many of the newest calls are kept, so that a long-running world does not grow without limit.
     private static let keptCalls: Int64 = 10_000
     private static let evictedKey = "flask_evicted_calls"
 
@@ -29,7 +29,7 @@ extension FlaskAPScheduler {
         try engine.value(Self.evictedKey, db).flatMap { try JSON.parse($0).objectValue } ?? [:]
     }
 
-    /// Removes old calls in batches. They are counted, so that a test does not take a part of the log for all of it.
+    /// Removes old calls in batches, and counts them so that a test can tell that the log is incomplete.
     func evictCalls(newest id: Int64, _ db: Database) throws {
         guard id > Self.keptCalls, id.isMultiple(of: 1000) else { return }
         var evicted = try evictedCalls(db)

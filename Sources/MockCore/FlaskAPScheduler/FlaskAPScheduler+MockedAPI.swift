@@ -117,7 +117,7 @@ extension FlaskAPScheduler: MockedAPI {
 }
 
 extension FlaskJob {
-    /// What the terminal and the web UI show of this job.
+    /// The details of this job that the terminal and the web UI display.
     fileprivate var details: JSONObject {
         func text(_ json: JSON) -> JSON {
             .string(String(decoding: json.serialized(escapingHTML: false), as: UTF8.self))

@@ -19,7 +19,7 @@ extension FlaskAPScheduler {
             row["name"] = row["name"] ?? row["id"]
             try reader.check(row["state"], at: "\(pointer)/state", among: FlaskJob.State.allCases.map(\.rawValue))
             if let trigger = row["trigger"]?.objectValue {
-                // The API refuses null only for these. In a seed it is the same as omitted.
+                // The API rejects null for an interval's units, but a seed treats a null unit as omitted.
                 let units = TriggerParameters.units.map(\.name)
                 row["trigger"] = .object(JSONObject(trigger.filter { !$0.value.isNull || !units.contains($0.key) }))
             }

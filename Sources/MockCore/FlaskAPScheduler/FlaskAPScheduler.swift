@@ -106,7 +106,7 @@ final class FlaskAPScheduler {
             response.operation = request.operation
             return .response(response)
         } catch {
-            // The transaction was rolled back, so the scheduler's state in memory has to follow.
+            // The transaction was rolled back, so the scheduler's state in memory must be reloaded.
             try? engine.store.access(reload)
             let body: JSON = ["error_message": .string("internal error: \(type(of: error))")]
             return engine.result(ofFailure: error, .flask(body, status: 500))

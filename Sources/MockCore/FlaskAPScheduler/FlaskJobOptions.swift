@@ -24,7 +24,7 @@ enum FlaskJobOptions {
         return name
     }
 
-    /// Functions are stubbed, not run: any reference will do unless its stub says that it is missing.
+    /// Functions are stubbed and never run, so any well-formed reference is valid unless its stub marks it as missing.
     static func function(_ value: JSON, _ api: FlaskAPScheduler) throws(FlaskProblem) -> String {
         guard let reference = value.stringValue, !reference.utf8.contains(0) else { throw .functionType }
         guard let colon = reference.firstIndex(of: ":") else { throw .invalidReference }
@@ -33,7 +33,7 @@ enum FlaskJobOptions {
         return reference
     }
 
-    /// Null leaves a job paused.
+    /// Parses `next_run_time`. Returns nil for null, which leaves the job paused.
     static func nextRun(_ value: JSON, in zone: Zone) throws(FlaskProblem) -> String? {
         do { return try TriggerParameters.date(value, name: "next_run_time", .zone(zone)).map { "\($0)" } } catch {
             throw .trigger(error)

@@ -63,7 +63,7 @@ enum FlaskJobs {
         return .flask(request.json(job))
     }
 
-    /// Calls the function now, whatever the state of job and scheduler.
+    /// Calls the job's function now, even if the job is paused or the scheduler is not running.
     private static func run(_ request: FlaskRequest) throws -> HTTPResponse {
         let job = try request.job()
         let call = FunctionCall(

@@ -25,7 +25,7 @@ struct FlaskPlanner {
         return jobs.filter { store == nil || $0.jobStore == store }.min { storeRank(of: $0) < storeRank(of: $1) }
     }
 
-    /// The place of the job's store in the library's order. A store that is no longer configured comes last.
+    /// The position of the job's store in the search order. A store that is no longer configured comes last.
     func storeRank(of job: FlaskJob) -> Int { api.settings.jobStores.firstIndex(of: job.jobStore) ?? .max }
 
     /// The trigger's first run from now, ignoring the job's stored next run.

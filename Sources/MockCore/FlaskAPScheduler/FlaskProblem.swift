@@ -108,7 +108,7 @@ extension FlaskProblem {
     static func trigger(_ problem: TriggerProblem) -> FlaskProblem {
         FlaskProblem(problem.words, plainly: problem.plainWords)
     }
-    /// PATCH takes fewer triggers than POST.
+    /// PATCH accepts fewer trigger types than POST does.
     static func unsupportedTrigger(_ name: String) -> FlaskProblem {
         FlaskProblem(
             "Trigger \(name) is not supported.", plainly: "trigger must be \"date\", \"interval\" or \"cron\"")

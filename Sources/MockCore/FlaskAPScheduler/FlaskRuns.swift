@@ -9,7 +9,7 @@ final class FlaskRuns: JobSource {
     /// An interval can be as short as a microsecond, so a job may run at every millisecond of the clock.
     static let mostRunsASecond: Int64 = 1000
 
-    /// What firing needs to know of a job.
+    /// The fields of a job that are needed to run it.
     struct Job {
         let id: String
         let function: String
@@ -138,7 +138,7 @@ final class FlaskRuns: JobSource {
         return nil
     }
 
-    /// Whether the job's following run is overdue too, and gets no call of its own.
+    /// Whether the job coalesces and its following run is overdue too, so that both runs count as one.
     private func isCoalesced(_ run: Run<Job>) -> Bool {
         guard run.job.coalesces, run.runAt < api.engine.clock.latest, let time = run.job.next,
             let next = run.job.trigger?.next(after: time, notBefore: .min, chance: 0)
@@ -212,7 +212,7 @@ final class FlaskRuns: JobSource {
         else { return nil }
         let period = next.microsecondsSinceEpoch - time.microsecondsSinceEpoch
         guard !job.coalesces, (now - next.microsecondsSinceEpoch) / period > Self.mostMissed else { return next }
-        // Only the last `mostMissed` runs are made up. The real server hangs on years of missed runs.
+        // Only the last `mostMissed` missed runs are caught up. The real server hangs on years of missed runs.
         return trigger.next(after: time, notBefore: now - period * Self.mostMissed, chance: chance)
     }
 

@@ -23,7 +23,7 @@ enum FlaskScheduler {
         return .flaskDone
     }
 
-    /// Moves the pending jobs into the job store. At the first that fails, it returns the error and stays stopped.
+    /// Moves the pending jobs into the job store. If one fails, its error is returned and the scheduler stays stopped.
     private static func start(_ request: FlaskRequest) throws -> HTTPResponse {
         guard request.api.state == .stopped else { throw FlaskProblem.alreadyRunning }
         for var job in try request.planner.jobs() {

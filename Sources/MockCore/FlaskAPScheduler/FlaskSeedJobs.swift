@@ -12,7 +12,8 @@ struct FlaskSeedJobs {
         "misfire_grace_time", "max_instances", "next_run_time", "jobstore", "replace_existing",
     ]
 
-    /// In a state document a trigger is an object. The API takes one too, but usually a name.
+    /// Tells the two forms apart. A state document's trigger is always an object, whereas the API's is usually a name.
+    /// A row with an object is in the API's form only if it has one of `apiOptions`.
     static func isInAPIForm(_ row: JSONObject) -> Bool {
         row["trigger"]?.objectValue == nil || row.keys.contains(where: apiOptions.contains)
     }
@@ -32,7 +33,8 @@ struct FlaskSeedJobs {
         }
     }
 
-    /// The API does not show a cron trigger's time zone. Only the offset of its next run tells that it had another.
+    /// Warns if a cron job seems to come from another time zone. The API's responses omit a cron trigger's zone, so the
+    /// only sign is the UTC offset of the job's next run.
     private func warnOfOtherZone(_ job: FlaskJob, at pointer: String) {
         guard case .cron(let trigger)? = api.trigger(job.trigger), let next = job.nextRun.flatMap(FlaskJob.moment),
             let local = ZonedTime(sinceEpoch: next.microsecondsSinceEpoch, clock: trigger.bounds.clock),

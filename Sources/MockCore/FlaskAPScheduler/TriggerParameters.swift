@@ -100,7 +100,7 @@ struct TriggerParameters {
         return fields
     }
 
-    /// The named zone. For a null or empty name the library uses the host's zone, which is UTC here.
+    /// The named zone. For a null or empty name the library uses the host's zone, which is UTC in the mock.
     private func clock() throws(TriggerProblem) -> ZonedTime.Clock {
         let value = values["timezone"] ?? .null
         if !value.isTruthy, kind != .date || value.isNull { return .zone(.utc) }

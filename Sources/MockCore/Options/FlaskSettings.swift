@@ -51,7 +51,7 @@ package struct FlaskSettings: Sendable {
 struct FlaskJobDefaults: Equatable, Sendable {
     private static let names = ["misfireGraceTime", "maxInstances", "coalesce"]
 
-    /// Null means that a run may be any time late.
+    /// How many seconds late a run may begin, or null for no limit.
     private(set) var misfireGraceTime: JSON = 1
     private(set) var maxInstances: JSON = 1
     private(set) var coalesce = true

@@ -12,7 +12,7 @@ public struct WorldOptions: Sendable {
         /// A parsed seed file. Error messages call it `name`.
         case document(JSON, name: String)
 
-        /// Whether it is loaded within a millisecond or so.
+        /// Whether the seed loads in about a millisecond or less.
         package var isSmall: Bool {
             switch self {
             case .quickstart, .empty: true
@@ -36,7 +36,7 @@ public struct WorldOptions: Sendable {
 
     public var apiLevel = APILevel.v1_0
     public var profile = Profile.documented
-    /// Quirks that are switched on or off beside the profile, by name.
+    /// Quirks that are switched on or off by name, overriding the profile.
     public var quirks: [String: Bool] = [:]
     public var operatorUsername = "username"
     public var operatorPassword = "password"
@@ -56,7 +56,7 @@ public struct WorldOptions: Sendable {
     package var forwardTo: String?
     /// The path under `forwardTo` that receives the webhooks of the sample executor.
     package var forwardPath: String?
-    /// The most events one advance of the clock may run.
+    /// The maximum number of events that one advance of the clock may run.
     public var maxEvents = 10_000_000
     /// Whether a response with a contract violation is replaced by a 500.
     public var strictContract = false

@@ -13,7 +13,7 @@ enum OldRule {
     case earlyWebhooksLeaveNoTrace
     /// A run could have both a reported result and the mock's own failure.
     case reportsAreOnlyAdded
-    /// A report changed the job that it named, whichever executor the job had.
+    /// A local executor's report changed the job that it named, even if the job had another executor.
     case reportsChangeAnyJob
     /// `remove-node` left node 1 in the list.
     case ownNodeStays
@@ -21,11 +21,11 @@ enum OldRule {
     case restoresForgetBackups
     /// The four quirks of reports and backups did not exist.
     case noReportOrBackupQuirks
-    /// A world knew its sinks only under the address at which its server listened.
+    /// A world recognised its sinks only at the address on which its server listened.
     case sinksHaveOneAddress
-    /// A time that Go reads and RFC 3339 does not, such as one with a decimal comma, was not read.
+    /// A time that Go accepts but RFC 3339 does not, such as one with a decimal comma, was treated as invalid.
     case noLenientGoTimes
-    /// A run by hand counted as a retry of a run that had failed at the same instant.
+    /// A manual run counted as a retry of a run that had failed at the same instant.
     case runsOfOneInstantMerge
 
     /// The last revision of recordings that were made under this rule.

@@ -24,7 +24,7 @@ struct StateInput {
             guard let given = json.objectValue else { throw reader.fail(pointer, "is not an object") }
             if isInOtherForm(given) { return }
             for (key, value) in given where !table.keys.contains(key) && !extraKeys.contains(key) {
-                // What follows the comma in `{spec: 0 0 9,17 * * *}` is a key to YAML.
+                // YAML reads the text after the comma in `{spec: 0 0 9,17 * * *}` as a key without a value.
                 if value.isNull, Spelling.nearest(to: key, among: table.keys) == nil {
                     throw reader.fail(
                         "\(pointer)/\(key)", "unknown field without a value; in YAML, quote a value that has a comma")
@@ -44,7 +44,7 @@ struct StateInput {
         guard isList else { throw reader.fail("/\(table.name)", "is not a list") }
     }
 
-    /// Fields in which a line break cannot be meant. YAML's `>` and `|` end a value with one.
+    /// A trailing line break is removed from these fields. It is never intended, but YAML's `>` and `|` add one.
     private static let oneLineFields: Set = [
         "webhookUrl", "webhookMethod", "webhookSecret", "cloudResourceUrl", "cloudApiKey", "cloudApiSecret", "apiKey",
         "apiSecret", "spec", "timezone", "startDate", "endDate", "name", "workingDir", "func",

@@ -56,7 +56,8 @@ extension World {
         if checkpoint.isUntouched { noteSeeded() }
     }
 
-    /// A checkpoint holds no active deliveries, no awaited or timed-out workers, and no stages of a test's set-up.
+    /// Whether a checkpoint can be taken now. A checkpoint cannot represent active deliveries, awaited or timed-out
+    /// workers, or a test's unfinished set-up.
     package var isReadyForCheckpoint: Bool {
         engine.deliveries.isEmpty && !awaitsSeed && shared.muted.copies.isEmpty && engine.awaitedRuns.isEmpty
             && engine.advance?.timedOutExecutors.isEmpty != false
@@ -70,7 +71,8 @@ extension World {
         return .object(body)
     }
 
-    /// The world as its database had it, before anything ran. Nil for a new world, and at a second call.
+    /// Returns the world as it was loaded from its database, before anything ran. It returns nil for a new world, and
+    /// on every call after the first.
     package func takeResumedCheckpoint() throws -> Checkpoint? {
         defer { resumedCheckpoint = nil }
         return try resumedCheckpoint?.get()

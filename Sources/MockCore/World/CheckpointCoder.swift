@@ -50,7 +50,7 @@ package final class CheckpointCoder {
         let counters = try world.engine.store.access(world.engine.counters).map { name, value -> JSON in
             ["counter": .string(name), "at": .int(value)]
         }
-        // Of what quirks remember, only this changes a response.
+        // Task events are the only state of the quirks that affects a response.
         let events = world.scheduler0.quirkState.taskEvents.sorted { $0.key < $1.key }.map { task, state -> JSON in
             ["task": .int(task), "state": .int(state.rawValue)]
         }
@@ -105,7 +105,7 @@ package final class CheckpointCoder {
         return try Snapshot(of: world)
     }
 
-    /// The bound leaves room to count on without an overflow.
+    /// Reads a counter. The upper bound leaves room to increment it without an overflow.
     private func count(_ name: String, of json: JSON) throws -> Int64 {
         let range: ClosedRange<Int64> = 0...(Int64.max / 2)
         return try field(name, of: json) { $0.intValue.flatMap { range.contains($0) ? $0 : nil } }

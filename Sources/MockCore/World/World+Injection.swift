@@ -9,7 +9,7 @@ extension World {
 
     /// Switches a fault of the catalogue on for one match. Returns false if one is injected already.
     ///
-    /// Its effect also gets the flag `injected`, by which it can keep out of the test's own way.
+    /// The fault's effect gets the flag `injected`, so that it can avoid changing what the test itself checks.
     @discardableResult
     package func inject(_ fault: String, _ parameters: JSONObject = [:], operation: String? = nil, after: Int = 0)
         -> Bool
@@ -18,7 +18,7 @@ extension World {
         var values = entry.parameters, rule = FaultRule()
         for (key, value) in parameters { values[key] = value }
         values["injected"] = JSON.bool(true)
-        // The redirect must lead back here, under an address that the client can reach.
+        // The redirect must lead back to this world, at an address that the client can reach.
         if fault == "follower" { values["leader"] = JSON.string(engine.addresses.latestURL) }
         if fault == "drip" { values["delay"] = JSON.string("PT0.001S") }
         (rule.times, rule.after) = (1, Int64(after))
@@ -38,7 +38,7 @@ extension World {
 
     package var hasOtherFaults: Bool { engine.faults.active.contains { $0.name != Self.injectedName } }
 
-    /// Switches quirks on beside the world's own, without storing them. One that the user has switched off stays off.
+    /// Switches on extra quirks without storing them. A quirk that the user has switched off stays off.
     package func injectQuirks(_ quirks: Set<Quirk>) {
         let options = scheduler0.options
         let allowed = quirks.intersection(options.knownQuirks).filter { options.quirks[$0.name] != false }
@@ -64,7 +64,7 @@ extension World {
 }
 
 extension Delivery {
-    /// This webhook under a fault of the catalogue that changes or copies webhooks.
+    /// Returns this webhook with the named fault applied, if that fault changes or copies webhooks.
     package func changed(by fault: String) -> Delivery {
         var changed = self
         (FaultEntry.named(fault)?.defaultEffect as? WebhookChange)?.apply(&changed)

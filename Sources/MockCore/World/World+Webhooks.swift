@@ -14,7 +14,7 @@ extension World {
     /// The highest `retryMax` among the delivery's jobs.
     package func retryMax(of delivery: Delivery) -> Int64 { jobs(of: delivery).map { $0.retryMax }.max() ?? 0 }
 
-    /// Whether `webhook-late` concerns this delivery's run.
+    /// Whether the fault `webhook-late` can apply to this delivery's run.
     package func isBeforeMidnight(_ delivery: Delivery) -> Bool {
         jobs(of: delivery).contains { MidnightFault.midnight(after: delivery.cause.runAt, in: $0.timezone) != nil }
     }
@@ -28,7 +28,7 @@ extension World {
         }
     }
 
-    /// Remembers the `Host` under which a client has reached this world. A reset does not forget it.
+    /// Records the `Host` that a client used to reach this world. It survives a reset.
     package func noteAddress(host: String?) {
         if let host, !options.usesOldRule(.sinksHaveOneAddress) { engine.addresses.add(host: host) }
     }
@@ -36,7 +36,7 @@ extension World {
     /// This world's URL for a client that sends this `Host`.
     package func url(at host: String?) -> String { engine.addresses.url(at: host) }
 
-    /// Whether the executor exists to which a forwarding's path and secret apply.
+    /// Whether the sample executor exists. A forwarding's path and secret apply only to that executor.
     func hasSampleExecutor(_ db: Database) throws -> Bool {
         try db.count("SELECT COUNT(*) FROM executors WHERE id = ?", [Forwarding.executorID]) > 0
     }
@@ -52,7 +52,8 @@ extension World {
     /// The base URL of `PUT forwarding`, or else of `--forward-to`.
     package var forwardingBase: String? { shared.forwarding?.base ?? options.forwardTo }
 
-    /// The jobs whose webhook has ended while others of its instant have not, as `GET deliveries/pending` lists them.
+    /// The jobs whose webhook has ended, but whose outcome is held until the other webhooks of the same instant end.
+    /// `GET deliveries/pending` lists them.
     package var heldOutcomes: [JSON] {
         engine.heldOutcomes.flatMap { cause, succeeded -> [JSON] in
             let run = PastRun(at: cause.runAt, succeeded: succeeded, attempts: UInt8(clamping: cause.attempt))
@@ -60,8 +61,8 @@ extension World {
         }
     }
 
-    /// Keeps the next start from sending those webhooks again. This gives up the fixed order of outcomes, so it is only
-    /// for a world that has served its last request.
+    /// Stores the held outcomes, so that the next start does not send their webhooks again. This gives up the fixed
+    /// order of outcomes, so call it only after the world has served its last request.
     package func writeHeldOutcomes() throws { try engine.recordCompleted(awaitingOthers: false) }
 
     private func jobs(of delivery: Delivery) -> [StoredJob] {

@@ -119,7 +119,7 @@ enum ControlTable {
         "summarizeSweep": .init(.server(SweepControl.summarize)),
     ]
 
-    /// Where the table and the OpenAPI document of the control API disagree. A server starts only if nowhere.
+    /// Lists the mismatches between this table and `control.json`. A server starts only if there are none.
     static func mismatches(with document: ControlDocument) -> [String] {
         let documented = document.contract.operations
         var found = Set(operations.keys).subtracting(documented.map(\.id)).map { "\($0) is not in control.json" }
@@ -142,14 +142,14 @@ enum ControlTable {
         return found
     }
 
-    /// Carries out a control call. Its world is created if the operation needs one.
+    /// Handles a control request. Its world is created if the operation needs one.
     static func dispatch(
         _ call: ControlCall, headers: Headers = [], world name: WorldName, of worlds: Worlds
     ) async -> HTTPResponse {
         do {
             var operation = try operation(of: call)
             let effect = operation.properties.effect
-            // The commands and the web UI send this header. Their reads would be most of a recording.
+            // The commands and the web UI send this header. Their reads would otherwise fill most of a recording.
             if headers["X-Mock-Viewer"] != nil, call.operation.method == "GET" || call.body.flag("dryRun") {
                 operation.properties.isRecorded = false
             }
@@ -157,7 +157,7 @@ enum ControlTable {
                 return try await run(ServerCall(call: call, headers: headers, name: name, worlds: worlds))
             }
             let world = try await worlds.open(name, awaitsSeed: effect == .setsClock)
-            // A thread that serves other connections may run only what cannot take long.
+            // This thread also serves other connections, so only quick work may run on it.
             let isQuick = effect == .resets && worlds.loadsSeedQuickly && world.actor.lane == nil
             if isQuick { return await operation.run(call, in: world) }
             return await LongWork.run { [operation] in await operation.run(call, in: world) }

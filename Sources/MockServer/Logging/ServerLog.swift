@@ -45,7 +45,7 @@ struct ServerLog: WorldObserver {
         }
     }
 
-    /// Logs each difference once per server, however many worlds and requests meet it.
+    /// Logs each difference once per server, however many worlds and requests trigger it.
     func didMeet(_ differences: [Differences.Entry]) {
         for difference in statistics.add(differences) {
             logger.warning(

@@ -5,12 +5,12 @@ import WireJSON
 
 /// The runs of one world that failed or were skipped without a webhook, counted by job and cause.
 final class FailureLog: WorldObserver {
-    /// When the log has more rows than this, it keeps the half that occurred last.
+    /// When the log has more rows than this, it keeps the most recent half.
     private static let maximumRows = 10_000
 
     private let runs = Mutex(FailedRuns())
 
-    /// The row that occurred last comes last.
+    /// The rows, ordered by their latest occurrence, oldest first.
     var rows: [FailedRun] { Self.byTime(runs.withLock { $0.all }) }
 
     private static func byTime(_ rows: [FailedRun]) -> [FailedRun] { rows.sorted { $0.lastAt < $1.lastAt } }

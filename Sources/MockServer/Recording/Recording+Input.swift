@@ -26,7 +26,8 @@ extension Recording.Action {
 }
 
 extension WorldInput.Kind {
-    /// The `Host` of a client's request. A world learns its addresses only from what a replay repeats.
+    /// The `Host` of a request that is recorded. A world learns its addresses only from such requests, so that a replay
+    /// learns the same ones.
     var recordedHost: String? {
         switch self {
         case .api(let request): request.header("Host")
@@ -37,7 +38,7 @@ extension WorldInput.Kind {
 }
 
 extension HTTPRequest {
-    /// The request that leads to this control call. Of its headers only `Host` is kept: another is the admin token.
+    /// Rebuilds the HTTP request of a control call. Only the header `Host` is kept, so the admin token is not recorded.
     fileprivate init(repeating call: ControlCall) {
         var path = call.operation.pathTemplate
         var query: [(name: String, value: String)] = []

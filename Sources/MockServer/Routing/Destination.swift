@@ -8,7 +8,7 @@ enum Destination: Equatable {
     case api(WorldName, path: Substring)
     /// `/scheduler…` or a custom prefix: a world's Flask-APScheduler API. `path` always begins with `/scheduler`.
     case flask(WorldName, path: String)
-    /// `/__admin/…`: the control calls of a world; `path` is what follows `/__admin`.
+    /// `/__admin/…`: the control API of a world; `path` is what follows `/__admin`.
     case admin(WorldName, path: Substring)
     /// `/__sink/<name>` and any path below it: a receiver of webhooks.
     case sink(WorldName, name: Substring)
@@ -18,7 +18,7 @@ enum Destination: Equatable {
     case pageWithoutSlash
     /// `/openapi.json`.
     case document
-    /// `/worlds/<name>/…` with a name that no world can have.
+    /// `/worlds/<name>/…` with an invalid world name.
     case badWorld(name: String)
     /// None of these; `path` is what follows the world's prefix.
     case nowhere(WorldName, path: Substring)

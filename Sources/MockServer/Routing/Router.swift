@@ -5,7 +5,7 @@ import MockCore
 import OpenAPIContract
 import Synchronization
 
-/// From a request on the wire to the response on the wire: finds the world and asks it.
+/// Turns an HTTP request into a response, by passing it to the world or the part of the server that its path names.
 struct Router: Sendable {
     let worlds: Worlds
     let admin: Admin
@@ -63,7 +63,7 @@ struct Router: Sendable {
         let start = clock.uptime, request = APIRequest(call)
         let world: ServedWorld
         do { world = try await worlds.open(name) } catch { return error.envelope }
-        // A thread that serves other connections may run only what cannot take long.
+        // This thread also serves other connections, so only quick work may run on it.
         var response: HTTPResponse =
             if let lane = world.actor.lane {
                 await LongWork.run(on: lane) { check(await world.actor.handle(request), to: call) }
@@ -77,7 +77,8 @@ struct Router: Sendable {
         return response
     }
 
-    /// A request outside all prefixes. If it resembles one of the API, a client has a wrong base URL, and it is logged.
+    /// Handles a path outside all known prefixes. If it resembles an API path, the client probably has a wrong base
+    /// URL, so the request is logged with a hint.
     private func notFound(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
         if ClientLogin.paths.contains(call.path) {
             return await logged(ClientLogin.response, hint: ClientLogin.advice, to: call, world: name)
@@ -87,8 +88,8 @@ struct Router: Sendable {
         return await logged(response, hint: meant.hint, to: call, meantFor: meant.api, world: name)
     }
 
-    /// A browser hides this response from the page, so only the logs can tell the user. The request has reached no
-    /// API: it is in no report, and it makes no world.
+    /// Rejects a request and logs why, because a browser hides the response from the web page that sent it. The request
+    /// has reached no API, so it appears in no report and creates no world.
     private func refuse(_ call: HTTPRequest, because problem: AdminProblem, world name: WorldName) async -> HTTPResponse
     {
         var response = problem.response
@@ -114,7 +115,8 @@ struct Router: Sendable {
         return response
     }
 
-    /// `/worlds/TestA/sub/__admin/reset` comes from a test name with a slash, as Go's subtests have.
+    /// Returns an error response if the world's name seems to contain a slash, as in `/worlds/TestA/sub/__admin/reset`.
+    /// The names of Go's subtests have such slashes.
     private func slashInName(_ path: String, world name: WorldName) -> HTTPResponse? {
         let prefixes = ["/__admin", "/__sink/", APIName.standard.pathPrefix].compactMap {
             path.firstRange(of: $0)?.lowerBound
@@ -128,7 +130,7 @@ struct Router: Sendable {
         if let hint = response.notes.hint { say(hint, response.status, call, world: name) }
     }
 
-    /// Tells whoever reads the log what a refused call probably meant.
+    /// Writes a hint about a request to the server's log.
     private func say(_ hint: String, _ status: Int, _ call: HTTPRequest, world: WorldName) {
         let line = repeats.line("\(status) for \(call.method) \(call.path): \(hint)")
         if let line { logger.notice("\(line)", metadata: ["world": "\(world)"]) }
@@ -138,7 +140,7 @@ struct Router: Sendable {
         admin.pages.problem(host: call.header("Host"), origin: call.header("Origin"))?.response
     }
 
-    /// Each API has its own way to say that a path has empty segments.
+    /// Redirects a path that has empty segments. Each API has its own format for that redirect.
     private func moved(_ request: HTTPRequest, to path: String) -> HTTPResponse {
         guard case .flask = Destination(path: path[...], flaskPrefix: worlds.flaskPrefix) else {
             return .moved(to: path + request.queryText)
@@ -147,7 +149,7 @@ struct Router: Sendable {
     }
 
     private func callSink(_ sink: String, _ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
-        // An address with a slip of the pen makes no world.
+        // A mistyped URL must not create a world.
         guard let world = worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
         let received = await world.actor.receive(call, atSink: sink)
         var response = received.response
@@ -155,7 +157,7 @@ struct Router: Sendable {
         return response
     }
 
-    /// What keeps the page from who asks for it. No world is made for it.
+    /// Returns an error response if this request may not see the web UI. It never creates a world.
     private func page(_ request: HTTPRequest) -> HTTPResponse? {
         if case .nobody = admin.access { return .pageNotFound }
         if let refusal = refuseForeignPage(request) { return refusal }
@@ -184,7 +186,7 @@ struct Router: Sendable {
         }
     }
 
-    /// Neither headers nor bodies nor the query are logged: they hold secrets.
+    /// The headers, the bodies and the query are not logged, because they may contain secrets.
     private func log(_ method: String, _ path: String, _ response: HTTPResponse, took: Duration) {
         logger.debug(
             "\(method) \(SecretMask.shown(url: path)) \(response.status)",

@@ -2,7 +2,7 @@ import CivilTime
 import MockCore
 import WireJSON
 
-/// The lines about the world's clock, and about an application that follows another one.
+/// The report's lines about the world's clock, and about an application whose clock differs from it.
 extension FailureReport {
     var clock: [String] {
         let state = "clock: \(facts.clockMode), \(facts.now.rfc3339())"
@@ -18,7 +18,7 @@ extension FailureReport {
 
     private var adviceOnClock: String { clockAdvice ?? "Give the application the world's time: GET /__admin/clock." }
 
-    /// Leads the report if a request has a date from the application's own clock.
+    /// A warning near the top of the report, if a request has a date from the application's own clock.
     var otherClock: [String] {
         guard mayHaveOtherClock else { return [] }
         let time = applicationTime ?? facts.wall
@@ -27,7 +27,8 @@ extension FailureReport {
         return ["the clocks differ: the application sent \(date), which is near \(clock)", "  \(adviceOnClock)"]
     }
 
-    /// Ends the report otherwise, because most applications with another clock never use it for a job.
+    /// A note for the end of the report, if the clocks differ but no request has such a date. It comes last because
+    /// most applications with a different clock never use it for a job.
     var unusedOtherClock: [String] {
         guard let applicationTime, mayHaveOtherClock, otherClock.isEmpty else { return [] }
         return ["note: the clocks differ, and the application's shows \(applicationTime). \(adviceOnClock)"]

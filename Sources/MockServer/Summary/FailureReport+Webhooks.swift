@@ -48,7 +48,7 @@ extension FailureReport {
     }
 }
 
-/// Deliveries by a description that they share, in the order of their first appearance.
+/// Groups deliveries that have the same description, in the order of their first appearance.
 private struct Groups {
     private(set) var all: [(name: String, count: Int, last: CompletedDelivery)] = []
     private var places: [String: Int] = [:]

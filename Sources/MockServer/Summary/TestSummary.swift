@@ -3,7 +3,7 @@ import ContractReport
 import MockCore
 import WireJSON
 
-/// `GET test/summary`: what a test runner prints for a failed test, and what fails a strict one.
+/// Handles `GET test/summary`, which returns the report for a failed test and the findings that fail a strict one.
 enum TestSummary {
     static func respond(_ context: ServerCall) async -> HTTPResponse {
         guard let world = context.worlds.find(context.name) else {

@@ -3,7 +3,7 @@ import MockCore
 
 /// What the failure report needs from the core, read in one turn.
 struct WorldFacts: Sendable {
-    /// The world's URL for the test runner, and for the server itself.
+    /// `url` is the world's URL for the test runner, and `insideURL` is its URL for the server itself.
     let url: String
     let insideURL: String
     let now: Instant
@@ -22,7 +22,7 @@ struct WorldFacts: Sendable {
 
     init(_ turn: WorldTurn, host: String?) {
         let world = turn.world
-        // This loads a seed that is still awaited, and runs what has fallen due.
+        // This loads the seed if the world has not loaded it yet, and runs the jobs that are due.
         world.tick(wall: turn.wall)
         url = world.url(at: host)
         insideURL = world.baseURL

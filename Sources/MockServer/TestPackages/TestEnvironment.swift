@@ -8,7 +8,7 @@ import WireJSON
     import Foundation
 #endif
 
-/// What a test run asks of all its tests: the variables of its process, and its runner's command line.
+/// The options that apply to all tests of a run, from its environment variables and its runner's command line.
 struct TestEnvironment: Sendable {
     /// The variables that every test package obeys.
     enum Variable: String, CaseIterable {
@@ -42,7 +42,7 @@ struct TestEnvironment: Sendable {
         (.flaskExecutors, "flaskExecutors"),
     ]
 
-    /// What `exec` or `sweep` says of its server in SCHEDULER0_EXEC.
+    /// The description of the server that `exec` or `sweep` passes in SCHEDULER0_EXEC.
     let exec: JSON?
     /// The API that strict mode and the reports check.
     private(set) var api = APIName.standard
@@ -61,7 +61,7 @@ struct TestEnvironment: Sendable {
         api = try chosenAPI()
     }
 
-    /// As for settings, the runner's command line beats the option of `exec`, which beats the variable.
+    /// As with settings, the runner's command line overrides the option of `exec`, which overrides the variable.
     private func chosenAPI() throws(ControlError) -> APIName {
         let name = Variable.api.name
         guard let text = commandLine[name] ?? exec?["api"]?.stringValue ?? variables[name] else { return .standard }

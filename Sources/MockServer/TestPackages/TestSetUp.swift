@@ -69,7 +69,7 @@ struct TestSetUp: Sendable {
         }
     }
 
-    /// A misspelt cause does no harm until a sweep, but it should show before one.
+    /// Warns of a misspelt cause. It matters only in a sweep, but the user should learn of it before running one.
     private mutating func checkAcceptedCauses(_ causes: [String]) {
         guard !causes.isEmpty else { return }
         do { try FaultCatalogue.builtIn.validate(accepted: causes) } catch { warnings.append("\(error)") }

@@ -4,7 +4,7 @@ import Secrets
 import SweepPlanner
 import WireJSON
 
-/// `POST test/verdict`: whether a test has failed, and everything that its package has to print and do.
+/// Handles `POST test/verdict`, which decides whether a test has failed and what its package must print and do.
 enum TestVerdict {
     static func respond(_ context: ServerCall) async throws -> HTTPResponse {
         guard let world = context.worlds.find(context.name) else {

@@ -81,7 +81,7 @@ actor WorldActor {
         return response
     }
 
-    /// Takes in a request to a built-in sink.
+    /// Handles a request to a built-in sink.
     func receive(_ request: HTTPRequest, atSink sink: String) -> SinkResponse {
         let input = begin(.sink(request))
         let received = world.receive(sink: sink, call: request, wall: wall)
@@ -201,7 +201,7 @@ actor WorldActor {
 
     /// Sends one webhook to its receiver, without extra copies and without logging it.
     func send(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> Delivered {
-        // Under a frozen clock a sink is deterministic, so its response is no input that a recording needs.
+        // Under a frozen clock a sink is deterministic, so its response need not be recorded.
         if let sinkResponse, !sinkResponse.takesRealTime { return await Delivered(sinkResponse) }
         let input = begin(.webhook(delivery))
         moves.gate.webhooksInProgress += 1
@@ -297,7 +297,7 @@ actor WorldActor {
     /// Lets waiting requests try again, after a change outside the world.
     func wakeWaitingRequests() { polls.worldChanged() }
 
-    /// Ends what waits: long polls return at once, moves of the clock get `response`, and deliveries are cancelled.
+    /// Ends all waiting: long polls return at once, moves of the clock get `response`, and deliveries are cancelled.
     func stop(with response: HTTPResponse, isDeleted: Bool) {
         hooks.willStop(isDeleted: isDeleted, in: turn)
         moves.stop(with: response)

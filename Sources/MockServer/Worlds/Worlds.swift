@@ -4,36 +4,36 @@ import MockCore
 import Sockets
 import Synchronization
 
-/// The worlds of one server: the default one, made at start, and the named ones, each made at its first use.
+/// The worlds of one server. The default world is created at the start, and each named world on first use.
 final class Worlds: Sendable {
-    /// What every world of a server is made from.
+    /// The configuration and shared services from which every world of a server is created.
     struct Recipe: Sendable {
         var options: WorldOptions
-        /// Of the default world; the others live in memory.
+        /// The default world's database file. All other worlds are in memory.
         var databasePath: String?
         var document: APIDocument
         var clock: WallClock
         var deliveryClient: any DeliveryClient
         var statistics: Statistics
         var logger: Logger
-        /// Worlds beside the default one.
+        /// The maximum number of worlds, not counting the default one.
         var limit: Int
-        /// What the logs of all worlds share.
+        /// The budget that the logs of all worlds share.
         let logBudget: LogBudget
         let seededStore = SeededStore()
         var instruments = Instruments()
         var certificate: ServerCertificate?
     }
 
-    /// A name that somebody has used, and the world that is made for it or there already.
+    /// A registry entry, whose world either exists or is still being created.
     private enum Place {
         case made(ServedWorld)
         case making(Task<Result<ServedWorld, WorldProblem>, Never>)
 
-        /// The world, if it is there already.
+        /// The world, or nil while it is being created.
         var world: ServedWorld? { if case .made(let world) = self { world } else { nil } }
 
-        /// The world, as soon as it is there.
+        /// Returns the world, waiting for its creation if necessary.
         func finished() async throws(WorldProblem) -> ServedWorld {
             switch self {
             case .made(let world): world
@@ -44,21 +44,22 @@ final class Worlds: Sendable {
 
     private struct Registry {
         var places: [WorldName: Place] = [:]
-        /// Names that lead to another world than their own.
+        /// Maps each alias to the name of the world that it stands for.
         var aliases: [WorldName: WorldName] = [:]
         var isStopped = false
         /// The worlds of tests that have ended, by `WorldName.number`, in two generations to bound their memory.
         var closed: (recent: Set<UInt64>, older: Set<UInt64>) = ([], [])
     }
 
-    /// Whether the seed is loaded in the time of an ordinary request: to hand that to another thread would double it.
+    /// Whether the seed loads as quickly as an ordinary request is handled. If so, it is loaded on the caller's thread,
+    /// because switching threads would double the time.
     let loadsSeedQuickly: Bool
     let unnamedTests = UnnamedTests()
     private let recipe: Recipe
     private let registry = Mutex(Registry())
     private let givesMemoryBack = Atomic(false)
 
-    /// Makes the default world. Errors are the core's: an unreadable database, a wrong seed.
+    /// Creates the default world. It throws if the database is unreadable or the seed is invalid, for example.
     init(_ recipe: Recipe) throws {
         self.recipe = recipe
         loadsSeedQuickly = recipe.options.seed.isSmall
@@ -88,7 +89,7 @@ final class Worlds: Sendable {
         }
     }
 
-    /// The world of that name, made now if there is none yet.
+    /// Returns the world of that name, and creates it if it does not exist yet.
     ///
     /// - Parameter awaitsSeed: A new world loads its seed after the settings and the clock that the caller sets next.
     func open(_ name: WorldName, awaitsSeed: Bool = false) async throws(WorldProblem) -> ServedWorld {
@@ -106,7 +107,8 @@ final class Worlds: Sendable {
         Task { await place.world?.actor.worldChanged() }
     }
 
-    /// Of two first calls each may make one; both get that which was registered first.
+    /// Creates a world on the caller's thread. Two concurrent callers may each create one, but both get the one that
+    /// was registered first.
     private func makeHere(_ name: WorldName, awaitsSeed: Bool) async throws(WorldProblem) -> ServedWorld {
         let world = try make(name, awaitsSeed: awaitsSeed).get()
         return try await place(name) { .made(world) }.finished()
@@ -116,7 +118,7 @@ final class Worlds: Sendable {
         let place = try place(name) { .making(Task(executorPreference: LongWork.threads) { self.make(name) }) }
         if case .making(let task) = place {
             let world = try? await place.finished()
-            // Unless it was dropped meanwhile. What could not be made leaves its name free.
+            // Register the world unless it was dropped meanwhile. If its creation failed, the name becomes free again.
             registry.withLock { if case .making(task) = $0.places[name] { $0.places[name] = world.map(Place.made) } }
         }
         return try await place.finished()
@@ -140,13 +142,13 @@ final class Worlds: Sendable {
         Result { try Self.make(name, recipe, awaitsSeed: awaitsSeed) }.mapError { .cannotMake(name, "\($0)") }
     }
 
-    /// Every world that is there, the default one first.
+    /// The names of all worlds, with the default world first.
     var names: [WorldName] {
         let names = registry.withLock { Array($0.places.keys) }
         return [.default] + names.filter { $0 != .default }.sorted()
     }
 
-    /// Forgets a world; false when there is none. The default world stays.
+    /// Deletes a world, and returns whether it did. The default world cannot be deleted.
     func drop(_ name: WorldName) async -> Bool {
         if name != .default { registry.withLock { $0.aliases = $0.aliases.filter { $0.value != name } } }
         guard name != .default, let place = registry.withLock({ $0.places.removeValue(forKey: name) }),
@@ -177,7 +179,7 @@ final class Worlds: Sendable {
     var statistics: Statistics { recipe.statistics }
     var clock: WallClock { recipe.clock }
 
-    /// Once for all worlds that are dropped within a second, since it goes through all memory.
+    /// Returns free memory to the system. This scans all memory, so worlds dropped within a second share one pass.
     private func giveMemoryBack() {
         guard !givesMemoryBack.exchange(true, ordering: .relaxed) else { return }
         Task(executorPreference: LongWork.threads) {
@@ -187,7 +189,7 @@ final class Worlds: Sendable {
         }
     }
 
-    /// Ends whatever waits in any world; calls are answered still.
+    /// Ends all waiting in every world. Requests to existing worlds are still handled.
     func stop() async {
         let places = registry.withLock { registry in
             registry.isStopped = true
@@ -209,7 +211,7 @@ final class Worlds: Sendable {
     private static func make(_ name: WorldName, _ recipe: Recipe, awaitsSeed: Bool = false) throws -> ServedWorld {
         var options = recipe.options
         options.baseURL += name.basePath
-        // Worlds never see each other, nor the backups of another, nor its secrets.
+        // Worlds are isolated, so each has its own backup folder and derives its secrets from its own random seed.
         options.backupDirectory += name.folder
         if name != .default { options.randomSeed ^= name.number }
         return try ServedWorld(name: name, options: options, awaitsSeed: awaitsSeed, recipe)

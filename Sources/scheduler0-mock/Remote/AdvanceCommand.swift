@@ -33,7 +33,7 @@ struct AdvanceCommand: ParsableCommand {
         }
         if waitForWorkers { target["waitForWorkers"] = true }
         let client = try remote.connect()
-        // Also when the advance is rejected because no job has a next run.
+        // The warning is also printed if the advance is rejected because no job has a next run.
         defer { client.warnOfQuota() }
         let isFrozen = try client.call("GET", "clock")["mode"] == "frozen"
         if !isFrozen || !client.pendingWebhooks.isEmpty {

@@ -1,7 +1,7 @@
 import CivilTime
 import WireJSON
 
-/// What an advance ran, job by job. A run that is retried counts in each advance that it lasts into.
+/// The runs of one advance, by job. A run whose retries span several advances counts in each of them.
 struct AdvanceResult {
     struct Row {
         let job: ListedJob
@@ -21,7 +21,7 @@ struct AdvanceResult {
     let rows: [Row]
     /// The number of runs that had begun before the advance.
     let continued: Int64
-    /// The advice about its failed webhooks.
+    /// The server's advice about the webhooks that failed during the advance.
     let hints: [String]
     /// The rows of `GET failures` for the runs that this advance skipped.
     let skipped: [JSON]
@@ -29,7 +29,7 @@ struct AdvanceResult {
     var retrying: Int64 { Int64(rows.count(where: \.job.isRetrying)) }
     var succeeded: Int64 { json.number("succeeded") + Int64(held.count { $0["state"] != "failed" }) }
     var failed: Int64 { json.number("failed") + Int64(held.count { $0["state"] == "failed" }) }
-    /// An advance that was cut short has not counted these outcomes.
+    /// The outcomes that the server still holds, and so has not counted, because the advance was cut short.
     private var held: [JSON] { rows.compactMap(\.job.held) }
 
     /// Compares the history of the jobs before and after `advance`.
@@ -39,7 +39,7 @@ struct AdvanceResult {
         let before = try client.jobList().rows("jobs").map { ListedJob($0) }
         let unfinished = before.compactMap(\.unfinishedRun)
         let from = unfinished.reduce(start, min) - Span(milliseconds: 1)
-        // There are runs after the start already if the clock was set back.
+        // If the clock was set back, the history already has runs that are later than `start`.
         let latest = before.compactMap { $0.last.instant("at") }.reduce(start, max)
         let earlier = try Self.counts(of: before, from: from, to: latest, client)
         let earlierFailures = client.failures()
@@ -70,7 +70,7 @@ struct AdvanceResult {
         skipped = failures.filter { $0["state"] == "skipped" }
     }
 
-    /// The rows of `GET failures` that have grown, each with the count that is new.
+    /// Returns the rows of `GET failures` whose count has grown, each with the increase as its count.
     private static func added(to before: [JSON], in after: [JSON]) -> [JSON] {
         func key(_ row: JSON) -> [JSON?] { [row["jobId"], row["reason"]] }
         let counts = Dictionary(before.map { (key($0), $0.number("count")) }) { $1 }
@@ -82,7 +82,8 @@ struct AdvanceResult {
         }
     }
 
-    /// A handler may delete jobs, and Flask-APScheduler removes one after its last run.
+    /// Builds rows for jobs that ran but no longer exist. A handler may delete jobs, and Flask-APScheduler removes a
+    /// job after its last run.
     private static func deletedJobs(_ ids: Set<JSON>, before: [ListedJob]) -> [JSON] {
         let labels = Dictionary(before.map { ($0.id, $0.label) }) { first, _ in first }
         let sorted = ids.sorted { ($0.intValue ?? .max, $0.text) < ($1.intValue ?? .max, $1.text) }
@@ -110,7 +111,8 @@ struct AdvanceResult {
         return counts
     }
 
-    /// By job. Unless the advance waits for workers, a local executor's run can fail only for want of a lease.
+    /// Returns the reason for each job's failure, by job ID. Unless the advance waits for workers, a local executor's
+    /// run can fail only because the executor has no lease.
     private static func failureReasons(
         of jobs: [ListedJob], webhooks: [JSON], _ waitsForWorkers: Bool, _ client: ControlClient
     ) throws

@@ -8,7 +8,7 @@ import WireJSON
 struct ControlClient: Sendable {
     /// The largest `limit` that the lists of the control API accept.
     static let mostRows = 100_000
-    /// For calls that take as long as the world is large, or as a handler is paused.
+    /// The timeout for requests that may take very long, because the world is large or a handler is paused.
     static let longestWait = Duration.seconds(1_000_000)
 
     var url: String
@@ -23,7 +23,7 @@ struct ControlClient: Sendable {
             "\(SecretMask.shown(url: url)) has no control API: it is not a scheduler0-mock, or it runs with --no-admin")
     }
 
-    /// Whether the server is of a release without `GET quota`, `POST seed/reload` and rows in events.
+    /// Whether the server is an older release, which lacks `GET quota`, `POST seed/reload` and rows in events.
     var isOlderServer: Bool { (try? call("GET", "quota"))?.objectValue == nil }
 
     @discardableResult
@@ -58,7 +58,7 @@ struct ControlClient: Sendable {
         throw CommandFailure.cannotStart(json.shown("error") + (hint.isEmpty ? "" : "; \(hint)"))
     }
 
-    /// An error's hint, with commands in place of the routes that have one.
+    /// Returns an error's hint, with control API routes replaced by the equivalent commands.
     private static func hint(of error: JSON) -> String {
         error.shown("hint").replacing(/GET \S*\/__admin\/(jobs|faults)(?:\/catalog)? lists/) {
             "'scheduler0-mock \($0.1)' lists"
@@ -77,10 +77,10 @@ struct ControlClient: Sendable {
 
     func jobList() throws -> JSON { try call("GET", "jobs?limit=\(Self.mostRows)") }
 
-    /// A server of an earlier release does not tell.
+    /// The response of `GET forwarding`, or null if it fails, as it does on a server of an earlier release.
     var forwarding: JSON { (try? call("GET", "forwarding")) ?? .null }
 
-    /// Where the webhooks of a job's or a webhook's executor go now, if they are forwarded.
+    /// The URL to which the webhooks of this row's executor are forwarded, if any. The row is a job or a webhook.
     func forwardedURL(of row: JSON) -> String? {
         forwarding.rows("executors").first { $0["id"] == row["executorId"] }?.shown("url")
     }
@@ -107,7 +107,7 @@ extension JSON {
 
     func instant(_ field: String) -> Instant? { self[field]?.stringValue.flatMap { Instant(rfc3339: $0) } }
 
-    /// A date as people read it on a terminal, and otherwise as it is.
+    /// A date field, formatted for people on a terminal and unchanged otherwise.
     func date(_ field: String) -> String {
         guard Terminal.current != nil, let instant = instant(field) else { return shown(field) }
         return Terminal.date(instant)

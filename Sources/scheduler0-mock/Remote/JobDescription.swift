@@ -14,7 +14,7 @@ struct JobDescription {
     private let executor: JSON
     private let forwardedURL: String?
     private let nextRuns: [JSON]
-    /// These and the webhooks have the newest first.
+    /// Both `lastRuns` and `webhooks` are ordered newest first.
     private var lastRuns: [JSON] = []
     private let webhooks: [JSON]
     /// The runs that failed or were skipped without a webhook, by cause.

@@ -43,7 +43,7 @@ struct JobFilter: ParsableArguments {
     private func hasWords(_ job: ListedJob) -> Bool {
         guard let search else { return true }
         var texts = ["id", "data", "spec", "words", "timezone", "executor"].map(job.json.shown)
-        // Many encoders escape characters outside ASCII, which the user types as they are.
+        // Many encoders escape non-ASCII characters, but users type them unescaped, so search that form too.
         if let data = try? JSON.parse(job.json["data"]?.stringValue ?? "") {
             texts.append(String(decoding: data.serialized(escapingHTML: false), as: UTF8.self))
         }

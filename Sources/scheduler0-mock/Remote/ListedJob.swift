@@ -4,7 +4,7 @@ import WireJSON
 
 /// A row of `GET jobs`, and how the table of `jobs` shows it.
 struct ListedJob {
-    /// Why a job has no next run: in full, and for a terminal.
+    /// The descriptions of why a job has no next run. Each has a full form and a short one for a terminal.
     private static let reasons = [
         "inactive": ("inactive", "inactive"), "ended": ("past its end date", "ended"),
         "completed": ("completed", "completed"), "quota": ("execution quota used up", "no quota"),
@@ -13,7 +13,7 @@ struct ListedJob {
     ]
 
     let json: JSON
-    /// Its webhook that is being handled.
+    /// The job's webhook that a receiver is still handling, if any.
     let pending: JSON?
     /// The outcome of its webhook, which the server holds until the other webhooks of that instant have ended.
     let held: JSON?
@@ -36,7 +36,7 @@ struct ListedJob {
     var isRunning: Bool { pending != .none || unfinishedRun != nil && !isRetrying && !isHeld }
 
     private var reason: String { json.shown("reason") }
-    /// Set if the job is not paused itself, but cannot run.
+    /// Why the job cannot run although it is not paused itself; nil otherwise.
     private var blockedBy: String? { json["blockedBy"]?.stringValue }
     var status: String { blockedBy == nil ? json.shown("status") : "active" }
     var noNextRun: String? { reason.isEmpty ? nil : "none: \(blockedBy ?? Self.reasons[reason]?.0 ?? reason)" }
@@ -55,7 +55,7 @@ struct ListedJob {
         return texts.map { Table.Cell($0) }
     }
 
-    /// Times are distances from the world's clock, which hold in every time zone.
+    /// Times are shown relative to the world's clock, so that they are correct in every time zone.
     func terminalCells(now: Instant, isOneLine: Bool) -> [Table.Cell] {
         let zone = json.shown("timezone"), city = zone == "UTC" ? "" : " (\(zone.split(separator: "/").last ?? ""))"
         let outcome = last["state"] == "success" ? "ok" : last.shown("state")

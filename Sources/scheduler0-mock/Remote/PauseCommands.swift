@@ -11,7 +11,7 @@ struct PauseCommand: ParsableCommand {
     func run() throws { try target.setStatus("inactive") }
 }
 
-/// `resume`: makes it active again.
+/// `resume`: makes a job of a running server active again.
 struct ResumeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume", abstract: "Make a job active again and print its next run.")

@@ -3,7 +3,7 @@ import WireJSON
 
 /// The table and the totals that `advance` prints. On a terminal, a long table is reduced to its failures.
 struct RunTable {
-    /// A failure takes up to three lines.
+    /// The maximum number of failures to list on a terminal. Each takes up to three lines.
     private static let mostFailures = Terminal.mostRows / 3
 
     let result: AdvanceResult
@@ -33,7 +33,8 @@ struct RunTable {
         let runs = json.number("fired") + result.continued, rest = runs - succeeded - failed - result.retrying
         var parts = [PlainText.count(Int(runs), "run", "runs"), "\(succeeded) succeeded", "\(failed) failed"]
         if result.retrying > 0 { parts.append("\(result.retrying) retrying") }
-        // A local executor reports its runs later, for example. Scripts may compare the piped line.
+        // A run has no outcome yet if, for example, a local executor reports it later. Only a terminal gets this part,
+        // because scripts may compare the piped line.
         if rest > 0, Terminal.current != nil { parts.append("\(rest) without an outcome") }
         let opening = json["cutShort"] == true ? "The advance was cut short at" : "Advanced to"
         let halves = ["\(opening) \(json.date("to")):", parts.joined(separator: ", ") + "."]
@@ -77,7 +78,7 @@ struct RunTable {
             + Terminal.fitted("'scheduler0-mock jobs --outcome failed' lists the jobs whose last run failed.")
     }
 
-    /// The rows share their reason.
+    /// Summarises the outcome of rows that all have the same failure reason.
     private static func outcome(of rows: [AdvanceResult.Row]) -> Table.Cell {
         let failed = rows.reduce(0) { $0 + $1.failed }, retrying = rows.count(where: \.job.isRetrying)
         var parts: [String] = []

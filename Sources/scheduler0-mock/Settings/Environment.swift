@@ -8,10 +8,10 @@ import MockServer
     import Darwin
 #endif
 
-/// Where a setting comes from: a flag beats its environment variable, which beats the default.
+/// Resolves settings. A flag overrides its environment variable, which overrides the default.
 struct Environment: Sendable {
     static let prefix = MockVariables.prefix
-    /// Not from `ProcessInfo`: a server that starts without Foundation's code has less resident memory.
+    /// Reads `environ` directly, because using Foundation's `ProcessInfo` would raise the server's resident memory.
     static var ofProcess: Environment {
         let entries = sequence(first: environ) { $0 + 1 }.prefix { $0.pointee != nil }.compactMap(\.pointee)
         let pairs = entries.map {
@@ -79,9 +79,9 @@ struct Environment: Sendable {
         }
     }
 
-    /// Refuses a variable that means nothing: its writer believes that it does.
+    /// Rejects an unknown variable with the mock's prefix, because whoever set it expects it to have an effect.
     ///
-    /// - Parameter help: Texts that name all options.
+    /// - Parameter help: Returns the help texts, from which the names of all options are read.
     func check(against help: () -> [String]) throws(CommandFailure) {
         let names = variables.keys.filter { $0.hasPrefix(Self.prefix) && !isServiceLink($0) }.sorted()
         guard !names.isEmpty else { return }

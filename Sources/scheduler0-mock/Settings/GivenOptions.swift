@@ -9,7 +9,7 @@ struct GivenOptions {
         "report", "profile", "profile-file",
     ]
 
-    /// By option name. For a flag, the values are whatever follows it.
+    /// The values given for each option name. For a flag, the values are whatever follows it.
     private var values: [String: Set<String>] = [:]
 
     init(_ arguments: [String]) {

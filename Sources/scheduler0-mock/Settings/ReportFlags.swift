@@ -19,7 +19,7 @@ struct ReportFlags: ParsableArguments {
 
     private static let written = Atomic(false)
 
-    /// Whether this process has come as far as its reports.
+    /// Whether this process has reached the point of writing its reports.
     static var hasWritten: Bool { written.load(ordering: .relaxed) }
 
     /// Where reports go. In the environment several are separated by commas.
@@ -40,7 +40,7 @@ struct ReportFlags: ParsableArguments {
         return destinations
     }
 
-    /// Writes `report` everywhere it was asked for, also after a failure.
+    /// Writes `report` to every destination, even if one of the report files cannot be written.
     static func write(
         _ report: Report, to destinations: [ReportDestination], _ environment: Environment
     ) throws(CommandFailure) {

@@ -4,7 +4,7 @@ import MockCore
 import MockServer
 import UserInput
 
-/// The options that say what a world is like; `serve` and `exec` share them.
+/// The options that configure a world; `serve` and `exec` share them.
 struct WorldFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Load new worlds from this JSON or YAML seed.", valueName: "file"), completion: .file())
     var seedFile: String?
@@ -142,7 +142,7 @@ struct WorldFlags: ParsableArguments {
         return switches
     }
 
-    /// A flag beats the environment also where two settings exclude each other.
+    /// A flag overrides the environment even if the two give different settings that exclude each other.
     private func chooseSeed(_ options: inout WorldOptions, _ environment: Environment) throws(CommandFailure) {
         if let seedFile {
             if empty { throw .cannotStart("--seed-file and --empty cannot be combined") }

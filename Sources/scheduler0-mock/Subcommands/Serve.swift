@@ -85,7 +85,7 @@ struct Serve: ParsableCommand {
         }
     }
 
-    /// Only for a terminal: a log must not get the secret.
+    /// Prints how to connect. This is only for a terminal, because the API secret must not end up in a log.
     private static func printConnection(_ server: RunningServer, _ admin: AdminAccess) async {
         guard let world = try? server.world(), let login = try? await world.call("GET", "login"),
             let settings = try? await world.call("GET", "settings")

@@ -162,7 +162,7 @@ struct Sweep: ParsableCommand {
         let selector = onlyTest.map(TestSelector.named) ?? onlyWorld.map { TestSelector.world(WorldSelector($0)) }
         var run = try runner.run(variant, in: selector)
         var violation: String? { run.uses.lazy.compactMap(\.trace.violation).first }
-        // A race does not show in every run.
+        // A race condition does not occur in every run, so `webhook-overlap` is tried up to ten times.
         for _ in 1..<(variant == .test(.webhookOverlap) ? 10 : 1) where run.exitCode == 0 {
             run = try runner.run(variant, in: selector)
         }

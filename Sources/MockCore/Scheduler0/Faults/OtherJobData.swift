@@ -24,10 +24,10 @@ struct OtherJobData {
         SecretWalk.replacingSecrets(in: data, context: context, with: placeholder)
     }
 
-    /// A value of the secret's kind, because an application may parse `resetToken` or `auth.expires`.
+    /// Returns a stand-in of the same format, because an application may parse `resetToken` or `auth.expires`.
     private static func placeholder(for secret: Secret) -> String? {
         let text = secret.value
-        // A time is never altered, and so stays under the name that gets it masked.
+        // A time is left as it is. It keeps its field's name, so masking still recognises it.
         if isTime(text) { return nil }
         if UUIDText.matches(text.utf8) { return blankUUID }
         if let scheme = scheme(of: text) { return "\(scheme)://other.invalid/" }
@@ -71,7 +71,7 @@ struct OtherJobData {
             $0.allSatisfy(\.isLetter) && !$0.allSatisfy(\.isHexDigit)
         }
         let label = words.map { "\($0)-" }.joined()
-        // Words before anything shorter may be most of a passphrase.
+        // The leading words are kept only before a long ID, because otherwise they may be most of a passphrase.
         let rest = token.dropFirst(label.count)
         let kept = rest.count >= (rest.contains(where: \.isLetter) ? shortestGeneratedID : 7) ? label : ""
         var blank = Array(kept) + token.dropFirst(kept.count).map { $0 == "-" ? $0 : "0" }
@@ -82,7 +82,8 @@ struct OtherJobData {
         return String(blank)
     }
 
-    /// The scheme for another URL of this kind. A long one may be part of a secret that contains `://`.
+    /// Returns the scheme for a stand-in URL, or nil if the text is not a URL. A long scheme becomes `https` unless it
+    /// names a database, because it may be part of a secret that contains `://`.
     private static func scheme(of text: String) -> String? {
         let url = URLParts(text)
         guard let scheme = url.scheme, url.authority != nil else { return nil }
@@ -98,7 +99,7 @@ struct OtherJobData {
         return !text[dot...].contains(where: \.isNumber)
     }
 
-    /// Dates, times of day and time zones identify nobody, and have to parse.
+    /// Dates, times of day and time zones are kept, because they identify nobody and the application must parse them.
     private static func isTime(_ text: String) -> Bool {
         let time = text.replacingScalars([" ": "T"])
         let instants = [time, "\(time)Z", "\(time)T00:00:00Z", "2026-01-01T\(time)Z", "2026-01-01T\(time):00Z"]

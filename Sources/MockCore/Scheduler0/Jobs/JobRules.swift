@@ -99,7 +99,7 @@ struct JobRules {
         try compare(text, try? api.quirks.storedCronSpec(text), secondsFirst, at: "")
     }
 
-    /// Counts `cron-seconds-first` as met if it changes the meaning of this spec.
+    /// Marks the quirk `cron-seconds-first` as triggered if it changes the meaning of this spec.
     private func noteSecondsFirst(_ text: String) {
         let documented = try? api.quirks.subtracting([.cronSecondsFirst]).storedCronSpec(text)
         if documented != (try? api.quirks.storedCronSpec(text)) { api.markTriggered(.cronSecondsFirst) }

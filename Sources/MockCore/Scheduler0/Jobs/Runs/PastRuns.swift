@@ -23,7 +23,7 @@ struct PastRuns {
         ) { row in
             let row = row.named(Column.self)
             lastID = row[.id]
-            // A result without a time counts for the moment of its report.
+            // A result that has no run time is placed at the time when it was reported.
             let time: Instant? = row[.lastExecution]
             if time == nil, options.usesOldRule(.reportsAreOnlyAdded) { return }
             let job: Int64 = row[.jobID], logged: Instant = row[.dateCreated]
@@ -34,7 +34,7 @@ struct PastRuns {
                 try options.usesOldRule(.runsOfOneInstantMerge)
                 ? Self.addByOldRule(entry, to: &jobs[job, default: []])
                 : Self.add(entry, to: &jobs[job, default: []]) {
-                    // The mock logs a first attempt at its run's own instant, also that of a run by hand.
+                    // A first attempt, even of a manual run, is logged at the instant of its run.
                     try isReported || logged != entry.at || Self.retriesAtOnce(job, db, options)
                 }
             if isNew { count += 1 }

@@ -37,7 +37,7 @@ struct WebhookCall {
         return delivery
     }
 
-    /// What a test package needs in order to call the handler as production would, and to respond in time.
+    /// The headers that a test package needs to call the handler as production would, and to respond in time.
     private func headersForTestPackage(isAwaited: Bool) -> Headers {
         var headers: Headers = []
         if isAwaited || !api.engine.clock.isFrozen { headers.append((Delivery.urgentHeader, "true")) }

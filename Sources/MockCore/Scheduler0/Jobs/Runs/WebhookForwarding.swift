@@ -22,7 +22,7 @@ extension Scheduler0 {
         return (destination.origin + destination.path + parts.path + parts.querySuffix, forwarding != nil)
     }
 
-    /// The remedy if `--forward-to` has sent a sink's path to the application, which is unlikely to have that path.
+    /// Returns advice for when `--forward-to` has sent a sink's path to the application, which probably lacks it.
     func hintForUnknownPath(of executor: StoredExecutor, forwardedTo url: String) -> String? {
         guard shared.forwarding == nil, let base = options.forwardTo else { return nil }
         let path = URLParts(url).path.dropFirst(URLParts(base).path.count)
