@@ -11,11 +11,18 @@ import layout
 from walk import operations, seen_through
 
 PAGE = layout.ROOT / "docs/control-api.md"
+# The test packages, the commands and the web UI call the paths that begin like this. Users rarely do, so the page
+# gives only their summaries.
+FOR_TOOLS = (
+    "/aliases", "/deliveries/pending", "/events", "/login", "/mute", "/quota", "/report/take", "/resources",
+    "/seed/reload", "/sentence", "/sweep", "/test", "/timeline",
+)
+NOTE = "The OpenAPI document has every field, and describes the operations that are only summarised here."
 
 
 def text() -> str:
     document = json.loads(layout.CONTROL.read_text(encoding="utf-8"))
-    parts = ["# Control API", document["info"]["description"]]
+    parts = ["# Control API", document["info"]["description"], NOTE]
     for tag in document["tags"]:
         rows = [_row(document, *found[1:]) for found in operations(document) if tag["name"] in found[3]["tags"]]
         parts.append(f"## {tag['name']}\n\n{tag['description']}\n\n| Request | Description |\n|---|---|\n" + "\n".join(rows))
@@ -26,6 +33,9 @@ def text() -> str:
 def _row(document: dict, path: str, method: str, operation: dict) -> str:
     call = method.upper() + " " + path[1:].replace("{", "<").replace("}", ">")
     query = [p["name"] for p in _parameters(document, operation) if p["in"] == "query"]
+    request = f"`{call}{'?' if query else ''}{'&'.join(query)}`"
+    if path.startswith(FOR_TOOLS):
+        return f"| {request} | {operation['summary']}. |"
     does = operation["summary"] + ". " + operation.get("description", "")
     bodies = ", ".join(_code(value) for value in _examples(operation))
     answer = seen_through(document, operation["responses"].get("200", {}))
@@ -33,7 +43,7 @@ def _row(document: dict, path: str, method: str, operation: dict) -> str:
     media = {} if method == "put" else answer.get("content", {}).get("application/json", {})
     returned = "→ " + _code(media["example"]) if "example" in media else ""
     cell = " ".join(part for part in (does.strip(), bodies, returned) if part)
-    return f"| `{call}{'?' if query else ''}{'&'.join(query)}` | {cell} |"
+    return f"| {request} | {cell} |"
 
 
 def _parameters(document: dict, operation: dict) -> list:
