@@ -134,7 +134,8 @@ def test_the_manual_has_working_examples_and_every_field(world):
     for name, value in state.items():
         assert f"`{name}`" in PAGE
         if isinstance(value, list) and name != "faults":
-            error = admin(world, "PUT", "state", {name: [{"?" * 20: 1}]}).json()["error"]
+            stored_form = {"trigger": {}} if name == "flaskJobs" else {}
+            error = admin(world, "PUT", "state", {name: [{"?" * 20: 1, **stored_form}]}).json()["error"]
             assert [field for field in error.split("one of ")[1].split(", ") if f"`{field}`" not in PAGE] == []
 
 
