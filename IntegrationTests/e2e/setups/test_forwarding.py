@@ -58,7 +58,7 @@ def test_a_404_for_the_path_of_a_sink_names_the_remedy(app, cli, name):
 
 
 def test_the_remedy_for_a_path_in_the_base_url(app, cli):
-    with Server(now="2026-01-01", forward_to=f"{app.url}/hooks/due") as server:
+    with Server(now="2026-01-01", forward_to=f"{app.url}/due") as server:
         server.world().call("POST", "jobs", {"spec": "0 0 9 * * *", "executorId": 456})
         assert "move the path of --forward-to" in cli("run", 1, "--url", server.url).stdout
 

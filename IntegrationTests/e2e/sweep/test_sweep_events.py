@@ -83,9 +83,10 @@ import requests
 
 def schedule(url):
     job = {"projectId": 123, "executorId": 456, "timezone": "UTC", "startDate": "2026-01-02T00:00:00Z"}
+    login = {"X-API-Key": "api-key", "X-Secret-Key": "api-secret", "X-Account-ID": "123"}
     for _ in range(2):
         try:
-            return requests.post(f"{url}/api/v1/jobs", json=[job], headers=LOGIN).raise_for_status()
+            return requests.post(f"{url}/api/v1/jobs", json=[job], headers=login).raise_for_status()
         except requests.ConnectionError:
             pass
 """)
