@@ -291,7 +291,7 @@ class PageTests(InBrowser):
         page.click("button.what")
         details = page.locator("#details")
         details.get_by_role("button", name="10:30 failed").click()
-        expect(page.locator("#say")).to_contain_text("no webhook for this run")
+        expect(details).to_contain_text("no tea left")
         expect(details).to_be_visible()
         details.get_by_role("button", name="Pause").click()
         expect(page.locator(".reason")).to_have_text("Inactive")
