@@ -19,7 +19,7 @@ package enum SettingText {
         text.split { $0 == "," || $0.isNewline }.map(trimmed).filter { !$0.isEmpty }
     }
 
-    private static func trimmed(_ text: Substring) -> String {
+    package static func trimmed(_ text: Substring) -> String {
         var rest = text.drop(while: \.isWhitespace)
         while rest.last?.isWhitespace == true { rest.removeLast() }
         return String(rest)

@@ -47,12 +47,7 @@ struct Environment: Sendable {
 
     /// Splits a list at its commas, and drops the white space around each item.
     static func items(of list: String) -> [String] {
-        let items = list.split { $0 == "," }.map { (item: Substring) -> String in
-            var rest = item.drop { $0.isWhitespace }
-            while rest.last?.isWhitespace == true { rest.removeLast() }
-            return String(rest)
-        }
-        return items.filter { !$0.isEmpty }
+        list.split { $0 == "," }.map(SettingText.trimmed).filter { !$0.isEmpty }
     }
 
     /// The URL at which `serve` listens under these variables. Commands use it if they are given no other.
