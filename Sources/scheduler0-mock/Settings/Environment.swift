@@ -52,7 +52,7 @@ struct Environment: Sendable {
 
     /// The URL at which `serve` listens under these variables. Commands use it if they are given no other.
     var localServerURL: String {
-        var host = variables[Self.variable(for: "host")] ?? ""
+        var host = ListenHost(argument: variables[Self.variable(for: "host")] ?? "").name
         if ["", "0.0.0.0", "::"].contains(host) { host = host == "::" ? "::1" : "127.0.0.1" }
         var port = 7070
         do {
@@ -60,7 +60,7 @@ struct Environment: Sendable {
         } catch {
             Standard.error.write("scheduler0-mock: warning: \(error.message ?? ""); using port \(port)\n")
         }
-        return host.contains(":") && !host.hasPrefix("[") ? "http://[\(host)]:\(port)" : "http://\(host):\(port)"
+        return host.contains(":") ? "http://[\(host)]:\(port)" : "http://\(host):\(port)"
     }
 
     /// Whether a boolean flag is given, or its variable says so: `1`, `true`, `yes`; `0`, `false`, `no`.

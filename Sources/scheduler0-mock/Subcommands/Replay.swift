@@ -31,7 +31,7 @@ struct Replay: ParsableCommand {
     var serve = false
 
     @Option(help: "The address for --serve to listen on. (default: 127.0.0.1)")
-    var host: String?
+    var host: ListenHost?
 
     @Option(help: "The port for --serve. (default: any free port)")
     var port: Port?
@@ -52,7 +52,7 @@ struct Replay: ParsableCommand {
         var options = ServerOptions(world: WorldOptions(), logger: try log.logger(environment, default: .error))
         options.port = try serves ? environment.value(port, "port")?.number ?? 0 : 0
         if serves, let host = try environment.value(host, "host") {
-            options.host = host
+            options.host = host.name
             // The variable that opens `serve` to the network must not open a replay without the same protection.
             try options.limitAccess(environment)
         }

@@ -9,7 +9,7 @@ struct Serve: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "serve", abstract: "Run the server.")
 
     @Option(help: "The address to listen on. (default: 127.0.0.1)")
-    var host: String?
+    var host: ListenHost?
 
     @Option(help: "The port to listen on; 0 picks a free port. (default: 7070)")
     var port: Port?
@@ -97,7 +97,7 @@ struct Serve: ParsableCommand {
 
     private func options(_ environment: Environment) throws(CommandFailure) -> ServerOptions {
         var options = ServerOptions(world: try world.options(environment), logger: try log.logger(environment))
-        if let value = try environment.value(host, "host") { options.host = value }
+        if let value = try environment.value(host, "host") { options.host = value.name }
         if let value = try environment.value(port, "port") { options.port = value.number }
         try network.apply(to: &options, environment)
         options.unixSocketPath = try environment.value(unixSocket, "unix-socket")
