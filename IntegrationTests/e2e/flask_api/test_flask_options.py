@@ -1,10 +1,12 @@
 """The command-line options of the Flask-APScheduler API. IntegrationTests/flask compares it with the library."""
 
 import json
+import re
 import sys
 
 import pytest
 import requests
+from support.listening import listening
 
 from scheduler0_mock import Server
 
@@ -36,6 +38,25 @@ def test_jobs_keep_their_zone_and_settings_are_stored(tmp_path):
         url = f"{server.url}/scheduler/jobs"
         assert requests.patch(f"{url}/tea", json={"hour": 10}).json()["next_run_time"] == "2031-01-01T10:00:00+08:00"
         assert requests.post(url, json={**JOB, "id": "new"}).json()["next_run_time"] == "2031-01-01T09:00:00+01:00"
+
+
+@pytest.mark.parametrize("executors, missing", [("other", '"fast", "slow"'), ("fast", '"slow"'), ("slow,fast", None)])
+def test_a_restart_names_the_executors_that_it_lacks(program, cli, tmp_path, capfd, executors, missing):
+    database = str(tmp_path / "mock.db")
+    with Server(database=database, now=OPTIONS["now"], flask_executors="slow,fast") as server:
+        for name in ["slow", "fast", "default"]:
+            assert requests.post(f"{server.url}/scheduler/jobs", json={**JOB, "id": name, "executor": name}).ok
+    with listening(program, "serve", "--port", 0, "--database", database, "--flask-executors", executors) as url:
+        status = cli("status", "--url", url).stdout
+    for text in [capfd.readouterr().err, status]:
+        assert re.findall("add (.*) to --flask-executors", text) == ([missing] if missing else [])
+
+
+def test_status_shows_the_settings_but_not_the_password(cli):
+    with Server(flask_prefix="/api/scheduler", **OPTIONS) as server:
+        status = cli("status", "--url", server.url).stdout
+    lines = ["flaskTimezone Asia/Shanghai", "flaskAuth is set", "flaskPrefix /api/scheduler"]
+    assert re.findall("flask.*", status) == lines
 
 
 def test_an_allowed_origin_reaches_only_the_flask_api():

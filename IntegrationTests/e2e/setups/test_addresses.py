@@ -2,8 +2,6 @@
 
 import json
 import os
-import subprocess
-from contextlib import contextmanager
 from urllib.parse import urlsplit
 
 import pytest
@@ -11,6 +9,7 @@ import requests
 from support.calls import JOB, api, executor, fill
 from support.checkout import ROOT
 from support.client_packages import succeed, write_go_module
+from support.listening import listening
 from support.login import LOGIN
 from support.published_port import published
 from support.receivers import receiver
@@ -43,17 +42,6 @@ def assert_replays(world, cli, tmp_path):
     (tmp_path / "recording.json").write_text(json.dumps(world.call("GET", "recording")))
     done = cli("replay", "recording.json")
     assert done.returncode == 0, done.stdout
-
-
-@contextmanager
-def listening(program, *arguments, **variables):
-    """Starts the program, and yields the URL in its line about listening."""
-    command = [program, *map(str, arguments)]
-    with subprocess.Popen(command, env={**os.environ, **variables}, stdout=subprocess.PIPE, text=True) as process:
-        try:
-            yield next(line for line in process.stdout if "listening on" in line).split()[-1]
-        finally:
-            process.terminate()
 
 
 @pytest.mark.parametrize("name, suffix", [("orders", ""), ("orders", "?a=1"), ("orders", "/new"), ("thé vert", "")],

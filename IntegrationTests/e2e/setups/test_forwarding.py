@@ -36,13 +36,14 @@ def test_the_readmes_commands_call_the_applications_handler(app, cli, tmp_path):
     assert cli("replay", "bug.json").returncode == 0
 
 
-def test_the_path_applies_only_to_the_sample_executor(app):
+def test_the_path_applies_only_to_the_sample_executor(app, cli):
     with Server(now="2026-01-01", forward_to=app.url, forward_path="/hooks/due?v=2") as server:
         world = server.world()
         for each in [456, executor(world, "https://shop.invalid/hooks/own")]:
             api(world, "POST", "/api/v1/jobs", [{**JOB, "executorId": each, "startDate": "2026-01-01T09:00:00Z"}])
         assert world.advance(days=1).succeeded == 2
         assert world.call("GET", "recording")["start"]["forwardPath"] == "/hooks/due?v=2"
+        assert f"executor 456 calls {app.url}/hooks/due" in cli("status", "--url", server.url).stdout
     assert sorted(path for path, _ in app.seen) == ["/hooks/due?v=2", "/hooks/own"]
 
 

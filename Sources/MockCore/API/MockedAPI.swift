@@ -71,15 +71,15 @@ protocol MockedAPI: AnyObject {
     /// The finished runs of every job between two instants, inclusive.
     func history(from: Instant, to: Instant, evenDeleted: Bool, _ db: Database) throws -> [JobHistory]
     func timeZones(_ db: Database) throws -> [String]
-    /// Why none of its jobs can run now, in one sentence; nil if they can.
-    var stateNotice: String? { get }
+    /// What in its state or its settings keeps jobs from running, with one sentence for each cause.
+    func stateNotices(_ db: Database) throws -> [String]
     /// What its jobs have done instead of sending webhooks, for the report of a failed test.
     func unsentWebhookNotices(_ db: Database) throws -> [String]
 }
 
 extension MockedAPI {
     func controlID(ofJobNamed name: String, _ db: Database) throws -> String? { nil }
-    var stateNotice: String? { nil }
+    func stateNotices(_ db: Database) throws -> [String] { [] }
     func unsentWebhookNotices(_ db: Database) throws -> [String] { [] }
 }
 

@@ -9,7 +9,7 @@ package enum JobListControl {
         var list: JSONObject = [
             "total": .int(lists.reduce(0) { $0 + $1.total }), "jobs": .array(JobLabels.added(to: jobs)),
         ]
-        let notices = request.world.apis.compactMap(\.stateNotice)
+        let notices = try request.access { db in try request.world.apis.flatMap { try $0.stateNotices(db) } }
         if !notices.isEmpty { list["notices"] = .array(notices.map(JSON.string)) }
         return ControlResponse.json(.object(list))
     }

@@ -80,7 +80,19 @@ extension FlaskAPScheduler: MockedAPI {
         try FlaskJob.find(number: job, db).flatMap { behaviours[$0.function]?.failure } ?? "its function failed"
     }
 
-    var stateNotice: String? {
+    func stateNotices(_ db: Database) throws -> [String] {
+        [schedulerNotice, try missingExecutorNotice(db)].compactMap(\.self)
+    }
+
+    private func missingExecutorNotice(_ db: Database) throws -> String? {
+        let used = try db.all("SELECT DISTINCT executor FROM flask_jobs ORDER BY executor") { $0[0] as String }
+        let missing = used.filter { !settings.hasExecutor($0) }.map { "\"\($0)\"" }
+        guard !missing.isEmpty else { return nil }
+        return "Flask-APScheduler jobs whose executor is not configured are removed when they are due: "
+            + "add \(missing.joined(separator: ", ")) to --flask-executors or the setting flaskExecutors"
+    }
+
+    private var schedulerNotice: String? {
         guard state != .running else { return nil }
         let action = state == .paused ? "resume" : "start"
         return "the Flask-APScheduler scheduler is \(state.rawValue): its jobs do not run until "

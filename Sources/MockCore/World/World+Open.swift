@@ -41,6 +41,7 @@ extension World {
                 }
             }
             try checkForwardPath(db)
+            for api in apis { shared.hints += try api.stateNotices(db) }
             return isNew
         }
         if !isNew { resumedCheckpoint = Result { try Checkpoint(of: self) } }

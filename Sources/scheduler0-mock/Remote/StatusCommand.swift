@@ -23,21 +23,34 @@ struct StatusCommand: ParsableCommand {
 
     private static func rows(_ status: JSON, url: String) -> [[String]] {
         let settings = status["settings"] ?? .null, faults = FaultsOff.descriptions(status)
-        let forwarding: [String] = [status["forwarding"]?.shown("to") ?? ""].filter { !$0.isEmpty }
         return [["Web UI", url]] + connection(url: url, login: status["login"] ?? .null, settings: settings)
             + [["Clock", ClockCommand.description(status["clock"] ?? .null)], ["Profile", settings.shown("profile")]]
             + Table.rows("Note", status.rows("notices").compactMap(\.stringValue))
-            + Table.rows("Forward to", forwarding)
+            + Table.rows("Forward to", lines(forwarding: status["forwarding"] ?? .null))
+            + Table.rows("Flask", flaskLines(settings))
             + Table.rows("Faults", faults.isEmpty ? ["none"] : faults)
             + Table.rows("Quota", QuotaCommand.lines(status["quota"] ?? .null))
             + Table.rows("Webhooks", lines(pending: status.rows("pending")))
     }
 
+    private static func lines(forwarding: JSON) -> [String] {
+        guard !forwarding.shown("to").isEmpty else { return [] }
+        let executors = forwarding.rows("executors").map { "executor \($0.shown("id")) calls \($0.shown("url"))" }
+        return [forwarding.shown("to")] + shortened(executors)
+    }
+
+    /// The server lists only the Flask-APScheduler settings that differ from their defaults.
+    private static func flaskLines(_ settings: JSON) -> [String] {
+        let names = (settings.objectValue ?? [:]).map(\.key).filter { $0.hasPrefix("flask") }
+        return names.map { "\($0) \($0 == "flaskAuth" ? "is set" : settings.shown($0))" }
+    }
+
     private static func lines(pending: [JSON]) -> [String] {
-        let lines = pending.prefix(5).map {
-            "\($0.webhookSubject): being handled by \($0.shown("url")) for \($0.waitingTime)"
-        }
-        return pending.count > lines.count ? lines + ["and \(pending.count - lines.count) more"] : lines
+        shortened(pending.map { "\($0.webhookSubject): being handled by \($0.shown("url")) for \($0.waitingTime)" })
+    }
+
+    private static func shortened(_ lines: [String], to limit: Int = 5) -> [String] {
+        lines.count > limit ? lines.prefix(limit) + ["and \(lines.count - limit) more"] : lines
     }
 
     /// What an application needs, from the responses of `GET login` and `GET settings`.
