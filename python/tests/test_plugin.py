@@ -377,7 +377,9 @@ def test_long(scheduler0_mock):
 def test_an_interrupted_test_may_clean_up(pytester):
     """Ctrl-C goes to the whole group of processes."""
     path = pytester.makepyfile("""
-import pytest, time
+import pytest, signal, time
+
+signal.signal(signal.SIGINT, signal.default_int_handler)  # A shell's background job starts with it ignored.
 
 @pytest.fixture
 def service(scheduler0_mock):
@@ -394,6 +396,7 @@ def test_long(service):
             assert run.poll() is None
         os.killpg(run.pid, signal.SIGINT)
         assert b"cleaned up at 2026" in run.stdout.read()
+    assert run.returncode == pytest.ExitCode.INTERRUPTED
 
 
 def test_a_server_that_dies_is_told_at_once(fails):
