@@ -29,15 +29,17 @@ SOURCES       := Package.swift Sources Tests IntegrationTests
 
 # Suites start in the order of these lists. The longest come first, so that the cores finish together.
 # `make test` runs these on the debug build.
-SUITES        := test-swift test-samples test-sdk-samples test-flask-samples
+SUITES        := test-swift-1 test-swift-2 test-samples test-sdk-samples test-flask-samples
 # `make test-all` also runs these, on the release build.
 E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 EXTRA_SUITES  := test-sweep test-e2e-extra test-python $(E2E_SUITES) test-python-oldest test-swift-release test-page \
-	test-schemathesis test-sdk test-flask test-disk test-differences test-receivers test-python-versions test-cron \
-	test-generated test-json-schema test-document
+	test-schemathesis test-generated test-python-versions test-cron test-sdk test-receivers test-json-schema test-flask \
+	test-differences test-disk test-document
 # The black-box files of `make test`.
 SAMPLE_FILES  := IntegrationTests/e2e/releases/test_upgrades.py IntegrationTests/e2e/manual/test_docs.py
 E2E_FILES     := $(filter-out $(SAMPLE_FILES),$(sort $(wildcard IntegrationTests/e2e/*/test_*.py)))
+# The Python environments that are made during the builds.
+ENVIRONMENTS  := $(filter-out bench python-3.9,$(basename $(notdir $(wildcard .ci/requirements/*.txt))))
 # One suite per core, because more would make tests with time limits fail.
 JOBS          := $(shell nproc 2>/dev/null || sysctl -n hw.ncpu)
 RESULTS       := .build/results
@@ -52,7 +54,7 @@ script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go lint-workflows
 
 .PHONY: help run build debug release swift check test test-all test-extra test-wheel test-e2e wheel debug-wheel environments \
-	logged-debug logged-release logged-environments test-and-go-on \
+	logged-debug logged-release logged-environments test-preparation test-and-go-on test-swift \
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
 	$(SUITES) $(EXTRA_SUITES) $(LINTERS)
 MAKEFLAGS     += --no-print-directory
@@ -61,7 +63,7 @@ MAKEFLAGS     += --no-print-directory
 export S0MOCK_TEST_PROGRAMS := 1
 
 # Every suite finds the program under test in this variable.
-$(SUITES) $(EXTRA_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
+test-swift $(SUITES) $(EXTRA_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
 
 # Tests start Python hundreds of times, and it would compile the same modules each time.
 unexport PYTHONDONTWRITEBYTECODE
@@ -119,8 +121,11 @@ swift: packages
 check: debug
 	@$(MAKE) test-swift
 
-test: test-packages logged-debug
+test: test-preparation
 	@$(RUN_SUITES) --set=BUILD=debug $(SUITES)
+
+test-preparation: test-packages
+	@$(MAKE) --jobs=2 logged-debug logged-environments ENVIRONMENTS='e2e sdk-1.0.0 sdk-1.2.0'
 
 # The release build and the Python environments use the time in which the debug build and `make test` leave a core idle.
 test-all: all-packages
@@ -130,7 +135,7 @@ test-all: all-packages
 
 # The last table of `make test-all` counts the failures of `make test`.
 test-and-go-on: logged-debug
-	-@$(MAKE) --assume-old=logged-debug test
+	-@$(MAKE) --assume-old=test-preparation test
 
 test-extra: all-packages logged-release
 	@$(RUN_SUITES) --set=BUILD=release $(EXTRA_SUITES)
@@ -148,12 +153,15 @@ logged-debug logged-release logged-environments: logged-%:
 
 # If an environment cannot be made, the suites that need it try again and report the error.
 environments:
-	@for name in $(filter-out bench python-3.9,$(basename $(notdir $(wildcard .ci/requirements/*.txt)))); do \
-		bash .ci/venv $$name || true; done
+	@for name in $(ENVIRONMENTS); do bash .ci/venv $$name || true; done
 
 # All Swift tests, on the debug build for its checks of exclusive access. The largest tables are sampled.
 test-swift:
 	@$(call swift_test,debug) $(ARGS)
+
+# The same tests in two processes, because most of them run one at a time. The first letter of the module decides.
+test-swift-1 test-swift-2: test-swift-%:
+	@$(call swift_test,debug) $(word $*,--skip --filter) '^[A-L]' $(ARGS)
 
 # The Swift tests that Package.swift keeps in the release build, with their whole tables.
 test-swift-release:
