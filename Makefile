@@ -35,6 +35,7 @@ E2E_SUITES    := test-e2e-1 test-e2e-2 test-e2e-3
 EXTRA_SUITES  := test-sweep test-e2e-extra test-python $(E2E_SUITES) test-python-oldest test-swift-release test-page \
 	test-schemathesis test-generated test-python-versions test-cron test-sdk test-receivers test-json-schema test-flask \
 	test-differences test-disk test-document
+ALL_SUITES    := $(SUITES) $(EXTRA_SUITES) test-swift test-e2e
 # The black-box files of `make test`.
 SAMPLE_FILES  := IntegrationTests/e2e/releases/test_upgrades.py IntegrationTests/e2e/manual/test_docs.py
 E2E_FILES     := $(filter-out $(SAMPLE_FILES),$(sort $(wildcard IntegrationTests/e2e/*/test_*.py)))
@@ -53,17 +54,20 @@ script_test    = bash .ci/script-test "$(JUNIT)/$(1).xml"
 
 LINTERS       := lint-swift lint-ruff lint-mypy lint-js lint-go lint-workflows
 
-.PHONY: help run build debug release swift check test test-all test-extra test-wheel test-e2e wheel debug-wheel environments \
-	logged-debug logged-release logged-environments test-preparation test-and-go-on test-swift \
+.PHONY: help run build debug release swift check test test-all test-extra test-wheel wheel debug-wheel environments \
+	logged-debug logged-release logged-environments test-preparation test-and-go-on built \
 	bench soak lint format packages test-packages all-packages notices test-install fuzz bench-tools sweep-score \
-	$(SUITES) $(EXTRA_SUITES) $(LINTERS)
+	$(ALL_SUITES) $(LINTERS)
 MAKEFLAGS     += --no-print-directory
 
 # Package.swift then adds the programs that only tests and benchmarks use.
 export S0MOCK_TEST_PROGRAMS := 1
 
 # Every suite finds the program under test in this variable.
-test-swift $(SUITES) $(EXTRA_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
+$(ALL_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
+$(filter-out test-document,$(ALL_SUITES)) debug-wheel: built
+built:
+	@[ -x .build/$(BUILD)/$(PRODUCT) ] || { echo '.build/$(BUILD)/$(PRODUCT) is missing: run `make $(BUILD)`' >&2; exit 2; }
 
 # Tests start Python hundreds of times, and it would compile the same modules each time.
 unexport PYTHONDONTWRITEBYTECODE
@@ -175,9 +179,11 @@ test-json-schema:
 test-samples:
 	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' $(SAMPLE_FILES)
 
-# The other black-box tests. Each part has every third file.
-test-e2e: $(E2E_SUITES)
+# The other black-box tests.
+test-e2e:
+	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' $(E2E_FILES)
 
+# The same tests in parts. Each has every third file.
 $(E2E_SUITES): test-e2e-%:
 	@bash .ci/pytest $(PYTEST_FLAGS) -m 'not extra' \
 		$$(printf '%s\n' $(E2E_FILES) | awk 'NR % $(words $(E2E_SUITES)) + 1 == $*')

@@ -209,7 +209,7 @@ func TestAnIncompleteListFailsTheTest(t *testing.T) {
 
 func TestNowReturnsTheLastTimeAfterTheTest(t *testing.T) {
 	stop, last := make(chan bool), make(chan time.Time)
-	t.Run("with a worker", func(t *testing.T) {
+	passed := t.Run("with a worker", func(t *testing.T) {
 		w := New(t)
 		go func() {
 			for {
@@ -225,7 +225,9 @@ func TestNowReturnsTheLastTimeAfterTheTest(t *testing.T) {
 		w.Advance(day)
 	})
 	close(stop)
-	equal(t, <-last, start.Add(day))
+	if passed { // Otherwise the worker may not have started.
+		equal(t, <-last, start.Add(day))
+	}
 }
 
 func TestWaitingForASink(t *testing.T) {

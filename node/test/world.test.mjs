@@ -1,10 +1,22 @@
 import assert from "node:assert/strict";
 import childProcess from "node:child_process";
+import { existsSync } from "node:fs";
 import { createServer } from "node:http";
 import process from "node:process";
 import { text } from "node:stream/consumers";
 import { describe, test } from "node:test";
+import { fileURLToPath } from "node:url";
 import { MockError, newWorld, withWorld } from "../index.mjs";
+
+// The program is in the variable, the checkout's debug build or the PATH. The shell's other options are cleared.
+const built = fileURLToPath(new URL("../../.build/debug/scheduler0-mock", import.meta.url));
+const program = process.env.SCHEDULER0_MOCK_BINARY || (existsSync(built) ? built : "scheduler0-mock");
+for (const name of Object.keys(process.env)) if (name.startsWith("SCHEDULER0_")) delete process.env[name];
+process.env.SCHEDULER0_MOCK_BINARY = program;
+if (childProcess.spawnSync(program, ["--version"]).error) {
+  console.error(`${program} is missing: run \`make debug\` in the repository or set SCHEDULER0_MOCK_BINARY`);
+  process.exit(2);
+}
 
 function dailyJob(world, spec = "0 0 9 * * *") {
   const job = { projectId: 123, executorId: 456, timezone: "UTC", createdBy: "test", data: "tea", spec };

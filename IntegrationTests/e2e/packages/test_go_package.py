@@ -85,8 +85,9 @@ def example(tmp_path):
     return tmp_path
 
 
-def test_the_packages_own_tests_pass():
-    assert "--- PASS: TestStrictMode" in succeed(ROOT / "go", "go", "test", "-count=1", "-v")
+def test_the_packages_own_tests_pass(program):
+    output = succeed(ROOT / "go", "go", "test", "-count=1", "-v", SCHEDULER0_MOCK_BINARY=str(program))
+    assert "--- PASS: TestStrictMode" in output
 
 
 def test_a_failed_test_prints_its_world_and_saves_a_recording(module):

@@ -83,8 +83,9 @@ def tools():
     return succeed(ROOT, "node/test/debian-tools").splitlines()[-1]
 
 
-def test_the_packages_own_tests_pass():
-    assert re.search(r"# pass [1-9]\d\n# fail 0", succeed(ROOT / "node", "node", "--test", "--test-reporter=tap"))
+def test_the_packages_own_tests_pass(program):
+    output = succeed(ROOT / "node", "node", "--test", "--test-reporter=tap", SCHEDULER0_MOCK_BINARY=str(program))
+    assert re.search(r"# pass [1-9]\d\n# fail 0", output)
 
 
 def test_the_package_has_the_servers_version(cli):
