@@ -12,6 +12,7 @@ import subprocess
 import sys
 import time
 from collections import Counter
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
@@ -27,18 +28,18 @@ class Result:
     seconds: float
 
 
-def count_cases(folder: Path) -> "Counter[str]":
-    counts: Counter[str] = Counter()
-    for file in folder.glob("*.xml"):
+def read_cases(folder: Path) -> Iterator[tuple[str, str]]:
+    """The name and the outcome of each test in a suite's JUnit files."""
+    for file in sorted(folder.glob("*.xml")):
         try:
             cases = ElementTree.parse(file).iter("testcase")
         except ElementTree.ParseError:  # A runner that crashes leaves half a file.
-            counts["failed"] += 1
+            yield f"the runner did not finish {file.name}", "failed"
             continue
         for case in cases:
+            name = ".".join(filter(None, [case.get("classname"), case.get("name")]))
             tags = {child.tag for child in case}
-            counts["failed" if tags & {"failure", "error"} else "skipped" if "skipped" in tags else "passed"] += 1
-    return counts
+            yield name, "failed" if tags & {"failure", "error"} else "skipped" if "skipped" in tags else "passed"
 
 
 def say(text: str) -> None:
@@ -60,7 +61,7 @@ def run(name: str, results: Path, variables: list[str]) -> Result:
         # The options of the make that started this script, such as its number of jobs, are not meant for a suite.
         environment = {**os.environ, "MAKEFLAGS": ""}
         code = subprocess.call(command, env=environment, stdin=subprocess.DEVNULL, stdout=output, stderr=output)
-    result = Result(name, count_cases(folder), time.monotonic() - start)
+    result = Result(name, Counter(outcome for _, outcome in read_cases(folder)), time.monotonic() - start)
     if result.counts["failed"]:
         problem = f"{result.counts['failed']} of its tests failed"
     elif code or not result.counts.total():
@@ -107,6 +108,10 @@ def main() -> int:
     results = [load(name, options.results) for name in options.earlier.split()]
     with ThreadPoolExecutor(options.jobs) as pool:
         results += pool.map(lambda name: run_and_save(name, options.results, options.set), options.suites)
+    for result in results:
+        for case, outcome in read_cases(options.results / result.name):
+            if outcome == "failed":
+                say(f"FAILED in {result.name}: {case}")
     total: Counter[str] = sum((each.counts for each in results), Counter())
     say(f"\n{table(results)}\n\nThe suites took {time.monotonic() - start:.0f} s. Their logs are in {options.results}.")
     say(describe(total))

@@ -11,6 +11,7 @@ good: ; @echo quiet details; echo '$(CASES)' >results/$@/a.xml
 bad: ; @echo loud details; bash "{ROOT}/.ci/script-test" results/$@/a.xml false
 crashed: ; @echo '$(CASES)' >results/$@/a.xml; false
 empty: ; @true
+named: ; @echo '<testcase classname="Tea" name="boils()"><failure/></testcase>' >results/$@/a.xml
 """
 
 
@@ -30,3 +31,4 @@ def test_the_run_ends_with_counts_and_shows_only_the_details_of_failures(tmp_pat
     code, output = suites("--earlier=crashed never", "good")
     assert (code, output.splitlines()[-1]) == (1, "4 passed, 2 failed, 2 skipped")
     assert "never: FAILED, because it did not run" in output
+    assert "FAILED in named: Tea.boils()\n\nsuite " in suites("named", "good")[1]
