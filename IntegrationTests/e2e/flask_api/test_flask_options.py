@@ -52,6 +52,13 @@ def test_a_restart_names_the_executors_that_it_lacks(program, cli, tmp_path, cap
         assert re.findall("add (.*) to --flask-executors", text) == ([missing] if missing else [])
 
 
+def test_a_seed_may_use_an_executor_that_only_the_tests_configure(cli, tmp_path):
+    seed = tmp_path / "seed.json"
+    seed.write_text(json.dumps({"flaskJobs": [{**JOB, "executor": "slow"}]}))
+    result = cli("exec", "--seed-file", str(seed), "--", "true")
+    assert result.returncode == 0 and "--flask-executors" not in result.stderr
+
+
 def test_status_shows_the_settings_but_not_the_password(cli):
     with Server(flask_prefix="/api/scheduler", **OPTIONS) as server:
         status = cli("status", "--url", server.url).stdout

@@ -36,12 +36,13 @@ extension World {
             } else {
                 try reload(db)
                 try resume(db)
+                // A new world is not checked, because a test may give it other settings.
+                for api in apis { shared.hints += try api.stateNotices(db) }
                 if case .document(_, let name) = options.seed {
                     shared.hints.append("the seed \(name) has no effect: the database already has data")
                 }
             }
             try checkForwardPath(db)
-            for api in apis { shared.hints += try api.stateNotices(db) }
             return isNew
         }
         if !isNew { resumedCheckpoint = Result { try Checkpoint(of: self) } }
