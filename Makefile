@@ -129,6 +129,7 @@ test: test-preparation
 	@$(RUN_SUITES) --set=BUILD=debug $(SUITES)
 
 test-preparation: test-packages
+	$(if $(ARGS),$(warning every suite gets ARGS; to select tests, give it to `make check` or `make test-e2e`))
 	@$(MAKE) --jobs=2 logged-debug logged-environments ENVIRONMENTS='e2e sdk-1.0.0 sdk-1.2.0'
 
 # The release build and the Python environments use the time in which the debug build and `make test` leave a core idle.

@@ -11,7 +11,8 @@ ADVICE = """this project's suites need a build and environments of their own. Ty
   make test          the Swift tests and the samples
   make test-all      every suite
   .ci/pytest FILE    one file of IntegrationTests/e2e, after `make debug`
-  pytest FILE        a test of your own, after `pip install .`"""
+  pytest FILE        a test of your own, after `pip install .`
+Examples/README.md says how to run the examples."""
 
 
 def pytest_addoption() -> None:
@@ -21,7 +22,9 @@ def pytest_addoption() -> None:
         raise pytest.UsageError(ADVICE)
 
 
-def pytest_configure(config: pytest.Config) -> None:
-    """No single environment can run a folder that holds several suites."""
-    if {Path(argument).resolve() for argument in config.args} & {ROOT, ROOT / "IntegrationTests", ROOT / "Examples"}:
+@pytest.hookimpl(tryfirst=True)
+def pytest_sessionstart(session: pytest.Session) -> None:
+    """These folders hold several suites, or files that only look like tests."""
+    folders = {ROOT, ROOT / "Examples", ROOT / "IntegrationTests", ROOT / "python"}
+    if any(Path(argument).resolve() in folders for argument in session.config.args):
         raise pytest.UsageError(ADVICE)

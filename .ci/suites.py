@@ -34,7 +34,7 @@ def read_cases(folder: Path) -> Iterator[tuple[str, str]]:
         try:
             cases = ElementTree.parse(file).iter("testcase")
         except ElementTree.ParseError:  # A runner that crashes leaves half a file.
-            yield f"the runner did not finish {file.name}", "failed"
+            yield f"the tests crashed or were killed; see the end of {folder / 'output.log'}", "failed"
             continue
         for case in cases:
             name = ".".join(filter(None, [case.get("classname"), case.get("name")]))

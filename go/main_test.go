@@ -22,7 +22,7 @@ func TestMain(m *testing.M) {
 		os.Setenv(binary, built)
 	}
 	if _, err := exec.LookPath(program()); err != nil {
-		fmt.Fprintf(os.Stderr, "%s is missing: run `make debug` in the repository or set %s\n", program(), binary)
+		fmt.Fprintf(os.Stderr, "%s is missing: run `make debug` in the repository, or check %s\n", program(), binary)
 		os.Exit(2)
 	}
 	os.Exit(m.Run())

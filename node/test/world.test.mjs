@@ -14,7 +14,7 @@ const program = process.env.SCHEDULER0_MOCK_BINARY || (existsSync(built) ? built
 for (const name of Object.keys(process.env)) if (name.startsWith("SCHEDULER0_")) delete process.env[name];
 process.env.SCHEDULER0_MOCK_BINARY = program;
 if (childProcess.spawnSync(program, ["--version"]).error) {
-  console.error(`${program} is missing: run \`make debug\` in the repository or set SCHEDULER0_MOCK_BINARY`);
+  console.error(`${program} is missing: run \`make debug\` in the repository, or check SCHEDULER0_MOCK_BINARY`);
   process.exit(2);
 }
 

@@ -26,6 +26,12 @@ def test_pytest_without_the_package_says_what_to_type(folder):
     assert code == pytest.ExitCode.USAGE_ERROR and "make test-all" in output, output
 
 
+@pytest.mark.parametrize("option", ["--help", "--markers"])
+def test_pytest_describes_itself_at_the_root(option):
+    code, output = run(ROOT, sys.executable, "-m", "pytest", option)
+    assert code == 0 and "scheduler0_mock" in output, output
+
+
 def test_a_suite_says_how_to_build_its_program(tmp_path):
     shutil.copy(ROOT / "Makefile", tmp_path)
     code, output = run(tmp_path, "make", "test-cron", "BUILD=debug")
