@@ -64,10 +64,10 @@ MAKEFLAGS     += --no-print-directory
 export S0MOCK_TEST_PROGRAMS := 1
 
 # Every suite finds the program under test in this variable.
-$(ALL_SUITES): export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
+$(ALL_SUITES) built: export SCHEDULER0_MOCK_BINARY := $(CURDIR)/.build/$(BUILD)/$(PRODUCT)
 $(filter-out test-document,$(ALL_SUITES)) debug-wheel: built
 built:
-	@[ -x .build/$(BUILD)/$(PRODUCT) ] || { echo '.build/$(BUILD)/$(PRODUCT) is missing: run `make $(BUILD)`' >&2; exit 2; }
+	@[ -x "$$SCHEDULER0_MOCK_BINARY" ] || { echo "$$SCHEDULER0_MOCK_BINARY" 'is missing: run `make $(BUILD)`' >&2; exit 2; }
 
 # Tests start Python hundreds of times, and it would compile the same modules each time.
 unexport PYTHONDONTWRITEBYTECODE

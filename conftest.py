@@ -1,7 +1,5 @@
 """Tells someone whose `pytest` cannot run this project's suites what to type instead."""
 
-import sys
-from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
@@ -13,13 +11,6 @@ ADVICE = """this project's suites need a build and environments of their own. Ty
   .ci/pytest FILE    one file of IntegrationTests/e2e, after `make debug`
   pytest FILE        a test of your own, after `pip install .`
 Examples/README.md says how to run the examples."""
-
-
-def pytest_addoption() -> None:
-    """This hook runs before a suite's own conftest.py imports the package."""
-    is_suite_environment = Path(sys.prefix).parent.name == ".venv"
-    if not is_suite_environment and not find_spec("scheduler0_mock"):
-        raise pytest.UsageError(ADVICE)
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -4,7 +4,10 @@ import subprocess
 
 import pytest
 
-from scheduler0_mock.binary import find_program
+try:
+    from scheduler0_mock.binary import find_program
+except ModuleNotFoundError as error:
+    raise pytest.UsageError(f"{error}: type `.ci/pytest FILE`, `make test-e2e` or `make test-all` instead") from None
 
 pytest_plugins = ["pytester"]
 

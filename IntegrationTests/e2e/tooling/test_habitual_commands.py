@@ -18,11 +18,22 @@ def test_pytest_on_several_suites_says_what_to_type(folder, arguments):
     assert code == pytest.ExitCode.USAGE_ERROR and "make test-all" in output, output
 
 
-@pytest.mark.parametrize("folder", ["IntegrationTests/e2e/api", "python"])
-def test_pytest_without_the_package_says_what_to_type(folder):
+def collect_without_the_package(folder, *arguments):
     only_pytest = {"PYTHONPATH": str(Path(pytest.__file__).parents[1]), "PYTEST_PLUGINS": ""}
     command = [Path(sys.executable).resolve(), "-S", "-P", "-m", "pytest", "--collect-only"]
-    code, output = run(ROOT / folder, *command, **only_pytest)
+    return run(folder, *command, *arguments, **only_pytest)
+
+
+def test_a_users_own_test_in_the_clone_does_not_need_the_package(tmp_path):
+    shutil.copy(ROOT / "conftest.py", tmp_path)
+    (tmp_path / "test_own.py").write_text("def test_own(): pass")
+    code, output = collect_without_the_package(tmp_path, "test_own.py")
+    assert code == 0, output
+
+
+@pytest.mark.parametrize("folder", ["IntegrationTests/e2e/api", "python"])
+def test_pytest_without_the_package_says_what_to_type(folder):
+    code, output = collect_without_the_package(ROOT / folder)
     assert code == pytest.ExitCode.USAGE_ERROR and "make test-all" in output, output
 
 
@@ -32,10 +43,12 @@ def test_pytest_describes_itself_at_the_root(option):
     assert code == 0 and "scheduler0_mock" in output, output
 
 
-def test_a_suite_says_how_to_build_its_program(tmp_path):
+def test_a_suite_says_how_to_build_its_program(tmp_path, program):
     shutil.copy(ROOT / "Makefile", tmp_path)
     code, output = run(tmp_path, "make", "test-cron", "BUILD=debug")
     assert code and "run `make debug`" in output, output
+    code, output = run(tmp_path, "make", "built", f"SCHEDULER0_MOCK_BINARY={program}")
+    assert code == 0, output
 
 
 @pytest.mark.extra
