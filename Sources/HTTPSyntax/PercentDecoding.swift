@@ -3,7 +3,8 @@ extension StringProtocol {
     ///
     /// - Parameter isForm: `+` is a space, as in a query and in the body of a form.
     package func percentDecoded(isForm: Bool = false) -> String {
-        let plus = UInt8(ascii: "+"), escape = UInt8(ascii: "%")
+        let plus = UInt8(ascii: "+")
+        let escape = UInt8(ascii: "%")
         guard utf8.contains(where: { $0 == escape || isForm && $0 == plus }) else { return String(self) }
         let bytes = Array(utf8)
         var result: [UInt8] = []

@@ -51,7 +51,8 @@ package struct WorldAddresses: Sendable {
 extension URLParts {
     /// Whether the path is that of a sink in any world.
     package var isSinkPath: Bool {
-        let segments = path.split(separator: "/"), inWorld = segments.dropFirst(segments.first == "worlds" ? 2 : 0)
+        let segments = path.split(separator: "/")
+        let inWorld = segments.dropFirst(segments.first == "worlds" ? 2 : 0)
         return inWorld.first == "__sink" && inWorld.count > 1
     }
 }

@@ -85,6 +85,7 @@ extension TestWorld {
 
     public enum ClockMode: String, Sendable { case frozen, ticking, real }
 
+    // swift-format-ignore: AlwaysUseLowerCamelCase
     public enum APILevel: String, Sendable {
         case v1_0 = "1.0"
         case v1_2 = "1.2"

@@ -18,7 +18,8 @@ struct EscapedText {
     /// Nil if the text has no escape. An invalid one stays as it is.
     init?(_ original: ArraySlice<UInt8>, _ escaping: Escaping) {
         self.escaping = escaping
-        let mark = escaping.mark, range = original.indices
+        let mark = escaping.mark
+        let range = original.indices
         guard original.contains(mark) else { return nil }
         var place = range.lowerBound
         while place < range.upperBound {

@@ -16,7 +16,8 @@ package struct KnownSecrets {
         let isDate = bytes.prefix(10).map { $0.isDigit ? 0x30 : $0 }.elementsEqual("0000-00-00".utf8)
         guard bytes.count >= minimum, !isDate else { return }
         replacements[bytes[...]] = Array(replacement.utf8)
-        let beginning = Self.beginning(ScannedText(bytes), at: 0), others = lengths[beginning] ?? []
+        let beginning = Self.beginning(ScannedText(bytes), at: 0)
+        let others = lengths[beginning] ?? []
         if !others.contains(bytes.count) { lengths[beginning] = (others + [bytes.count]).sorted(by: >) }
     }
 

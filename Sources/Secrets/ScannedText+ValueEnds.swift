@@ -119,7 +119,8 @@ extension ScannedText {
     /// The end of a value's line and of the lines that continue it: by their indentation, after a backslash, or as
     /// a key in PEM.
     func endOfLines(from start: Int, through last: Int? = nil) -> Int {
-        let line = skippingBack(from: start) { !$0.isLineBreak }, content = content(ofLine: line)
+        let line = skippingBack(from: start) { !$0.isLineBreak }
+        let content = content(ofLine: line)
         // The lines of a list's item are indented from its dash, and those of a field from its name.
         let indentation = (content == start ? skipping(from: line, while: \.isSpace) : content) - line
         // YAML need not indent a list under its name.

@@ -57,7 +57,8 @@ struct ScannedText {
     /// How far the text is JSON: to its end, even if it is cut short, or to the element in which something else
     /// appears. Only there is it certain that a quote begins or ends a string.
     var endOfJSON: Int {
-        var place = skipping(from: start, while: \.isBlank), element = start
+        var place = skipping(from: start, while: \.isBlank)
+        var element = start
         if self[place].isOne(of: "\""), closingQuote(of: place) == end - 1 { return end }
         guard self[place].isOne(of: "{[") else { return start }
         while place < end {

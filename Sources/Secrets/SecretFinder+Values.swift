@@ -34,7 +34,8 @@ extension SecretFinder {
     }
 
     private mutating func takeQuoted(at start: Int, _ name: SecretName, in setting: TextField.Setting) -> Int {
-        let closings = text.closingQuotes(of: start).sorted(), last = closings[closings.count - 1]
+        let closings = text.closingQuotes(of: start).sorted()
+        let last = closings[closings.count - 1]
         let possible = closings.filter { text.canEndValue(at: $0 + 1, in: setting) }
         for closing in possible.isEmpty ? [closings[0]] : possible {
             decoding(start + 1..<closing, .backslash) { $0.takeSecret($0.text.whole, name) }
@@ -144,7 +145,8 @@ extension SecretFinder {
     /// Takes the token or login behind `Bearer` or `Basic` in any text, unless these are ordinary words.
     mutating func takeCredentials(after word: Range<Int>) {
         guard text[word.upperBound].isSpace, text[word.upperBound - 1].isOne(of: "rRcC") else { return }
-        let scheme = text.string(word).lowercased(), start = text.skipping(from: word.upperBound, while: \.isSpace)
+        let scheme = text.string(word).lowercased()
+        let start = text.skipping(from: word.upperBound, while: \.isSpace)
         if scheme.hasSuffix("basic") {
             _ = takeBasicLogin(start..<text.skipping(from: start) { $0.isLetterOrDigit || $0.isOne(of: "+/=") })
         } else if scheme.hasSuffix("bearer") {

@@ -42,7 +42,8 @@ package enum SecretName: Sendable {
 
     /// Nil for an ordinary name.
     package init?(_ name: some Collection<UInt8>, isInQuery: Bool = false) {
-        let name = Word(name), isCached = !isInQuery && name.count <= Self.longestName
+        let name = Word(name)
+        let isCached = !isInQuery && name.count <= Self.longestName
         guard let found = isCached ? Self.cached(name) : Self(reading: name, isInQuery: isInQuery) else { return nil }
         self = found
     }

@@ -29,7 +29,8 @@ extension Trial {
 
     /// The quirks to try, likeliest first: those that the passing run was warned of, then those that never warn.
     private var candidateQuirks: [String] {
-        let met = Set(passing.calls.flatMap { $0.quirks ?? [] }), fixed = Set(passing.fixedQuirks ?? [])
+        let met = Set(passing.calls.flatMap { $0.quirks ?? [] })
+        let fixed = Set(passing.fixedQuirks ?? [])
         let open = catalogue.quirks.filter { !fixed.contains($0.name) }
         let others = open.filter { !met.contains($0.name) }
         return (open.filter { met.contains($0.name) } + others.filter { !$0.isReported } + others.filter(\.isReported))
@@ -40,12 +41,14 @@ extension Trial {
     /// failing prefix of the list, keeps that prefix's last quirk, and repeats until the kept quirks alone fail the
     /// test.
     private func smallestFailingSet(among quirks: [String]) throws(MissingRun) -> [String]? {
-        var needed: [String] = [], rest = quirks
+        var needed: [String] = []
+        var rest = quirks
         func fails(_ count: Int) throws(MissingRun) -> Bool {
             try isAffected(by: .realServer(quirks: Array(rest.prefix(count)) + needed))
         }
         while !rest.isEmpty, needed.count < Self.mostQuirksPerTest {
-            var passes = 0, bound = 1
+            var passes = 0
+            var bound = 1
             while bound < rest.count, try !fails(bound) { (passes, bound) = (bound, min(bound * 4, rest.count)) }
             while bound - passes > 1 {
                 let middle = (passes + bound) / 2

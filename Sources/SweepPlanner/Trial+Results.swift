@@ -1,7 +1,8 @@
 /// Turns a verdict into a result that tells the user what happened, where, and what to do.
 extension Trial {
     func result(_ variant: Variant, _ verdict: Verdict, _ run: TestRun) -> VariantResult {
-        let trace = run.trace, call = trace.calls.first(where: \.isFaulted)
+        let trace = run.trace
+        let call = trace.calls.first(where: \.isFaulted)
         var result = VariantResult(variant, verdict)
         result.run = runs.lastIndex { $0.variant == run.variant && $0.hasFailed == run.hasFailed }
         result.wasRetried = call.map { trace.repeats($0, unlike: passing) }

@@ -103,7 +103,8 @@ package struct Trial {
     /// Returns the verdict and the run that shows it. To rule out a flaky test, most failures have to occur a second
     /// time, and a finding also needs a passing run without any variant.
     private func confirmedVerdict(of variant: Variant, at index: Int) throws(MissingRun) -> (Verdict, TestRun) {
-        let first = try run(variant, index), verdict = try self.verdict(of: variant, first)
+        let first = try run(variant, index)
+        let verdict = try self.verdict(of: variant, first)
         let lacksSteps = verdict.outcome == .reported && passingRun.steps != nil && first.steps == nil
         // The plugin of 0.1.0 watches a test's steps only in a repeated run.
         guard verdict.needsRepeat || lacksSteps && variant.needsSteps else { return (verdict, first) }
@@ -134,7 +135,8 @@ package struct Trial {
     }
 
     private func handlerResult(of variant: Variant) throws(MissingRun) -> VariantResult? {
-        let check = Variant.checkingHandler(variant), first = try run(variant)
+        let check = Variant.checkingHandler(variant)
+        let first = try run(variant)
         guard let lost = first.trace.lostRuns.first, !skipped.contains(check) else { return nil }
         let facts = Facts(variant, first, passing: passingRun, catalogue)
         let found = try Rule.handlerPrecedence.verdict(on: facts) { () throws(MissingRun) in

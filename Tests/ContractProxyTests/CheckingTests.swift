@@ -35,7 +35,9 @@ import WireJSON
             "POST /api/v1/jobs HTTP/1.1\r\nHost: proxy\r\nContent-Type: application/json\r\n"
             + "Content-Length: 2\r\n\r\n{}"
         for isStrict in [false, true] {
-            try await withProxy([[.send(answer("202 Accepted", body: ""))]], { $0.strictRequests = isStrict }) {
+            try await withProxy([[.send(answer("202 Accepted", body: ""))]]) {
+                $0.strictRequests = isStrict
+            } body: {
                 proxy, _ in
                 let text = try await proxy.exchange(request, until: "\r\n\r\n")
                 #expect(text.contains("X-Contract-Violations: 1\r\n"))
@@ -104,7 +106,9 @@ import WireJSON
     }
 
     @Test func errorsAreAnsweredInPlaceOfAViolation() async throws {
-        try await withProxy([[.send(spoiledPage)], [.send(soundPage)]], { $0.answersErrors = true }) { proxy, _ in
+        try await withProxy([[.send(spoiledPage)], [.send(soundPage)]]) {
+            $0.answersErrors = true
+        } body: { proxy, _ in
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 502 Bad Gateway\r\n"))
             #expect(text.contains("X-Contract-Violations: 1\r\n"))
@@ -114,7 +118,9 @@ import WireJSON
     }
 
     @Test func theNumberOfStoredFindingsIsLimited() async throws {
-        try await withProxy([[.send(spoiledPage)]], { $0.findingLimit = 2 }) { proxy, _ in
+        try await withProxy([[.send(spoiledPage)]]) {
+            $0.findingLimit = 2
+        } body: { proxy, _ in
             for path in ["a", "b", "c"] {
                 _ = try await proxy.exchange("GET /api/v1/\(path) HTTP/1.1\r\nHost: proxy\r\n\r\n")
             }

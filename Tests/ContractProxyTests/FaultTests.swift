@@ -19,7 +19,9 @@ import Testing
     }
 
     @Test func aSlowTargetIsA504() async throws {
-        try await withProxy([[.wait(.seconds(20))]], { $0.timeout = .milliseconds(200) }) { proxy, _ in
+        try await withProxy([[.wait(.seconds(20))]]) {
+            $0.timeout = .milliseconds(200)
+        } body: { proxy, _ in
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 504 Gateway Timeout\r\n"))
             #expect(text.contains("within 0.2 s"))
@@ -29,7 +31,9 @@ import Testing
 
     @Test func aTargetThatStallsWithinAnAnswerIsA504() async throws {
         let half = "HTTP/1.1 200 OK\r\nContent-Type: application/json\r\nContent-Length: 50\r\n\r\n{\"data\""
-        try await withProxy([[.send(half), .wait(.seconds(20))]], { $0.timeout = .milliseconds(200) }) { proxy, _ in
+        try await withProxy([[.send(half), .wait(.seconds(20))]]) {
+            $0.timeout = .milliseconds(200)
+        } body: { proxy, _ in
             let text = try await proxy.exchange(getJobs)
             #expect(text.hasPrefix("HTTP/1.1 504 Gateway Timeout\r\n"))
         }
@@ -143,7 +147,9 @@ import Testing
 
     @Test func aStopDoesNotWaitForEverForAStream() async throws {
         let head = "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\ndata: 1\n\n"
-        try await withProxy([[.send(head)]], { $0.stopLimit = .milliseconds(300) }) { proxy, _ in
+        try await withProxy([[.send(head)]]) {
+            $0.stopLimit = .milliseconds(300)
+        } body: { proxy, _ in
             let client = try await RawConnection.open(port: proxy.port)
             try await client.send(getJobs)
             _ = try await client.received(until: "data: 1\n\n\r\n")

@@ -17,7 +17,7 @@ import Testing
         options.port = 0
         let server = try await MockServer.start(options)
         let document = try APIDocument.builtIn.get().contract
-        try await withProxy(to: server.baseURL, { $0.document = document }, body)
+        try await withProxy(to: server.baseURL, { $0.document = document }, body: body)
         try await server.stop()
     }
 

@@ -124,7 +124,8 @@ struct CauseTests {
         func baseline(_ entries: JSON...) throws -> Baseline {
             try Baseline(parsing: JSON.object(["accepted": .array(entries)]).serialized())
         }
-        let everywhere: JSON = ["cause": "x"], onePlace: JSON = ["cause": "x", "where": ["getJob"]]
+        let everywhere: JSON = ["cause": "x"]
+        let onePlace: JSON = ["cause": "x", "where": ["getJob"]]
         #expect(try baseline(everywhere, onePlace) == baseline(everywhere))
         #expect(try baseline(onePlace, everywhere) == baseline(everywhere))
     }

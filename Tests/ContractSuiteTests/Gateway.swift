@@ -21,7 +21,9 @@ final class Gateway: Sendable {
     static func nginx(
         before server: TestServer, http: String = "", server more: String = "", location: String = ""
     ) async throws -> Gateway {
-        try await Gateway("/usr/sbin/nginx", { ["-e", "stderr", "-c", $0] }) { port, folder in
+        try await Gateway("/usr/sbin/nginx") {
+            ["-e", "stderr", "-c", $0]
+        } configuration: { port, folder in
             """
             daemon off; master_process off; pid \(folder)/pid;
             events { worker_connections 512; }
@@ -43,7 +45,9 @@ final class Gateway: Sendable {
 
     /// - Parameter rules: Lines of the frontend.
     static func haproxy(before server: TestServer, _ rules: String = "") async throws -> Gateway {
-        try await Gateway("/usr/sbin/haproxy", { ["-db", "-f", $0] }) { port, _ in
+        try await Gateway("/usr/sbin/haproxy") {
+            ["-db", "-f", $0]
+        } configuration: { port, _ in
             """
             defaults
               mode http
@@ -62,7 +66,7 @@ final class Gateway: Sendable {
     }
 
     private init(
-        _ program: String, _ arguments: (String) -> [String], _ configuration: (Int, String) -> String
+        _ program: String, _ arguments: (String) -> [String], configuration: (Int, String) -> String
     ) async throws {
         folder = FileManager.default.temporaryDirectory.appendingPathComponent("gateway-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)

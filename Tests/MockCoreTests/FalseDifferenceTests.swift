@@ -79,7 +79,8 @@ import WireJSON
             for request in [original] + variations(of: original) {
                 var steps = scenario.steps
                 steps[index] = .api(request)
-                let here = try outcome(of: steps, quirk), response = here.responses[index]
+                let here = try outcome(of: steps, quirk)
+                let response = here.responses[index]
                 let sent: Comment = "\(request.path) \(request.query) \(String(decoding: request.body, as: UTF8.self))"
                 guard here.differences.contains(quirk.name) else { continue }
                 reported += 1
@@ -121,7 +122,8 @@ import WireJSON
     }
 
     @Test func confirmingADifferenceChangesNothing() throws {
-        let test = try TestWorld(), before = test.control("GET", "state").json
+        let test = try TestWorld()
+        let before = test.control("GET", "state").json
         let body: JSON = ["name": "n", "type": "my_local_box", "command": "true", "createdBy": "t"]
         #expect(test.call("POST", "/executors", body).differences.map(\.name) == ["any-executor-type"])
         #expect(test.control("GET", "state").json == before)

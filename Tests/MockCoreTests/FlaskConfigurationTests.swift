@@ -48,7 +48,8 @@ import WireJSON
             "flaskJobDefaults": ["misfireGraceTime": nil, "maxInstances": 2, "coalesce": false],
             "flaskJobStores": ["durable"], "flaskExecutors": ["slow"],
         ]
-        let world = try TestWorld(), other = try TestWorld()
+        let world = try TestWorld()
+        let other = try TestWorld()
         _ = world.control("PUT", "settings", .object(settings))
         _ = world.control("PUT", "snapshots/set")
         _ = other.control("PUT", "state", world.control("GET", "state").json)
@@ -65,7 +66,8 @@ import WireJSON
     // MARK: Seeds
 
     @Test func theListOfJobsIsASeed() throws {
-        let world = try TestWorld(), copy = try TestWorld()
+        let world = try TestWorld()
+        let copy = try TestWorld()
         let jobs: [JSON] = [
             Self.job(["id": "a", "args": ["green"], "kwargs": ["cup_size": nil], "misfire_grace_time": nil]),
             Self.job(["id": "paused", "next_run_time": nil]), Self.job(["id": "b", "end_date": "2026-01-01 00:30"]),

@@ -247,7 +247,8 @@ extension TestWorld {
 
         // Reports and backups
         case .reportedJobsStayActive, .reportTimesNeedOffset:
-            let executor = localExecutor(), job = soundJob(["executorId": executor, "spec": nil])
+            let executor = localExecutor()
+            let job = soundJob(["executorId": executor, "spec": nil])
             let row: JSON = [
                 "jobId": .int(job), "uniqueId": "a", "state": 1, "lastExecutionTime": "2026-01-01T09:00:00",
             ]

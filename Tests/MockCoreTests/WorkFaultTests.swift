@@ -34,7 +34,8 @@ import WireJSON
     // MARK: Runs
 
     @Test func aMissedRunLeavesNoTraceAndTheJobGoesOn() throws {
-        let job = daily(), other = daily()
+        let job = daily()
+        let other = daily()
         on("missed-run", ["times": 1, "where": ["job": .int(job)]])
         #expect(try sent(by: "P1D") == ["\(other).1 "])
         #expect(try sent(by: "P1D") == ["\(job).1 ", "\(other).1 "])

@@ -10,7 +10,8 @@ extension World {
         "resetWorld": StateControl.resetWorld,
         "listResources": ResourceControl.listResources,
         "setState": { request in
-            let world = request.world, wall = request.engine.clock.wall
+            let world = request.world
+            let wall = request.engine.clock.wall
             let load = try world.load(request.rawBody, overrides: request.parameters.text("settings"), wall: wall)
             return try world.take(load.read(), mutingJobs: request.parameters.flag("mute"), wall: wall)
         },

@@ -28,7 +28,9 @@ struct AdminTests {
     }
 
     @Test func aMissingOrWrongAdminTokenGets401() async throws {
-        try await withServer({ $0.admin = .token("s3cret") }) { server in
+        try await withServer {
+            $0.admin = .token("s3cret")
+        } body: { server in
             for headers in ["", "Authorization: Basic s3cret\r\n", "Authorization: Bearer s3cres\r\n"] {
                 let refused = try await server.send("GET", "/__admin/health", headers: headers)
                 #expect(refused.status == 401)
@@ -45,14 +47,18 @@ struct AdminTests {
     }
 
     @Test func sinksAndTheDocumentNeedNoToken() async throws {
-        try await withServer({ $0.admin = .token("s3cret") }) { server async throws in
+        try await withServer {
+            $0.admin = .token("s3cret")
+        } body: { server async throws in
             #expect(try await server.send("POST", "/__sink/a", headers: "", body: "{}").status == 200)
             #expect(try await server.send("GET", "/openapi.json", headers: "").status == 200)
         }
     }
 
     @Test func aDisabledControlAPIReturns404() async throws {
-        try await withServer({ $0.admin = .nobody }) { server in
+        try await withServer {
+            $0.admin = .nobody
+        } body: { server in
             for target in ["/__admin/health", "/__admin", "/worlds/a/__admin/reset"] {
                 let response = try await server.send("GET", target)
                 #expect(response.status == 404)

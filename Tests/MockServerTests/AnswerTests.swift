@@ -20,7 +20,9 @@ struct ProducedAnswerTests {
     }
 
     @Test func aStreamedResponseIsChunked() async throws {
-        try await withResponder({ _ in Self.threePieces }) { port in
+        try await withResponder { _ in
+            Self.threePieces
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             for _ in 1...2 { try await connection.send(request("GET", "/")) }
             let whole = "Transfer-Encoding: chunked\r\n\r\n3\r\none\r\n3\r\ntwo\r\n5\r\nthree\r\n0\r\n\r\n"
@@ -31,7 +33,9 @@ struct ProducedAnswerTests {
     }
 
     @Test func anHTTP10StreamEndsByClosingTheConnection() async throws {
-        try await withResponder({ _ in Self.threePieces }) { port in
+        try await withResponder { _ in
+            Self.threePieces
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             try await connection.send("GET / HTTP/1.0\r\nConnection: keep-alive\r\n\r\n")
             try await connection.closedByServer()
@@ -41,7 +45,9 @@ struct ProducedAnswerTests {
     }
 
     @Test func aHeadHasNoBody() async throws {
-        try await withResponder({ _ in Self.threePieces }) { port in
+        try await withResponder { _ in
+            Self.threePieces
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             try await connection.send(request("HEAD", "/") + request("HEAD", "/"))
             try await eventually("two heads") {
@@ -54,14 +60,14 @@ struct ProducedAnswerTests {
     @Test func aProducerIsNoFasterThanItsClient() async throws {
         let pieces = Atomic(0)
         let total = 2_000
-        try await withResponder({ _ in
+        try await withResponder { _ in
             Self.produced { write in
                 for _ in 0..<total {
                     try await write(Array(repeating: 65, count: 64 << 10))
                     pieces.add(1, ordering: .relaxed)
                 }
             }
-        }) { port in
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             try await connection.setReading(false)
             try await connection.send(request("GET", "/"))
@@ -77,13 +83,13 @@ struct ProducedAnswerTests {
 
     @Test func aProducerIsCancelledWhenItsClientDisconnects() async throws {
         let hasEnded = Atomic(false)
-        try await withResponder({ _ in
+        try await withResponder { _ in
             Self.produced { write in
                 defer { hasEnded.store(true, ordering: .relaxed) }
                 try await write(Array("begun".utf8))
                 try await Task.sleep(for: .seconds(60))
             }
-        }) { port in
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             try await connection.send(request("GET", "/"))
             try await eventually("the beginning") { connection.text.contains("begun") ? () : nil }
@@ -94,12 +100,12 @@ struct ProducedAnswerTests {
 
     @Test func aProducerThatFailsClosesTheConnection() async throws {
         struct Failure: Error {}
-        try await withResponder({ _ in
+        try await withResponder { _ in
             Self.produced { write in
                 try await write(Array("part".utf8))
                 throw Failure()
             }
-        }) { port in
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             try await connection.send(request("GET", "/"))
             try await connection.closedByServer()
@@ -111,15 +117,13 @@ struct ProducedAnswerTests {
     @Test func theWriteTimeoutEndsAStalledClientButNotAQuietStream() async throws {
         var limits = WireLimits()
         limits.write = .milliseconds(200)
-        try await withResponder(
-            { request in
-                let isSilent = request.target == "/silent"
-                return Self.produced { write in
-                    if isSilent { try await Task.sleep(for: .milliseconds(700)) }
-                    for _ in 0..<(isSilent ? 1 : 2_000) { try await write(Array(repeating: 65, count: 64 << 10)) }
-                }
-            }, limits: limits
-        ) { port in
+        try await withResponder(limits: limits) { request in
+            let isSilent = request.target == "/silent"
+            return Self.produced { write in
+                if isSilent { try await Task.sleep(for: .milliseconds(700)) }
+                for _ in 0..<(isSilent ? 1 : 2_000) { try await write(Array(repeating: 65, count: 64 << 10)) }
+            }
+        } body: { port in
             let patient = try await RawConnection.open(port: port)
             try await patient.send(request("GET", "/silent"))
             try await eventually("the end") { patient.text.hasSuffix("\r\n0\r\n\r\n") ? () : nil }
@@ -139,11 +143,11 @@ struct WireFaultTests {
     private func with(
         _ wireFault: WireFault, body: String = "0123456789", _ test: (RawConnection) async throws -> Void
     ) async throws {
-        try await withResponder({ _ in
+        try await withResponder { _ in
             var response = HTTPResponse(status: 200, body: .text(body))
             response.wireFault = wireFault
             return response
-        }) { port in
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             try await connection.send(request("GET", "/"))
             try await test(connection)
@@ -213,11 +217,11 @@ struct WireFaultTests {
     }
 
     @Test func aResponseWaitsForItsDelay() async throws {
-        try await withResponder({ _ in
+        try await withResponder { _ in
             var response = HTTPResponse(status: 204)
             response.delay = Span(milliseconds: 300)
             return response
-        }) { port in
+        } body: { port in
             let connection = try await RawConnection.open(port: port)
             let start = ContinuousClock.now
             try await connection.send(request("GET", "/"))

@@ -33,7 +33,9 @@ struct PageGuardTests {
 
 @Suite(.alone) struct ForeignPageTests {
     @Test func aForeignOriginOrHostGets403() async throws {
-        try await withServer({ $0.allowedHosts = ["mock.example"] }) { server in
+        try await withServer {
+            $0.allowedHosts = ["mock.example"]
+        } body: { server in
             let foreign = "Origin: http://evil.example\r\n"
             let refused = try await server.send("POST", "/__admin/reset", headers: foreign)
             #expect(refused.status == 403)

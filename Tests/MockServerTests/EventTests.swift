@@ -81,7 +81,9 @@ struct EventTests {
 
     /// A listener that does not read delays neither the world nor other listeners.
     @Test func aSlowListenerHoldsNobodyUp() async throws {
-        try await withServer({ $0.limits.write = .milliseconds(300) }) { server in
+        try await withServer {
+            $0.limits.write = .milliseconds(300)
+        } body: { server in
             let slow = try await listen(server)
             try await slow.setReading(false)
             let live = try await listen(server)
@@ -162,7 +164,9 @@ struct EventTests {
     }
 
     @Test func withoutTheControlAPIThereIsNoWebUI() async throws {
-        try await withServer({ $0.admin = .nobody }) { server async throws in
+        try await withServer {
+            $0.admin = .nobody
+        } body: { server async throws in
             for target in ["/", "/worlds/a/", "/worlds/a", "/page.js"] {
                 #expect(try await server.send("GET", target, headers: "").body == "404 page not found\n")
             }

@@ -29,7 +29,9 @@ struct LongStateTests {
         let path = file.map {
             FileManager.default.temporaryDirectory.appendingPathComponent("\(UInt32.random(in: 0 ... .max))-\($0)").path
         }
-        try await withServer({ $0.databasePath = path }) { server in
+        try await withServer {
+            $0.databasePath = path
+        } body: { server in
             let put = try await server.send("PUT", "/__admin/state", body: Self.state, within: Self.long)
             #expect(put.status == 204, "\(put.body)")
             #expect(try await server.send("GET", "/api/v1/projects").json?["data"]?["total"] == 900)

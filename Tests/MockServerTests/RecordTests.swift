@@ -56,7 +56,9 @@ struct RecordTests {
 
     /// Documented: product decisions, section 9, and section 12.
     @Test func flaskRequestsUnderACustomPrefixAreLogged() async throws {
-        try await withServer({ $0.flaskPrefix = "/api/scheduler" }) { server in
+        try await withServer {
+            $0.flaskPrefix = "/api/scheduler"
+        } body: { server in
             let job = #"{"id":"a","func":"m:f","trigger":"interval","seconds":30}"#
             #expect(try await server.send("POST", "/api/scheduler/jobs", headers: "", body: job).status == 200)
             let change = #"{"seconds":60}"#
@@ -124,7 +126,9 @@ struct RecordTests {
     @Test func aFailedWebhookSaysWhy() async throws {
         let log = LogLines()
         let url = closedURL
-        try await withServer({ $0.logger = log.logger }) { server in
+        try await withServer {
+            $0.logger = log.logger
+        } body: { server in
             try await hook(server, "\(url)/hook?token=s3cret", #""spec":"0 9 * * *""#)
             let ran = try await server.send("POST", "/__admin/jobs/1/run").json
             #expect(ran?["state"] == "failed")
@@ -169,7 +173,9 @@ struct RecordTests {
     ])
     func aRefusedLoginIsExplainedInTheLog(_ headers: String, _ words: String) async throws {
         let log = LogLines()
-        try await withServer({ $0.logger = log.logger }) { server in
+        try await withServer {
+            $0.logger = log.logger
+        } body: { server in
             for _ in 1...3 {
                 let refused = try await server.send("GET", "/api/v1/jobs", headers: headers)
                 #expect(refused.json?["data"] == "unauthorized request - cannot determine authentication type")

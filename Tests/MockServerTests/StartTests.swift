@@ -29,14 +29,20 @@ struct StartTests {
 
     @Test func anUnknownHostIsNamed() async throws {
         let error = await #expect(throws: StartError.self) {
-            try await withServer({ $0.host = "no.such.host.invalid" }) { _ in }
+            try await withServer {
+                $0.host = "no.such.host.invalid"
+            } body: { _ in
+            }
         }
         #expect(error?.description == "cannot listen on no.such.host.invalid:0: its name is not known")
     }
 
     @Test func anInvalidSeedFailsTheStartWithAOneLineError() async throws {
         let error = await #expect(throws: StartError.self) {
-            try await withServer({ $0.world.seed = .document(["accounts": 1], name: "bad.json") }) { _ in }
+            try await withServer {
+                $0.world.seed = .document(["accounts": 1], name: "bad.json")
+            } body: { _ in
+            }
         }
         #expect(error?.description.contains("bad.json") == true)
         #expect(error?.description.contains("/accounts") == true)
@@ -45,7 +51,9 @@ struct StartTests {
 
     @Test func aUnixSocketServesBesideThePort() async throws {
         let path = temporaryPath("mock.sock")
-        try await withServer({ $0.unixSocketPath = path }) { server in
+        try await withServer {
+            $0.unixSocketPath = path
+        } body: { server in
             let connection = try await RawConnection.open(unixSocket: path)
             try await connection.send(request("GET", "/api/v1/healthcheck"))
             #expect(try await connection.response().status == 200)
@@ -56,7 +64,9 @@ struct StartTests {
 
     @Test func aUnixSocketThatIsServedIsLeftAlone() async throws {
         let path = temporaryPath("taken.sock")
-        try await withServer({ $0.unixSocketPath = path }) { _ in
+        try await withServer {
+            $0.unixSocketPath = path
+        } body: { _ in
             let error = await #expect(throws: StartError.self) {
                 try await withServer({ $0.unixSocketPath = path }) { _ in }
             }
@@ -71,7 +81,10 @@ struct StartTests {
         let path = temporaryPath("plain")
         try Data("precious".utf8).write(to: URL(fileURLWithPath: path))
         let error = await #expect(throws: StartError.self) {
-            try await withServer({ $0.unixSocketPath = path }) { _ in }
+            try await withServer {
+                $0.unixSocketPath = path
+            } body: { _ in
+            }
         }
         #expect(error?.description == "cannot listen on \(path): the path exists and is not a socket")
         #expect(try String(decoding: Data(contentsOf: URL(fileURLWithPath: path)), as: UTF8.self) == "precious")
@@ -81,20 +94,26 @@ struct StartTests {
     /// Two servers on one file would run each job twice.
     @Test func aSecondServerCannotOpenTheSameDatabase() async throws {
         let path = temporaryPath("shared.db")
-        try await withServer({ $0.databasePath = path }) { _ in
+        try await withServer {
+            $0.databasePath = path
+        } body: { _ in
             let error = await #expect(throws: StartError.self) {
                 try await withServer({ $0.databasePath = path }) { _ in }
             }
             #expect(error?.description == "cannot open the database \(path): another server uses it")
         }
-        try await withServer({ $0.databasePath = path }) { server in
+        try await withServer {
+            $0.databasePath = path
+        } body: { server in
             let status = try await server.send("GET", "/api/v1/projects").status
             #expect(status == 200)
         }
     }
 
     @Test func theBaseURLBracketsIPv6() async throws {
-        try await withServer({ $0.host = "::1" }) { server in
+        try await withServer {
+            $0.host = "::1"
+        } body: { server in
             #expect(server.baseURL == "http://[::1]:\(server.port)")
         }
     }

@@ -42,7 +42,9 @@ struct StopTests {
     }
 
     @Test func aConnectionThatNeverEndsItsRequestDoesNotHoldUpTheStop() async throws {
-        try await withServer({ $0.stopLimit = .milliseconds(500) }) { server in
+        try await withServer {
+            $0.stopLimit = .milliseconds(500)
+        } body: { server in
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send("POST /__sink/a HTTP/1.1\r\nHost: a\r\nContent-Length: 10\r\n\r\n123")
             // Stopping before the head has been read would close the connection for another reason.

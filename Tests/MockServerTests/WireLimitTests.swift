@@ -17,7 +17,7 @@ struct WireLimitTests {
                 $0.limits.body = .milliseconds(200)
                 $0.limits.idle = idle
                 $0.limits.linger = .milliseconds(200)
-            }, body)
+            }, body: body)
     }
 
     /// Expects an error response in the API's envelope, and then the end of the connection.
@@ -192,7 +192,9 @@ struct WireLimitTests {
     }
 
     @Test func beyondTheLimitTheLongestIdleConnectionGivesWay() async throws {
-        try await withServer({ $0.limits.connections = 2 }) { server in
+        try await withServer {
+            $0.limits.connections = 2
+        } body: { server in
             var connections: [RawConnection] = []
             for index in 1...4 {
                 // A connection that was used a moment ago is not closed, because its client may be about to reuse it.
@@ -209,7 +211,9 @@ struct WireLimitTests {
 
     /// A client that gets `Connection: close` sends its next request on a new connection.
     @Test func noRequestIsLostAtTheConnectionLimit() async throws {
-        try await withServer({ $0.limits.connections = 2 }) { server async throws in
+        try await withServer {
+            $0.limits.connections = 2
+        } body: { server async throws in
             try await withThrowingTaskGroup(of: Void.self) { group async throws in
                 for _ in 1...6 {
                     group.addTask { () async throws in
@@ -227,7 +231,9 @@ struct WireLimitTests {
     }
 
     @Test func whileAllAreBusyTheNextConnectionWaits() async throws {
-        try await withServer({ $0.limits.connections = 2 }) { server in
+        try await withServer {
+            $0.limits.connections = 2
+        } body: { server in
             try await server.slowDown(sink: "slow", by: "PT1S")
             let start = ContinuousClock.now
             var busy: [RawConnection] = []

@@ -38,7 +38,9 @@ struct WireTests {
     /// Read in source: server-behaviour 13.2, rows 57 and 65: the handler aborts, which closes the connection.
     @Test(arguments: [("PUT", "/api/v1/jobs/1", "null"), ("GET", "/api/v1/executions?limit=-1", "")])
     func theRealServerClosesTheConnectionWithoutAnAnswer(_ call: (String, String, String)) async throws {
-        try await withServer({ $0.world.profile = .server }) { server in
+        try await withServer {
+            $0.world.profile = .server
+        } body: { server in
             let connection = try await RawConnection.open(port: server.port)
             try await connection.send(request(call.0, call.1, headers: apiHeaders, body: call.2) + health)
             try await connection.closedByServer()

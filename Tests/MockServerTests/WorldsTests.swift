@@ -81,7 +81,9 @@ struct WorldsTests {
     @Test func worldsKeepTheirBackupsApart() async throws {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
             "backups-\(UInt32.random(in: 0 ... .max))")
-        try await withServer({ $0.world.backupDirectory = folder.path }) { server in
+        try await withServer {
+            $0.world.backupDirectory = folder.path
+        } body: { server in
             for world in ["", "/worlds/a"] {
                 #expect(try await server.send("POST", "\(world)/api/v1/cluster/backup").status == 202)
             }
@@ -126,7 +128,9 @@ struct WorldsTests {
     }
 
     @Test func beyondTheLimitNoWorldIsMade() async throws {
-        try await withServer({ $0.worldLimit = 2 }) { server in
+        try await withServer {
+            $0.worldLimit = 2
+        } body: { server in
             for world in ["/worlds/a", "/worlds/b"] { try await createProject(server, world) }
             let refused = try await server.send("GET", "/worlds/c/api/v1/healthcheck")
             #expect(refused.status == 503)
@@ -199,7 +203,9 @@ struct WorldsTests {
             ],
             "projects": .array((1...projects).map { ["id": .int($0), "accountId": 123, "name": .string("\($0)")] }),
         ]
-        try await withServer({ $0.world.seed = .document(seed, name: "seed") }) { server in
+        try await withServer {
+            $0.world.seed = .document(seed, name: "seed")
+        } body: { server in
             let seeded = try #require(try await projectCount(server, ""))
             try await withThrowingTaskGroup(of: Void.self) { group in
                 for number in 1...8 {

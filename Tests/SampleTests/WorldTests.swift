@@ -55,7 +55,8 @@ import Testing
         var options = TestWorld.Options(seed: .document(seed))
         options.leaseTTL = .minutes(90)
         try await withWorld(options) { world in
-            let start = try await world.now(), client = world.client()
+            let start = try await world.now()
+            let client = world.client()
             let worker = Task {
                 for hour in 1...5 {
                     while try await world.now() < start + Double(hour) * 3600 { await Task.yield() }

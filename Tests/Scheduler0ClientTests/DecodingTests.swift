@@ -22,7 +22,8 @@ import WireJSON
         let operations = try APIDocument.builtIn.get().contract.operations
         let server = try await MockServer.start(options)
         do {
-            let world = try server.world("full"), client = try world.operatorClient()
+            let world = try server.world("full")
+            let client = try world.operatorClient()
             try await world.load(seed)
             _ = try await world.call("PUT", "snapshots/full")
             var checked: Set<String?> = []

@@ -49,7 +49,8 @@ enum Script {
     }
 
     private static func call(_ word: Substring) -> Trace.Request {
-        let name = word.prefix(while: \.isLetter), rows = word.matches(of: /\+(\d)/).compactMap { Int($0.1) }
+        let name = word.prefix(while: \.isLetter)
+        let rows = word.matches(of: /\+(\d)/).compactMap { Int($0.1) }
         var call = Trace.Request(
             operation: routes[name]?.operation ?? String(name), route: routes[name]?.route,
             caller: word.firstMatch(of: /@([\w.:]+)/).map { String($0.1) })

@@ -12,7 +12,8 @@ import Testing
     private func swept(_ name: String, _ id: String, _ passing: Trace, _ rerun: Trace, fails: Bool = true) throws
         -> SweptTest
     {
-        let plain = try Script.run(passing), run = try Script.run(rerun, id, fails: fails)
+        let plain = try Script.run(passing)
+        let run = try Script.run(rerun, id, fails: fails)
         let step = Trial(
             try Variant(id: id, Script.catalogue), passing: plain, runs: [run, run, plain], Script.catalogue
         ).step

@@ -30,7 +30,8 @@ import Testing
         _ id: String, earlier: [VariantResult] = [], skip: [String] = [], days: Int64 = 7,
         test: (String, Int) -> TestFailure.Kind?
     ) throws -> (results: [VariantResult], runs: [String]) {
-        let variant = try Variant(id: id, Self.catalogue), passing = try Self.run("", nil, days: days)
+        let variant = try Variant(id: id, Self.catalogue)
+        let passing = try Self.run("", nil, days: days)
         var runs: [TestRun] = []
         while true {
             let step = Trial(

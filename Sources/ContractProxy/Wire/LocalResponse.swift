@@ -39,7 +39,8 @@ struct LocalResponse {
         if let undocumented = checked.undocumented {
             faults.append("expected \(undocumented.expected), found \(undocumented.found)")
         }
-        let mask = ExchangeMask(exchange), shown = faults.map { mask.shown($0) }
+        let mask = ExchangeMask(exchange)
+        let shown = faults.map { mask.shown($0) }
         let call = "\(exchange.method) \(mask.shown(exchange.path))"
         let message = "contract proxy: \(call) returned \(exchange.status ?? 0): \(shown.first ?? "")"
         var answer = LocalResponse(

@@ -18,7 +18,8 @@ package enum Symptom: Sendable, Hashable {
     case malformedBody
 
     func shows(in finding: Finding) -> Bool {
-        let subject = finding.expectation?.subject, status = finding.exchange?.status
+        let subject = finding.expectation?.subject
+        let status = finding.exchange?.status
         let violation = finding.violations.first
         switch self {
         case .status(let expected, let found): return subject == .status(expected) && (found == nil || found == status)

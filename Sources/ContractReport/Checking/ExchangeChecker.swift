@@ -28,7 +28,8 @@ package struct ExchangeChecker: Sendable {
     }
 
     private func checkRequest(_ recorded: RecordedExchange) -> CheckedExchange {
-        let url = URLParts(requestTarget: recorded.url), bytes = recorded.requestBody.bytes
+        let url = URLParts(requestTarget: recorded.url)
+        let bytes = recorded.requestBody.bytes
         let declaredJSON = Self.json(recorded.requestBody, recorded.requestHeaders)
         var request = Exchange(
             method: recorded.method, path: url.path, query: url.queryItems,

@@ -74,7 +74,8 @@ package struct DecodedComparison: Sendable {
     /// and otherwise the fields of the first row do.
     private static func rows(ofPage page: JSONObject, sent: JSON) -> JSON? {
         func names(_ rows: JSON) -> Set<String> { Set(rows[0]?.objectValue?.keys.map(FieldPattern.normalised) ?? []) }
-        let sentNames = names(sent), lists = page.map(\.value).filter { $0.arrayValue != nil }
+        let sentNames = names(sent)
+        let lists = page.map(\.value).filter { $0.arrayValue != nil }
         func sharedNames(_ rows: JSON) -> Int { names(rows).intersection(sentNames).count }
         let usual = page.filter { usualNamesOfRows.contains($0.key.lowercased()) }.map(\.value)
         if let named = usual.first(where: { $0.arrayValue != nil }) ?? usual.first(where: \.isNull) { return named }
@@ -86,7 +87,8 @@ package struct DecodedComparison: Sendable {
 
     /// The names of a response's fields at any depth, including those inside strings that hold JSON.
     package static func fieldNames(in response: JSON) -> Set<String> {
-        var names: Set<String> = [], remaining = [response]
+        var names: Set<String> = []
+        var remaining = [response]
         while let next = remaining.popLast() {
             let value = next.parsedString ?? next
             names.formUnion(value.objectValue?.keys ?? [])

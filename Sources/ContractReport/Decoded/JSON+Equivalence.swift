@@ -44,7 +44,8 @@ extension JSON {
 
     /// The parts of an HTTP URL as URL types normalise them (RFC 3986, 6.2.3), or nil for any other string.
     private static func normalisedURL(_ text: String) -> [String?]? {
-        let url = URLParts(text), scheme = url.scheme?.lowercased() ?? ""
+        let url = URLParts(text)
+        let scheme = url.scheme?.lowercased() ?? ""
         guard let defaultPort = ["http": ":80", "https": ":443"][scheme], var host = url.hostAndPort?.lowercased(),
             !text.contains(where: \.isWhitespace)
         else { return nil }

@@ -15,7 +15,8 @@ package struct HARWriter: Sendable {
     }
 
     private func entry(_ exchange: RecordedExchange) -> JSON {
-        let time = JSON.double(exchange.durationMilliseconds), mask = ExchangeMask(exchange)
+        let time = JSON.double(exchange.durationMilliseconds)
+        let mask = ExchangeMask(exchange)
         return [
             "startedDateTime": .string((exchange.startedAt ?? .epoch).rfc3339()), "time": time,
             "request": request(exchange, mask), "response": response(exchange, mask), "cache": [:],

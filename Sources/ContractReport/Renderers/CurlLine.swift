@@ -60,7 +60,8 @@ package struct CurlLine: Sendable {
     /// Returns an option that reads a valid credential from an environment variable. An invalid credential needs none,
     /// because its masked value is just as invalid.
     private static func credentialOption(_ header: RecordedExchange.Field, _ exchange: RecordedExchange) -> String? {
-        let name = header.name.lowercased(), part = name == "x-secret-key" ? "SECRET" : "KEY"
+        let name = header.name.lowercased()
+        let part = name == "x-secret-key" ? "SECRET" : "KEY"
         switch exchange.credentials[name] ?? (exchange.status == 401 ? .invalid : .given) {
         case .given where name == "x-api-key", .given where name == "x-secret-key":
             return "-H \"\(header.name): $SCHEDULER0_API_\(part)\""

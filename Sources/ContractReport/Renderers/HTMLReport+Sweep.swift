@@ -8,7 +8,8 @@ extension HTMLReport {
     var sweepFigures: [String] {
         let rows = report.sweepRows
         func count(_ outcome: String) -> Int { rows.count { $0.outcome == outcome } }
-        let tests = Set(rows.map(\.test)).count - count("not swept"), variants = rows.count - count("not swept")
+        let tests = Set(rows.map(\.test)).count - count("not swept")
+        let variants = rows.count - count("not swept")
         let findings = report.findings.count(where: \.isOpenSweepFinding)
         return [
             Self.figure("\(tests)", tests == 1 ? "test swept" : "tests swept", "\(count("not swept")) not swept"),

@@ -181,7 +181,8 @@ package struct JSONReport: Sendable {
     }
 
     private var coverage: JSON {
-        let coverage = report.coverage, gate = report.operationGate
+        let coverage = report.coverage
+        let gate = report.operationGate
         return [
             "percentage": .double(Self.rounded(coverage.percentage)),
             "minimum": report.minimumCoverage.map { .double($0) } ?? .null,

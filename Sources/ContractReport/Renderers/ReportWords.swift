@@ -52,12 +52,14 @@ struct ReportWords {
     /// Says which minimum of statuses or operations the run has missed, or is nil if it has met them.
     var lowCoverage: String? {
         var reasons: [String] = []
-        let coverage = report.coverage, gate = report.operationGate
+        let coverage = report.coverage
+        let gate = report.operationGate
         if !report.isCoveredEnough, let minimum = report.minimumCoverage {
             reasons.append("coverage \(Self.shortfall(coverage.provocablePercentage, minimum))")
         }
         if !gate.isMet(by: coverage), let minimum = gate.minimum {
-            let all = gate.required(in: coverage).count, missing = gate.notCalled(in: coverage).map(\.operationID)
+            let all = gate.required(in: coverage).count
+            let missing = gate.notCalled(in: coverage).map(\.operationID)
             reasons.append(
                 "\(all - missing.count) of \(all) required operations were called, and "
                     + Self.shortfall(gate.percentage(in: coverage), minimum)
@@ -68,7 +70,8 @@ struct ReportWords {
 
     /// Shows the minimum as it was given, and the percentage with as many decimal places.
     private static func shortfall(_ percentage: Double, _ minimum: Double) -> String {
-        let given = "\(minimum)", places = given.drop { $0 != "." }.dropFirst().count
+        let given = "\(minimum)"
+        let places = given.drop { $0 != "." }.dropFirst().count
         return "\(PlainText.decimal(percentage, places: min(max(places, 1), 9))) % is below "
             + "\(given.hasSuffix(".0") ? given.dropLast(2) : given[...]) %"
     }

@@ -50,7 +50,8 @@ extension Engine {
         guard !faults.isEmpty else { return ask() }
         let before = faults
         faults.forgetMet()
-        let operation = request.operation, subject = request.call.faultSubject(operation, isSpared: isSpared)
+        let operation = request.operation
+        let subject = request.call.faultSubject(operation, isSpared: isSpared)
         if let met = triggerFault(ReplacedResponseFault.self, subject) {
             var response = met.effect.response(refuse, example)
             response.operation = operation
@@ -61,7 +62,8 @@ extension Engine {
         case .response(let response): return .response(changed(response, subject, met: faults.met))
         case .webhook(let webhook):
             // These values are captured now, because the faults may change while the webhook is in flight.
-            let met = faults.met, began = generation
+            let met = faults.met
+            let began = generation
             return .webhook(
                 PendingWebhook(delivery: webhook.delivery) { engine, result in
                     var response = try webhook.finish(engine, result)
@@ -77,7 +79,8 @@ extension Engine {
 
     /// Applies the faults that change the body or its sending, and names them and the `earlier` ones in `X-Mock-Fault`.
     private func changed(_ response: HTTPResponse, _ subject: FaultSubject, met earlier: [String]) -> HTTPResponse {
-        var response = response, earlier = earlier
+        var response = response
+        var earlier = earlier
         if let schema = NewerResponseFault.schema(of: response) {
             for met in faults.triggerAll(NewerResponseFault.self, at: clock.now, subject) {
                 met.effect.change(&response, schema)

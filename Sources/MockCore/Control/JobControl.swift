@@ -36,9 +36,12 @@ package enum JobControl {
 
     /// Runs a job once, now.
     package static func runJob(_ request: ControlRequest) throws -> any HandlerReturn {
-        let id = request.parameters.json["id"] ?? .null, engine = request.engine, at = engine.clock.latest
+        let id = request.parameters.json["id"] ?? .null
+        let engine = request.engine
+        let at = engine.clock.latest
         let (api, job) = try request.job()
-        let source = api.jobSource, generation = engine.generation
+        let source = api.jobSource
+        let generation = engine.generation
         try request.access { db in try api.checkManualRun(of: job, db) }
         @Sendable func response(_ succeeded: Bool, _ reason: String, _ deliveries: [JSON]) -> HTTPResponse {
             ControlResponse.json([

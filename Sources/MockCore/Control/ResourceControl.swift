@@ -3,7 +3,8 @@ import WireJSON
 /// Handles `/resources`, which lists all accounts' projects, executors and credentials as the API returns them.
 package enum ResourceControl {
     package static func listResources(_ request: ControlRequest) throws -> HTTPResponse {
-        let api = request.scheduler0, limit = request.parameters.number("limit") ?? 0
+        let api = request.scheduler0
+        let limit = request.parameters.number("limit") ?? 0
         func rows(_ table: String, _ columns: String, _ json: (Row) -> JSON) throws -> JSON {
             let source = "FROM \(table) WHERE date_deleted IS NULL"
             return try request.access { db in

@@ -5,11 +5,13 @@ import WireJSON
 /// Handles `/sentence`, which shows how the schedule grammar reads a sentence.
 package enum SentenceControl {
     package static func readSentence(_ request: ControlRequest) throws -> HTTPResponse {
-        let text = request.body.text("text") ?? "", name = request.body.text("timezone") ?? "UTC"
+        let text = request.body.text("text") ?? ""
+        let name = request.body.text("timezone") ?? "UTC"
         guard let zone = Zone(identifier: name) else {
             throw ControlError.body("unknown time zone \"\(name)\"", hint: "use a name such as Europe/Berlin")
         }
-        let now = request.engine.clock.latest, api = request.scheduler0
+        let now = request.engine.clock.latest
+        let api = request.scheduler0
         if api.timetables.spec(text) != nil { return answer(spec: text, timezone: name, zone, now, api) }
         switch schedule(ScheduleRequest(prompt: text, zone: zone, now: now)) {
         case .refused(let errorResponse):
@@ -32,7 +34,8 @@ package enum SentenceControl {
     private static func answer(spec: String, timezone: String, _ zone: Zone, _ now: Instant, _ api: Scheduler0)
         -> HTTPResponse
     {
-        let secondsFirst = api.quirks.contains(.cronSecondsFirst), end = JSON.int(Int64(spec.utf16.count))
+        let secondsFirst = api.quirks.contains(.cronSecondsFirst)
+        let end = JSON.int(Int64(spec.utf16.count))
         var plan = Plan(spec: sixFields(spec, secondsFirst: secondsFirst), timezone: timezone)
         let next = plan.instants(from: now, count: 5, api.timetables)
         // Without a start date, the real server would also run the job at once. The date has the zone's offset, because

@@ -34,7 +34,8 @@ package struct SettingsControl {
         guard change.text("flaskPrefix")?.split(separator: "/").first != "__admin" else {
             throw ControlError.body("flaskPrefix would hide the control API", hint: "use a path such as /api/scheduler")
         }
-        let before = api.options, isUntouched = world.isUntouched
+        let before = api.options
+        let isUntouched = world.isUntouched
         try world.use(before.changed(by: change))
         do {
             try world.engine.store.access { db in

@@ -20,8 +20,10 @@ package enum TimelineControl {
     }
 
     package static func getTimeline(_ request: ControlRequest) throws -> HTTPResponse {
-        let now = request.engine.clock.latest, parameters = request.parameters
-        let from = parameters.instant("from") ?? now - .days(1), to = parameters.instant("to") ?? now + .days(1)
+        let now = request.engine.clock.latest
+        let parameters = request.parameters
+        let from = parameters.instant("from") ?? now - .days(1)
+        let to = parameters.instant("to") ?? now + .days(1)
         guard from < to else {
             throw ControlError(status: 400, error: "`from` must be before `to`", hint: "`to` is \(to)")
         }
@@ -41,7 +43,8 @@ package enum TimelineControl {
             planned.merge(others) { shown, _ in shown }
         }
         let horizon = planned.values.compactMap(\.truncatedAt).min()
-        var lanes: [JSON] = [], known: [Mark] = []
+        var lanes: [JSON] = []
+        var known: [Mark] = []
         for (job, runs) in history {
             let stretches: [Stretch] = planned[job]?.stretches ?? []
             let coming = stretches.map { Mark(state: "planned", from: $0.from, until: $0.until, runs: $0.runs) }
@@ -69,7 +72,8 @@ package enum TimelineControl {
         // For each outcome, this holds the index of its latest mark, or -1 if it has none yet.
         var last = [-1, -1, -1]
         for run in runs {
-            let outcome = !run.succeeded ? 0 : run.attempts > 1 ? 2 : 1, index = last[outcome]
+            let outcome = !run.succeeded ? 0 : run.attempts > 1 ? 2 : 1
+            let index = last[outcome]
             if index >= 0, run.at - marks[index].until <= step {
                 marks[index].until = run.at
                 marks[index].runs = marks[index].runs.map { $0 + 1 }

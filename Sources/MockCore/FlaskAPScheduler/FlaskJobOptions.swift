@@ -86,7 +86,8 @@ struct NewFlaskJob {
         let kwargs = try keywords(body["kwargs"] ?? .null)
         let id = try id()
         let function = try FlaskJobOptions.function(body["func"] ?? .null, request.api)
-        let defaults = request.api.settings.jobDefaults, defaultAlias = JSON.string(FlaskSettings.defaultAlias)
+        let defaults = request.api.settings.jobDefaults
+        let defaultAlias = JSON.string(FlaskSettings.defaultAlias)
         var job = FlaskJob(
             id: id, name: try name(of: function), function: function, args: args, kwargs: kwargs,
             trigger: JSON.object(trigger).text, nextRun: nil,

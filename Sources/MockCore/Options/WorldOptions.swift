@@ -154,6 +154,7 @@ public enum Profile: String, CaseIterable, Sendable {
     case server
 }
 
+// swift-format-ignore: AlwaysUseLowerCamelCase
 /// Which contract the prompt endpoint and the credential's secret follow.
 public enum APILevel: String, CaseIterable, Sendable {
     case v1_0 = "1.0"

@@ -14,7 +14,8 @@ extension StateInput {
         let reason = "a row with \(values) already exists"
         guard written.has("extends") else { return reader.fail(pointer, reason) }
 
-        var isWritten = !pointer.hasPrefix("/\(table.name)/"), conflicting = "/extends"
+        var isWritten = !pointer.hasPrefix("/\(table.name)/")
+        var conflicting = "/extends"
         _ = try written.rows(of: table.name) { index, own in
             let place = "/\(table.name)/\(index)"
             if place == pointer { isWritten = true }

@@ -5,7 +5,8 @@ extension StateSource {
     /// unchanged.
     func extended(_ reader: StateReader) throws -> StateSource {
         guard has("extends") else { return self }
-        let seed = try members(keys), rows = BuiltInRows()
+        let seed = try members(keys)
+        let rows = BuiltInRows()
         switch seed["extends"]?.stringValue {
         case "quickstart": return .json(try rows.addingQuickstart(to: seed))
         case "full":

@@ -137,7 +137,8 @@ struct FaultReader {
             let guess = Spelling.nearest(to: name, among: all.map(\.id)).map { "did you mean \($0)? " } ?? ""
             throw .body("unknown operation \"\(name)\"", hint: "\(guess)scheduler0-mock routes lists them")
         }
-        let method = place[.method]?.stringValue, path = place[.path]?.stringValue
+        let method = place[.method]?.stringValue
+        let path = place[.path]?.stringValue
         let fitting = all.filter { Self.fits($0, method, path.map(PathPattern.init), place[.operation]?.stringValue) }
         if let fault, let effect, !fitting.isEmpty {
             let canMeet = fitting.contains { world.document.routes.byID[$0.id].map(effect.canMeet) ?? false }

@@ -88,7 +88,8 @@ struct Sinks {
     private func keep(_ name: String, _ call: HTTPRequest, _ db: Database) throws {
         var headers = JSONObject()
         for (name, value) in call.headers { headers.add(header: name, value) }
-        let text = JSON.object(headers).text, body = String(decoding: call.body, as: UTF8.self)
+        let text = JSON.object(headers).text
+        let body = String(decoding: call.body, as: UTF8.self)
         let usage = try world.sinkUsage ?? usage(db)
         try db.run(
             "INSERT INTO sink_requests (sink, date_created, method, path, headers, body) VALUES (?, ?, ?, ?, ?, ?)",

@@ -15,7 +15,8 @@ extension World {
         -> Bool
     {
         guard injected == nil, let entry = FaultEntry.named(fault) else { return false }
-        var values = entry.parameters, rule = FaultRule()
+        var values = entry.parameters
+        var rule = FaultRule()
         for (key, value) in parameters { values[key] = value }
         values["injected"] = JSON.bool(true)
         // The redirect must lead back to this world, at an address that the client can reach.
@@ -50,7 +51,8 @@ extension World {
 
     /// The names of the quirks that the variant `real-server` does not change.
     package var fixedQuirks: [String] {
-        let options = scheduler0.options, chosen = options.chosenQuirks
+        let options = scheduler0.options
+        let chosen = options.chosenQuirks
         return Quirk.allCases.filter { !$0.isSwept || chosen.contains($0) || options.quirks[$0.name] == false }.map(
             \.name)
     }

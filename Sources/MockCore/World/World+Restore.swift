@@ -15,7 +15,8 @@ extension World {
             try Sinks.copy(from: db, to: merged)
         }
         let kept = (engine.clock, engine.advance, sinkUsage)
-        let raft = Raft(engine: engine, db: db), term = try raft.term()
+        let raft = Raft(engine: engine, db: db)
+        let term = try raft.term()
         try merged.copy(to: db)
         try reload(db)
         (engine.clock, engine.advance, sinkUsage) = kept

@@ -70,7 +70,10 @@ final class Connections: Sendable {
         guard !db.isInsideTransaction else { return }
         let entry = IdleConnection(
             db: db, contents: pages.contents, definitions: pages.definitions, changeCounter: pages.changeCounter)
-        if let reservation { return reservation.idle = entry }
+        if let reservation {
+            reservation.idle = entry
+            return
+        }
         // The evicted connection is returned so that it closes outside the lock.
         _ = idle.withLock { idle -> IdleConnection? in
             idle.append(entry)

@@ -33,7 +33,10 @@ struct Pages: Sendable {
         Self.eachPage(of: offset..<offset + bytes.count) { number, inPage, inBytes, room in
             while pages.count <= number { pages.append(Page()) }
             let source = UnsafeRawBufferPointer(rebasing: bytes[inBytes])
-            if inPage.count == Self.size { return pages[number] = Page(packing: source) }
+            if inPage.count == Self.size {
+                pages[number] = Page(packing: source)
+                return
+            }
             pages[number].unpack(into: room)
             UnsafeMutableRawBufferPointer(rebasing: room[inPage]).copyMemory(from: source)
             pages[number] = Page(packing: UnsafeRawBufferPointer(room))

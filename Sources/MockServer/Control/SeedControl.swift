@@ -5,7 +5,8 @@ import WireJSON
 /// `POST /__admin/seed/reload`: a reset that first reads the seed file again.
 enum SeedControl {
     static func reload(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
-        let path = actor.turn.world.options.seedPath, isReadable = path.map(InputFile.isRegular) ?? false
+        let path = actor.turn.world.options.seedPath
+        let isReadable = path.map(InputFile.isRegular) ?? false
         do {
             var warnings: [String] = []
             if let path, isReadable { warnings = try replaceSeed(of: actor.turn.world, from: SeedFile(path: path)) }

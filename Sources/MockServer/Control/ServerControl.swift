@@ -29,7 +29,8 @@ enum ServerControl {
     }
 
     static func dropWorld(_ context: ServerCall) async -> HTTPResponse {
-        let text = context.call.parameters.text("name") ?? "", name = WorldName(text)
+        let text = context.call.parameters.text("name") ?? ""
+        let name = WorldName(text)
         if name == .default { return AdminProblem.defaultWorld.response }
         guard let name else { return AdminProblem.badWorldName(text).response }
         guard await context.worlds.drop(name) else { return AdminProblem.unknownWorld(text).response }

@@ -10,7 +10,8 @@ enum SharedWorldControl {
             guard let name = WorldName(text) else { return AdminProblem.badWorldName(text).response }
             worlds.append(name)
         }
-        let options = context.call.body.json["options"] ?? [:], environment = try TestEnvironment(context.call.body)
+        let options = context.call.body.json["options"] ?? [:]
+        let environment = try TestEnvironment(context.call.body)
         let strictMode = try StrictMode(options: options, environment)
         var reports = try context.worlds.statistics.unclaimed.take(
             context.call.body.has("worlds") ? worlds : [nil], checking: environment.api)

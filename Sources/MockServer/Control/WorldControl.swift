@@ -7,7 +7,8 @@ enum WorldControl {
     static func runInCore(
         _ run: @escaping ControlHandler, _ context: WorldCall, _ actor: isolated WorldActor
     ) async -> HTTPResponse {
-        let call = context.call, properties = context.properties
+        let call = context.call
+        let properties = context.properties
         let handler: @Sendable (WorldTurn) -> HandlerResult = { turn in
             turn.world.control(call, by: run, loadsSeed: properties.loadsSeed, wall: turn.wall)
         }
@@ -27,7 +28,8 @@ enum WorldControl {
 
     /// Parses the state document outside the actor, so that the world can serve requests meanwhile.
     static func loadState(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
-        let world = actor.turn.world, generation = world.generation
+        let world = actor.turn.world
+        let generation = world.generation
         defer { actor.worldChanged() }
         do throws(ControlError) {
             let overrides = context.parameters.text("settings")

@@ -24,7 +24,8 @@ final class EarlyWebhooks {
         var urgent = early.delivery.twin.setting(Delivery.urgentHeader, to: "true")
         // The world has given it no ID, and a recording needs a different one for each webhook under way.
         while !unanswered.insert(urgent.id).inserted { urgent.id -= 1 }
-        let delivery = early.isLoggedWithRun ? actor.prepared(urgent) : urgent, run = EarlyWebhook.RunID(urgent)
+        let delivery = early.isLoggedWithRun ? actor.prepared(urgent) : urgent
+        let run = EarlyWebhook.RunID(urgent)
         let sinkResponse = actor.turn.world.handToSink(delivery, wall: actor.turn.wall)
         let (ends, end) = AsyncStream<Void>.makeStream()
         let outcome = Task {
@@ -64,7 +65,8 @@ final class EarlyWebhooks {
         sent[run] = nil
         waitingRuns += 1
         Task {
-            let succeeded = await outcome.value, world = actor.turn.world
+            let succeeded = await outcome.value
+            let world = actor.turn.world
             waitingRuns -= 1
             guard !actor.isStopped, world.awaits(delivery.id) else { return }
             world.settle(delivery.id, succeeded: succeeded, wall: actor.turn.wall)

@@ -33,7 +33,8 @@ final class ExtraWebhooks {
     private func overlap(
         _ delivery: Delivery, _ sinkResponse: SinkResponse?, through world: isolated WorldActor
     ) async -> Delivered {
-        let paired = delivery.setting(Delivery.urgentHeader, to: "pair"), start = clock.uptime
+        let paired = delivery.setting(Delivery.urgentHeader, to: "pair")
+        let start = clock.uptime
         let generation = world.turn.world.generation
         let twin = Task { await ExtraWebhooks.send(paired.twin.asCopy, through: world) }
         let first = await world.send(paired, sinkResponse: sinkResponse)
@@ -48,7 +49,9 @@ final class ExtraWebhooks {
     }
 
     private func sendCopy(of delivery: Delivery, through world: isolated WorldActor) async -> Delivered {
-        let copy = delivery.asCopy, start = clock.uptime, generation = world.turn.world.generation
+        let copy = delivery.asCopy
+        let start = clock.uptime
+        let generation = world.turn.world.generation
         let delivered = await ExtraWebhooks.send(copy, through: world)
         if !world.turn.hasDropped(delivery, since: generation) { world.report(copy, delivered, since: start) }
         return delivered

@@ -58,7 +58,8 @@ struct HTTPDeliveryClient: Sendable {
     /// Follows redirects and returns the final response. The time limit covers all requests together.
     private func follow(_ delivery: Delivery, within limit: Duration) async throws -> Delivered {
         let clock = WallClock()
-        var request = DeliveryRequest(delivery), redirects: [(method: String, host: String)] = []
+        var request = DeliveryRequest(delivery)
+        var redirects: [(method: String, host: String)] = []
         for _ in 0..<Self.redirectLimit {
             var answer = try await client.send(
                 HTTPClient.Request(

@@ -13,7 +13,8 @@ final class Repeats: Sendable {
             return counts[text] ?? 1
         }
         if count == 1 { return text }
-        let isFirst = count == times, hasGainedDigit = String(count).count > String(count - times).count
+        let isFirst = count == times
+        let hasGainedDigit = String(count).count > String(count - times).count
         return isFirst || hasGainedDigit ? "\(text) (\(count) times so far)" : nil
     }
 }

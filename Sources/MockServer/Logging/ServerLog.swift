@@ -34,7 +34,8 @@ struct ServerLog: WorldObserver {
     }
 
     func didComplete(_ completed: CompletedDelivery, in turn: ObservedTurn) {
-        let delivery = completed.delivery, outcome = completed.delivered.outcome
+        let delivery = completed.delivery
+        let outcome = completed.delivered.outcome
         let fault = delivery.cause.faults.isEmpty ? "" : " (fault \(delivery.cause.faults.joined(separator: ", ")))"
         let line = "webhook \(delivery.method) \(SecretMask.shown(url: delivery.url)): \(outcome)\(fault)"
         let metadata = metadata(jobs: delivery.cause.jobs)

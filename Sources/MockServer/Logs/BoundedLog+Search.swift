@@ -20,7 +20,8 @@ extension BoundedLog where Row: SearchableRow {
         }
         let clock = WallClock()
         while true {
-            let written = writeCount, tasks: [String: String]
+            let written = writeCount
+            let tasks: [String: String]
             do { tasks = try search.tasks(in: actor.turn.world) } catch { return .control(error: error) }
             guard let found = await LongWork.run({ await self.ids(matching: search, tasks: tasks) }) else {
                 let hint = "keep the connection open until the response has come"

@@ -24,7 +24,8 @@ struct DeliveryLog: WorldObserver {
     private static func page(
         _ context: WorldCall, _ turn: WorldTurn, _ isFound: (CompletedDelivery) -> Bool
     ) throws -> HandlerResult {
-        let rows = context.world.deliveries.rows, filters = context.parameters
+        let rows = context.world.deliveries.rows
+        let filters = context.parameters
         func passes(_ row: CompletedDelivery) -> Bool { isFound(row) && row.passes(filters) }
         guard let near = filters.instant("near") else {
             let hidden = context.world.sweep.addedDeliveries
@@ -53,7 +54,8 @@ struct DeliveryLog: WorldObserver {
     static func sendAgain(_ context: WorldCall, _ actor: isolated WorldActor) async -> HTTPResponse {
         let earlier: CompletedDelivery
         do { earlier = try row(context) } catch { return error.response }
-        let world = actor.turn.world, delivery = world.again(earlier.delivery)
+        let world = actor.turn.world
+        let delivery = world.again(earlier.delivery)
         let completed = await actor.deliverNow(
             delivery, sinkResponse: world.handToSink(delivery, wall: actor.turn.wall))
         guard completed.id != 0 else { return ControlError.superseded.response }

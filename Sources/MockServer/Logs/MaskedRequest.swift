@@ -26,7 +26,8 @@ struct MaskedRequest {
     var method: String { row.call.sentMethod }
 
     init(_ row: RequestRow) {
-        let call = row.call, checked = row.checked(row.request)
+        let call = row.call
+        let checked = row.checked(row.request)
         let violations = checked.request + row.violations
         // A list would be slow if it read every body, and only a violation or a hint can quote one.
         let mask =

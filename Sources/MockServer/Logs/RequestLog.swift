@@ -19,7 +19,8 @@ struct RequestLog: WorldObserver {
 
     private static func page(_ context: WorldCall, _ turn: WorldTurn, _ isFound: (RequestRow) -> Bool) -> HandlerResult
     {
-        let rows = context.world.requests.rows, filters = context.parameters
+        let rows = context.world.requests.rows
+        let filters = context.parameters
         var warning: String?
         do throws(ControlError) { try turn.world.checkRequestFilter(filters) } catch {
             // Requests to unknown paths are logged too, and a test may look or wait for one.

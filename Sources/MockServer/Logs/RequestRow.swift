@@ -80,7 +80,8 @@ struct RequestRow: LogRow {
 
     var whole: JSON {
         var object = summary
-        let exchange = recorded, mask = ExchangeMask(exchange)
+        let exchange = recorded
+        let mask = ExchangeMask(exchange)
         object.append("nearest", .array(nearest.map(JSON.string)))
         object.append("request", .message(call.headers, call.body, mask))
         object.append("answer", .message(responseHeaders, responseBody, mask))

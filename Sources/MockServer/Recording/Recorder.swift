@@ -108,7 +108,8 @@ final class Recorder: Clearable, WorldObserver {
     /// Returns the number that identifies the step.
     @discardableResult
     func append(_ action: Recording.Action, in turn: ObservedTurn) -> Int {
-        let now = turn.now, wall = turn.wall
+        let now = turn.now
+        let wall = turn.wall
         defer { budget.note(self, bytes: bytes) }
         return contents.withLock { contents in
             if case .variant(let id) = action { contents.isInVariant = !id.isEmpty }
@@ -132,7 +133,8 @@ final class Recorder: Clearable, WorldObserver {
     /// Takes a checkpoint if the window needs one. It is put off while any write is unfinished, except for an advance
     /// that is paused between two instants.
     private func takeCheckpointIfNeeded(in turn: ObservedTurn) {
-        let world = turn.world, generation = world.generation
+        let world = turn.world
+        let generation = world.generation
         let isNeeded = contents.withLock {
             $0.window.needsCheckpoint && !$0.isInVariant && $0.failure?.generation != generation
         }

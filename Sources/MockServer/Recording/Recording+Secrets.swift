@@ -12,8 +12,10 @@ extension Recording {
 
     /// The start and the steps with stand-ins for the user's secrets.
     func withoutSecrets(start: JSONObject) -> (start: JSONObject, steps: [Step]) {
-        let steps = steps.map(\.withParsedSeed), standIns = StandIns()
-        let supplied = standIns.collector(isSupplied: true), generated = standIns.collector(isSupplied: false)
+        let steps = steps.map(\.withParsedSeed)
+        let standIns = StandIns()
+        let supplied = standIns.collector(isSupplied: true)
+        let generated = standIns.collector(isSupplied: false)
         _ = Self.rewritten(start, by: supplied)
         for step in steps { _ = step.rewritten(supplied: supplied, generated: generated) }
         guard !standIns.isEmpty else { return (start, steps) }
@@ -74,7 +76,8 @@ extension Recording.Step {
 
     /// Rewrites the texts that came from outside with `supplied`, and those that the mock produced with `generated`.
     fileprivate func rewritten(supplied: SecretWalk, generated: SecretWalk) -> Self {
-        var step = self, responder = generated
+        var step = self
+        var responder = generated
         switch action {
         case .request(let target, let request):
             let query = request.query.map { name, value in

@@ -53,7 +53,8 @@ final class StandIns {
     private func newStandIn(for secret: Secret) -> String {
         let length = secret.value.utf8.count
         countsByLength[length, default: 0] += 1
-        let number = String(countsByLength[length, default: 0]), room = length - number.count
+        let number = String(countsByLength[length, default: 0])
+        let room = length - number.count
         guard room > 0 else { return number }
         let isNumber = secret.form == .number || Double(secret.value) != nil
         if isNumber || length >= 16 && secret.value.allSatisfy(\.isHexDigit) {

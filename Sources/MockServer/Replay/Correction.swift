@@ -71,7 +71,8 @@ struct Correction {
 
     func applies(to action: Recording.Action) -> Bool {
         if case .webhook = action { return step == "webhook" }
-        let pattern = step.split(separator: "/"), segments = action.title.split(separator: "/").map(String.init)
+        let pattern = step.split(separator: "/")
+        let segments = action.title.split(separator: "/").map(String.init)
         return pattern.count == segments.count && Self.matches(pattern, segments)
     }
 

@@ -85,7 +85,8 @@ struct Replayer {
         case .request(let target, let call):
             // Webhooks to sinks are not recorded; in the live world they had completed before the next call came.
             await wait(actor) { actor.openDeliveryCount <= client.waitingCount }
-            let begun = client.requestsBegun, pending = PendingRequest()
+            let begun = client.requestsBegun
+            let pending = PendingRequest()
             let task = Task { [router, world] in
                 let response = await Self.repeatRequest(call, to: target, router, world)
                 pending.response.withLock { $0 = response }
@@ -154,7 +155,8 @@ struct Replayer {
 
     /// Lets the world work until the condition holds, or its clock has not moved for five seconds.
     private func wait(_ actor: isolated WorldActor, until condition: () -> Bool) async {
-        var idle = 0, time = actor.turn.now
+        var idle = 0
+        var time = actor.turn.now
         while !condition(), idle < 5_000 {
             idle = time == actor.turn.now ? idle + 1 : 0
             time = actor.turn.now

@@ -19,7 +19,8 @@ final class MissingHandlers: Sendable {
     private let state = Mutex(State())
 
     func note(_ completed: CompletedDelivery, report: (Finding) -> ReportedFinding) {
-        let delivery = completed.delivery, outcome = completed.delivered.outcome
+        let delivery = completed.delivery
+        let outcome = completed.delivered.outcome
         guard !delivery.isForSink, delivery.fault?.end == nil else { return }
         let route = "\(delivery.method) \(delivery.url.prefix { $0 != "?" })"
         state.withLock { state in

@@ -45,7 +45,8 @@ final class WorldReports: WorldObserver {
     }
 
     func add(_ row: RequestRow, _ request: APIRequest) {
-        let test = test.withLock { $0 }, reports = reports(of: test)
+        let test = test.withLock { $0 }
+        let reports = reports(of: test)
         guard !reports.isEmpty else { return }
         // A test may check another API than the `exec` around it.
         for api in APIName.allCases {

@@ -60,7 +60,8 @@ struct Router: Sendable {
     /// Has a world handle a request to one of its APIs, and validates the response.
     func callAPI(_ call: HTTPRequest, world name: WorldName) async -> HTTPResponse {
         let check = ContractCheck(document.contract(serving: call.path), isStrict: isStrict)
-        let start = clock.uptime, request = APIRequest(call)
+        let start = clock.uptime
+        let request = APIRequest(call)
         let world: ServedWorld
         do { world = try await worlds.open(name) } catch { return error.envelope }
         // This thread also serves other connections, so only quick work may run on it.

@@ -24,7 +24,8 @@ extension ServerOptions {
 
     /// Accepts TLS if there is a certificate, and logs what to do about a handshake that fails.
     func tls(port: Int) -> ServerTLS {
-        let repeats = Repeats(), address = Listener.Address.tcp(host: host, port: port)
+        let repeats = Repeats()
+        let address = Listener.Address.tcp(host: host, port: port)
         let authority =
             certificate?.hasRoot == true
             ? "the authority at http://\(address)/__admin/ca.pem" : "the authority that signed --tls-cert"

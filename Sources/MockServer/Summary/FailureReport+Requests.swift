@@ -7,7 +7,8 @@ extension FailureReport {
         if requests.isEmpty { return ["requests: none; a client reaches this world at \(facts.url)"] }
         var lines = [requests.count > Self.longList ? "requests, the last \(Self.longList):" : "requests:"]
         for request in requests.suffix(Self.longList) {
-            let status = request.row.status, faults = request.row.notes.fault
+            let status = request.row.status
+            let faults = request.row.notes.fault
             lines.append("  \(status == 0 ? "---" : "\(status)") \(title(request))\(suffix(forFaults: faults))")
             if faults == nil, status >= 400 { lines += explanation(of: request) }
         }

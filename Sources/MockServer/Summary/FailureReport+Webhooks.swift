@@ -6,7 +6,8 @@ import WireJSON
 extension FailureReport {
     /// Webhooks that failed in the same way share one line, which shows the last response.
     var webhooks: [String] {
-        var arrived = Groups(), failed = Groups()
+        var arrived = Groups()
+        var failed = Groups()
         for delivery in deliveries {
             var place = delivery.maskedURL
             for url in [facts.url, facts.insideURL] { place.replace("\(url)/__sink/", with: "the sink ") }
@@ -23,7 +24,8 @@ extension FailureReport {
         var places = arrived.all.prefix(Self.shortList).map { "\($0.count) at \($0.name)" }
         if arrived.all.count > places.count { places.append("and at \(arrived.all.count - places.count) more") }
         let failures = failed.all.suffix(Self.shortList).map { group in
-            let last = group.last, times = group.count > 1 ? ", \(group.count) times" : ""
+            let last = group.last
+            let times = group.count > 1 ? ", \(group.count) times" : ""
             let line = "  \(last.delivery.cause.at.rfc3339()) \(group.name)\(times)"
             guard case .answered = last.delivered.outcome else { return [line] }
             return [line] + details([excerpt(of: last.delivered.body, last.mask)])
@@ -35,7 +37,8 @@ extension FailureReport {
 
     var pendingWebhooks: [String] {
         let items = pending.map { row in
-            let cause = row.delivery.cause, seconds = row.waited.components.seconds
+            let cause = row.delivery.cause
+            let seconds = row.waited.components.seconds
             let jobs = cause.jobs.map(\.shown).joined(separator: ", ")
             let subject = jobs.isEmpty ? "a test invocation" : "job \(jobs)"
             return ["  \(cause.at.rfc3339()) \(subject) to \(row.maskedURL): no response after \(seconds) s"]

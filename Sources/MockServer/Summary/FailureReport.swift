@@ -70,7 +70,8 @@ struct FailureReport {
 
     /// The start of a response's body on one line, without Scheduler0's envelope.
     func excerpt(of body: [UInt8], _ mask: ExchangeMask) -> String {
-        let text = mask.shown(body: body), json = (try? JSON.parse(text)) ?? .string(text)
+        let text = mask.shown(body: body)
+        let json = (try? JSON.parse(text)) ?? .string(text)
         let words = (json["data"] ?? json).shown.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         return PlainText.short(words, Self.bodyCharacters)
     }

@@ -21,7 +21,8 @@ struct Destinations {
     mutating func admit(_ delivery: Delivery) -> Delivery {
         guard !delivery.isForSink, delivery.fault?.end == nil else { return delivery }
         var delivery = delivery
-        let hosts = allowedInRun ?? allowed, first = URLParts(delivery.url).address
+        let hosts = allowedInRun ?? allowed
+        let first = URLParts(delivery.url).address
         if let hosts { delivery.allowsRedirect = { $0 == first || hosts.allows($0) } }
         if let host = delivery.outsideHost, hosts?.allows(host) == false {
             withheld.insert(host)

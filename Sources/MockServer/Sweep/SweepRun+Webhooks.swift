@@ -63,14 +63,16 @@ extension SweepRun {
     }
 
     mutating func didComplete(_ completed: CompletedDelivery, in world: ObservedWorld) {
-        let delivery = completed.delivery, outcome = completed.delivered.outcome
+        let delivery = completed.delivery
+        let outcome = completed.delivered.outcome
         guard !delivery.cause.jobs.isEmpty else { return }
         if delivery.cause.attempt == 1, trace.runs.count < Trace.limit {
             trace.runs.append(delivery.cause.runAt.milliseconds)
         }
         if stage.didSend(delivery) { webhooks.hiddenRows.insert(completed.id) }
         if stage.variant == .test(.deliveryFails) { followFailedDelivery(completed, in: world) }
-        let response = CopyCheck.Response(completed), handler = response.handler
+        let response = CopyCheck.Response(completed)
+        let handler = response.handler
         if delivery.isForSink || handler.collects == true {
             trace.sinkWebhooks += 1
             return

@@ -6,7 +6,9 @@ import WireJSON
 /// The control operations with which a test runner sets up and ends a test, and those that start and read reports.
 enum TestControl {
     static func begin(_ context: ServerCall) async throws -> HTTPResponse {
-        let body = context.call.body, worlds = context.worlds, setUp = try TestSetUp(context.call.body)
+        let body = context.call.body
+        let worlds = context.worlds
+        let setUp = try TestSetUp(context.call.body)
         let name = body.text("name") ?? body.text("place").map(worlds.unnamedTests.nextName)
         worlds.reopen(context.name)
         let world = try await worlds.open(context.name, awaitsSeed: true)
@@ -16,7 +18,8 @@ enum TestControl {
         if body.flag("report") || !setUp.strictMode.rules.isEmpty {
             world.reports.own.start(with: try LiveReport.emptyReport(of: setUp.environment.api))
         }
-        let document = try ControlDocument.builtIn, settings = SettingsLayers.resolve([setUp.defaults, setUp.settings])
+        let document = try ControlDocument.builtIn
+        let settings = SettingsLayers.resolve([setUp.defaults, setUp.settings])
         let clock = await world.sweep.beginSetUp(try resolved(body, name: name, setUp), of: world)
         let calls =
             try (settings == [:] ? [] : [document.call("PUT", "/settings", validBody: settings)]) + [
@@ -93,7 +96,8 @@ enum TestControl {
     }
 
     static func end(_ context: ServerCall) async -> HTTPResponse {
-        let name = context.worlds.resolve(context.name), keepsWorld = context.call.parameters.flag("keep")
+        let name = context.worlds.resolve(context.name)
+        let keepsWorld = context.call.parameters.flag("keep")
         guard keepsWorld || name != .default else { return AdminProblem.defaultWorld.response }
         guard let world = context.worlds.find(name) else { return AdminProblem.unknownWorld(name.text).response }
         let quotaNotice = await world.withTurn { $0.world.quotaNotice }

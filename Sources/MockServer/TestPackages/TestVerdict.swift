@@ -10,14 +10,17 @@ enum TestVerdict {
         guard let world = context.worlds.find(context.name) else {
             return AdminProblem.unknownWorld(context.name.text).response
         }
-        let body = context.call.body, setUp = try world.test.setUp()
-        let hasPassed = body.text("outcome") == "passed", isUnfinished = body.text("outcome") == "unfinished"
+        let body = context.call.body
+        let setUp = try world.test.setUp()
+        let hasPassed = body.text("outcome") == "passed"
+        let isUnfinished = body.text("outcome") == "unfinished"
         let met = isUnfinished ? [] : world.test.takeNew(setUp.strictMode.findings(in: world.reports.own.report))
         let findings = hasPassed ? met.compactMap(setUp.strictMode.failure) : []
         // `exec` prints a summary of its own.
         let notices = setUp.environment.exec == nil ? met.filter { setUp.strictMode.failure(for: $0) == nil } : []
         if !body.flag("expectsFailure") { world.reports.add(failures: findings) }
-        var failure = StrictMode.lines(findings), warnings: [String] = []
+        var failure = StrictMode.lines(findings)
+        var warnings: [String] = []
 
         if let variant = setUp.variant, hasPassed, !body.flag("continues") {
             let trace = await world.withTurn { world.sweep.endRun(in: $0) }

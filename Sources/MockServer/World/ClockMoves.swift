@@ -76,7 +76,8 @@ final class ClockMoves {
     /// Waits until the awaited runs have changed, for at most the webhook timeout. Each result therefore gives a worker
     /// the full time for its next job.
     private func awaitWorkers(_ ticket: Ticket, in actor: isolated WorldActor) async {
-        let count = world.awaitedRunCount, limit = timesOutWorkers ? world.webhookTimeout : nil
+        let count = world.awaitedRunCount
+        let limit = timesOutWorkers ? world.webhookTimeout : nil
         let timer = limit.map { limit in
             Task {
                 try await Task.sleep(for: limit.duration)

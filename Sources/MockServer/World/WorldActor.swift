@@ -76,7 +76,8 @@ actor WorldActor {
         readClock()
         guard properties.isObserved else { return await handler(self) }
         let input = begin(.control(call, properties))
-        let handled = await handler(self), response = hooks.finish(input, handled, in: turn)
+        let handled = await handler(self)
+        let response = hooks.finish(input, handled, in: turn)
         if properties.effect == .resets, response.status < 400 { hooks.didReset(in: turn) }
         return response
     }
@@ -131,7 +132,8 @@ actor WorldActor {
     func moveClock(
         thenAwaitingDeliveries: Bool, _ handler: @escaping @Sendable (WorldTurn) -> HandlerResult
     ) async -> HTTPResponse {
-        let ticket = moves.newTicket(), generation = world.generation
+        let ticket = moves.newTicket()
+        let generation = world.generation
         let move: @Sendable () async -> HTTPResponse = {
             await self.move(ticket, generation, thenAwaitingDeliveries, handler)
         }
@@ -191,7 +193,9 @@ actor WorldActor {
 
     /// Sends a webhook that a response waits for, and reports it unless the world was replaced meanwhile (ID 0).
     func deliverNow(_ delivery: Delivery, sinkResponse: SinkResponse? = nil) async -> CompletedDelivery {
-        let generation = world.generation, start = clock.uptime, number = numbers.next()
+        let generation = world.generation
+        let start = clock.uptime
+        let number = numbers.next()
         let delivery = prepared(delivery)
         let delivered = await extraWebhooks.deliver(delivery, sinkResponse: sinkResponse, through: self)
         guard world.generation != generation else { return report(delivery, delivered, since: start, number: number) }
@@ -243,7 +247,8 @@ actor WorldActor {
         numbers.launch(launched)
         deliveries.append(launched)
         while !isStopped, let next = deliveries.popStartable() {
-            let delivery = prepared(next), start = clock.uptime
+            let delivery = prepared(next)
+            let start = clock.uptime
             let sinkResponse = earlyWebhooks.replaces(delivery) ? nil : world.handToSink(delivery, wall: wall)
             let task = Task {
                 if let early = earlyWebhooks.takeUnlogged(for: delivery) {

@@ -21,7 +21,8 @@ final class ServedWorld: Sendable {
     init(name: WorldName, options: WorldOptions, awaitsSeed: Bool, _ recipe: Worlds.Recipe) throws {
         let instruments = recipe.instruments
         let replayed = name == .default ? instruments.replay : nil
-        let path = name == .default ? recipe.databasePath : nil, began = replayed?.began ?? recipe.clock.now
+        let path = name == .default ? recipe.databasePath : nil
+        let began = replayed?.began ?? recipe.clock.now
         var chosen = replayed?.options ?? options
         chosen.backupDirectory = options.backupDirectory
         let world: World

@@ -26,7 +26,8 @@ package final class ReferencedFiles {
         let path =
             (reference.path.hasPrefix("/") ? "/" : "") + reference.path.split(separator: "/").joined(separator: "/")
         do {
-            let identity = try identify(path.percentDecoded()), known = uriByIdentity[identity] ?? path
+            let identity = try identify(path.percentDecoded())
+            let known = uriByIdentity[identity] ?? path
             let json = try contents[known] ?? read(path.percentDecoded())
             (uriByIdentity[identity], contents[known]) = (known, json)
             return (known, json)

@@ -13,7 +13,8 @@ final class ReadPrompt {
     init(_ text: String, today: CivilDate? = nil) {
         var tokens = Tokenizer.tokens(of: text)
         written = Reader(tokens: tokens)
-        let found = Parser.fragments(written), task = TaskPhrases(reader: written, fragments: found, today: today)
+        let found = Parser.fragments(written)
+        let task = TaskPhrases(reader: written, fragments: found, today: today)
         for index in task.ranges.joined() { (tokens[index].kind, tokens[index].text) = (.opaque, "") }
         reader = task.ranges.isEmpty ? written : Reader(tokens: tokens)
         fragments =

@@ -1,7 +1,8 @@
 extension TestFailure {
     /// Classifies the error that has ended a test.
     init(ofTest error: RaisedError) {
-        let diagnosis = Diagnosis(error), kind = Kind(of: error, diagnosis.rule)
+        let diagnosis = Diagnosis(error)
+        let kind = Kind(of: error, diagnosis.rule)
         self.init(kind: kind, message: error.message, location: error.frames.last?.location)
         self.diagnosis = diagnosis
         isCrash = kind != .test && diagnosis.rule.isCrashOfCall

@@ -37,8 +37,10 @@ extension Trace {
 
     /// Whether jobs ran at the same times after the start in both traces, up to the point at which `after` failed.
     func hasSameTimes(as after: Trace) -> Bool {
-        let laterStops = after.offsets(after.stops), laterRuns = after.offsets(after.runs)
-        let planned = after.offsets(after.jobs.compactMap(\.next)), known = offsets(runs + jobs.compactMap(\.next))
+        let laterStops = after.offsets(after.stops)
+        let laterRuns = after.offsets(after.runs)
+        let planned = after.offsets(after.jobs.compactMap(\.next))
+        let known = offsets(runs + jobs.compactMap(\.next))
         guard offsets(stops).starts(with: laterStops), !(laterRuns + planned).isEmpty else { return false }
         return offsets(runs).filter { $0 <= laterStops.last ?? 0 } == laterRuns && planned.allSatisfy(known.contains)
     }

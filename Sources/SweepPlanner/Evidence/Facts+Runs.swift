@@ -1,7 +1,8 @@
 extension Facts {
     /// Compares a run under `variant` with the passing run.
     init(_ variant: Variant, _ run: TestRun, passing passingRun: TestRun, _ catalogue: FaultCatalogue) {
-        let trace = run.trace, passing = passingRun.trace
+        let trace = run.trace
+        let passing = passingRun.trace
         self.init(event: Event(variant))
         eventOccurred = trace.isApplied
         failure = run.failure?.kind
@@ -87,7 +88,8 @@ extension Facts.Webhook {
             cameBeforeTestWaited = usuallyWaits && !waited
         }
         if let (index, failed) = trace.failedDependency {
-            let run = trace.handlerRuns[index], usual = passing.handlerRuns.dropFirst(index).first
+            let run = trace.handlerRuns[index]
+            let usual = passing.handlerRuns.dropFirst(index).first
             wasAccepted = run.wasAccepted
             // A loop makes the same call for its next item, so only an additional call is a repetition.
             repeatedDependency = run.calls(of: failed.name) > usual?.calls(of: failed.name) ?? 0

@@ -15,7 +15,8 @@ struct RequestEvidence {
     private let steps: StepEvidence?
 
     init?(_ variant: Variant, _ run: TestRun, passing passingRun: TestRun) {
-        let trace = run.trace, passing = passingRun.trace
+        let trace = run.trace
+        let passing = passingRun.trace
         guard case .request(_, let operation, let number) = variant,
             let index = trace.calls.firstIndex(where: \.isFaulted)
         else { return nil }
@@ -118,7 +119,8 @@ struct RequestEvidence {
 
     private var resentSameRows: Bool {
         func rows(_ calls: [Trace.Request]) -> [Int] { calls.flatMap { $0.reportedRows ?? [] } }
-        let lost = Set(rows([faulted])), usual = rows(passing.calls)
+        let lost = Set(rows([faulted]))
+        let usual = rows(passing.calls)
         // A worker that gives all its runs one ID repeats that ID without resending anything.
         guard !lost.isEmpty, Set(usual).count == usual.count else { return false }
         return lost.isSubset(of: rows(later.filter(\.succeeded))) && Set(rows(trace.calls)).count <= usual.count

@@ -40,7 +40,10 @@ package struct SweepSummary: Encodable, Sendable {
     ///   - style: How the front end prints.
     ///   - all: Risks count as findings.
     package init(_ tests: [SweptTest], style: SummaryStyle, all: Bool, _ catalogue: FaultCatalogue) {
-        var open: [Entry] = [], risks: [Entry] = [], accepted: [Entry] = [], tried: [Entry] = []
+        var open: [Entry] = []
+        var risks: [Entry] = []
+        var accepted: [Entry] = []
+        var tried: [Entry] = []
         var notSwept: [String: [String]] = [:]
         let tests = tests.sorted { $0.name < $1.name }
         let unwrapped = SummaryText(SummaryStyle(acceptOption: style.acceptOption))
@@ -69,7 +72,8 @@ package struct SweepSummary: Encodable, Sendable {
             }
         }
         var text = SummaryText(style)
-        let findingCount = text.addFindings(open), riskCount = text.addRisks(risks)
+        let findingCount = text.addFindings(open)
+        let riskCount = text.addRisks(risks)
         text.addList("Accepted findings:", accepted)
         text.addReported(tried.filter { $0.result.outcome == .reported })
         text.addCoverage(HandlerCoverage(merging: tests.compactMap(\.coverage)))

@@ -38,7 +38,8 @@ struct AccountReader: Sendable {
         do {
             // Jobs are read first. Whatever they refer to was created before them, so the later lists include it.
             let jobs = try await allJobs()
-            let projects = try await all("projects"), executors = try await allExecutors(of: jobs)
+            let projects = try await all("projects")
+            let executors = try await allExecutors(of: jobs)
             return try await (
                 projects + deleted("project", of: jobs, besides: projects),
                 executors + deleted("executor", of: jobs, besides: executors), jobs

@@ -28,7 +28,9 @@ struct ListReader {
     /// Takes the `data` of the page at ``offset``.
     mutating func add(_ page: JSON) throws(CommandFailure) {
         guard let start = offset else { return }
-        let rows = page.rows(name), known = count, earlierTotal = total
+        let rows = page.rows(name)
+        let known = count
+        let earlierTotal = total
         total = try total(of: page, at: start)
         guard rows.allSatisfy({ $0["id"]?.intValue != nil }) else {
             throw .cannotStart("the page of \(name) at offset \(start) has a row without an id")

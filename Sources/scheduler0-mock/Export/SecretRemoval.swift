@@ -35,7 +35,8 @@ struct SecretRemoval: Sendable {
     /// One note for each kind of change, with the ID of every row.
     var notes: [String] {
         changedIDs.map { change, rows in
-            let ids = rows.sorted().map(String.init), others = ids.dropFirst()
+            let ids = rows.sorted().map(String.init)
+            let others = ids.dropFirst()
             let subject = "\(change.kind) \(ids[0])" + (others.isEmpty ? "" : " and \(others.count) more")
             let what = change.isRepetition ? "repetitions of secrets" : "secrets"
             let also = others.isEmpty ? "" : " (also in \(others.joined(separator: ", ")))"
@@ -47,7 +48,8 @@ struct SecretRemoval: Sendable {
     mutating func cleaned(_ row: JSONObject, kind: String) -> JSONObject {
         var result = row
         for (field, value) in row where !(keepsData && Self.dataFields.contains(field)) {
-            let text = value.serialized(escapingHTML: false), named = Self.removing(text, KnownSecrets())
+            let text = value.serialized(escapingHTML: false)
+            let named = Self.removing(text, KnownSecrets())
             let all = Self.fixedFields.contains(field) || value.intValue != nil ? named : Self.removing(text, known)
             guard all != text else { continue }
             result[field] = (try? JSON.parse(all)) ?? .string(Self.removed)

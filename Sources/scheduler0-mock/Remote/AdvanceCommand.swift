@@ -52,7 +52,8 @@ struct AdvanceCommand: ParsableCommand {
         json["continued"] = .int(result.continued)
         json["retrying"] = .int(result.retrying)
         if !result.skipped.isEmpty { json["skipped"] = .array(result.skipped) }
-        let table = RunTable(result: result), stopped = Self.lines(stopped: result.json.rows("stopped"))
+        let table = RunTable(result: result)
+        let stopped = Self.lines(stopped: result.json.rows("stopped"))
         client.print(.object(json), or: table.lines + table.skipped + stopped + result.hints + table.totals)
     }
 

@@ -57,7 +57,8 @@ struct AdvanceResult {
         let open: JSON = response["cutShort"] == true ? client.openWebhooks : [:]
         let deleted = Self.deletedJobs(Set(counts.keys).subtracting(after.map(\.id)), before: before)
         rows = (after.map(\.json) + deleted).map { row -> Row in
-            let job = ListedJob(row, open: open), old: Count = earlier[job.id] ?? (0, 0)
+            let job = ListedJob(row, open: open)
+            let old: Count = earlier[job.id] ?? (0, 0)
             var new: Count = counts[job.id] ?? (0, 0)
             if job.isHeld { new.finished += 1 }
             if job.held?["state"] == "failed" { new.failed += 1 }
@@ -121,7 +122,8 @@ struct AdvanceResult {
         let now = try client.call("GET", "clock").instant("now") ?? .epoch
         var leases: [JSON?: String] = [:]
         for executor in try client.call("GET", "local-executors").arrayValue ?? [] {
-            let name = "local executor \(executor.shown("id"))", expiry = executor.date("leaseExpiresAt")
+            let name = "local executor \(executor.shown("id"))"
+            let expiry = executor.date("leaseExpiresAt")
             // A worker that is running may have renewed its lease since the advance.
             let hasExpired = executor.instant("leaseExpiresAt") ?? now <= now
             let when = hasExpired ? "at \(expiry)" : "between two pulls"

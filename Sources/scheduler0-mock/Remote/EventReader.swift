@@ -37,7 +37,9 @@ struct EventReader {
             }
         }
         defer { request.cancel() }
-        var pending: [UInt8] = [], fields: [String: String] = [:], isConnected = false
+        var pending: [UInt8] = []
+        var fields: [String: String] = [:]
+        var isConnected = false
         while let chunk = try waitFor({ try await chunks.first { _ in true } }) {
             var lines = (pending + chunk).split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
             pending = Array(lines.removeLast())

@@ -21,7 +21,8 @@ struct FaultsOn: ParsableCommand {
     private static let filters = ["method", "path", "operation", "job", "executor", "task"]
 
     func run() throws {
-        var body = JSONObject(), filter = JSONObject()
+        var body = JSONObject()
+        var filter = JSONObject()
         for parameter in parameters {
             let parts = parameter.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
             guard parts.count == 2 else {

@@ -62,7 +62,8 @@ struct JobDescription {
 
     /// When the job runs, and what it does then.
     private var definition: [Section] {
-        let row = job.json, retries = row.number("retryMax")
+        let row = job.json
+        let retries = row.number("retryMax")
         let schedule = "\(row.shown("words")) (\(row.shown("timezone")))"
         if let details = row["details"], let headings = details.objectValue?.keys {
             let common: [Section] = [("Name", [row.masked("data")]), ("Schedule", [schedule])]

@@ -22,7 +22,8 @@ struct JobsCommand: ParsableCommand {
 
     func run() throws {
         let client = try remote.connect()
-        let list = try client.jobList(), open = client.openWebhooks
+        let list = try client.jobList()
+        let open = client.openWebhooks
         let jobs = list.rows("jobs").map { ListedJob($0, open: open) }.filter(filter.matches)
         if let id {
             guard let job = jobs.first(where: { ($0.id.stringValue ?? $0.id.text) == id }) else {
@@ -44,7 +45,8 @@ struct JobsCommand: ParsableCommand {
 
     private func lines(_ jobs: [ListedJob], of total: Int64, clock: JSON) -> [String] {
         guard !jobs.isEmpty else { return [total == 0 ? "No jobs." : "No job matches."] }
-        let isTerminal = Terminal.current != nil, isLong = jobs.count > Terminal.mostRows
+        let isTerminal = Terminal.current != nil
+        let isLong = jobs.count > Terminal.mostRows
         let now = clock.instant("now") ?? .epoch
         var table = Table(header: ["ID", "DATA", "SCHEDULE", "NEXT RUN", "LAST RUN"])
         table.rows += jobs.map { isTerminal ? $0.terminalCells(now: now, isOneLine: isLong) : $0.pipedCells }

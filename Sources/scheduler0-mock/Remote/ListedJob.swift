@@ -57,7 +57,8 @@ struct ListedJob {
 
     /// Times are shown relative to the world's clock, so that they are correct in every time zone.
     func terminalCells(now: Instant, isOneLine: Bool) -> [Table.Cell] {
-        let zone = json.shown("timezone"), city = zone == "UTC" ? "" : " (\(zone.split(separator: "/").last ?? ""))"
+        let zone = json.shown("timezone")
+        let city = zone == "UTC" ? "" : " (\(zone.split(separator: "/").last ?? ""))"
         let outcome = last["state"] == "success" ? "ok" : last.shown("state")
         let lastRun = last.instant("at").map {
             Table.Cell(

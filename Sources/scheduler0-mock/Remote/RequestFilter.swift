@@ -25,7 +25,8 @@ struct RequestFilter: ParsableArguments {
     }
 
     func matches(_ request: JSON) -> Bool {
-        let code = request.shown("status"), target = request.shown("path")
+        let code = request.shown("status")
+        let target = request.shown("path")
         let targets = [target, String(target.trimmingPrefix(BaseURL.apiPrefix))]
         return (method.isEmpty || method.contains { $0.uppercased() == request.shown("method") })
             && (status.isEmpty || status.contains { [code, "\(code.prefix(1))xx"].contains($0.lowercased()) })
@@ -33,7 +34,8 @@ struct RequestFilter: ParsableArguments {
     }
 
     private static func path(_ path: String, isAtOrBelow pattern: String) -> Bool {
-        let wanted = pattern.split(separator: "/"), segments = path.split(separator: "/")
+        let wanted = pattern.split(separator: "/")
+        let segments = path.split(separator: "/")
         return wanted.count <= segments.count
             && zip(wanted, segments).allSatisfy { wanted, segment in
                 if wanted.hasPrefix("{") { return true }

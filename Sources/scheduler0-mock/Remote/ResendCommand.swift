@@ -18,7 +18,8 @@ struct ResendCommand: ParsableCommand {
     func run() throws {
         let client = try remote.connect()
         let id = try client.callAndWait("POST", "deliveries/\(webhook)/send").number("id")
-        let sent = try client.call("GET", "deliveries/\(id)"), failed = sent["outcome"] != "success"
+        let sent = try client.call("GET", "deliveries/\(id)")
+        let failed = sent["outcome"] != "success"
         let outcome = Colour(failed: failed)(failed ? "failed: \(sent.shown("reason"))" : "succeeded")
         client.print(sent, or: ["Webhook \(webhook), sent again as \(id), \(outcome)"] + RunCommand.lines(sent))
         if let url = client.forwardedURL(of: sent), url != sent.shown("url") {

@@ -38,7 +38,8 @@ struct RunCommand: ParsableCommand {
     }
 
     static func lines(_ webhook: JSON) -> [String] {
-        let url = webhook.shown("url"), fault = webhook.faultSuffix
+        let url = webhook.shown("url")
+        let fault = webhook.faultSuffix
         if webhook["injected"] == true { return ["Injected by fault \(webhook.shown("fault")); not sent to \(url)"] }
         guard let body = webhook["answer"]?["body"] else { return ["No response from \(url)\(fault)"] }
         return ["\(webhook.shown("status")) from \(url) in \(webhook.shown("milliseconds")) ms\(fault)"]

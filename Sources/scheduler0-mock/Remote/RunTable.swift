@@ -9,7 +9,8 @@ struct RunTable {
     let result: AdvanceResult
 
     var lines: [String] {
-        let rows = result.rows, counted = rows.reduce(0) { $0 + $1.runs }
+        let rows = result.rows
+        let counted = rows.reduce(0) { $0 + $1.runs }
         guard counted > 0 else { return [] }
         let lines = Terminal.current != nil && rows.count > Terminal.mostRows ? failures : Self.table(rows)
         guard counted < result.json.number("fired") else { return lines }
@@ -29,8 +30,11 @@ struct RunTable {
     }
 
     var totals: [String] {
-        let json = result.json, succeeded = result.succeeded, failed = result.failed
-        let runs = json.number("fired") + result.continued, rest = runs - succeeded - failed - result.retrying
+        let json = result.json
+        let succeeded = result.succeeded
+        let failed = result.failed
+        let runs = json.number("fired") + result.continued
+        let rest = runs - succeeded - failed - result.retrying
         var parts = [PlainText.count(Int(runs), "run", "runs"), "\(succeeded) succeeded", "\(failed) failed"]
         if result.retrying > 0 { parts.append("\(result.retrying) retrying") }
         // A run has no outcome yet if, for example, a local executor reports it later. Only a terminal gets this part,
@@ -43,7 +47,8 @@ struct RunTable {
     }
 
     private var failures: [String] {
-        let failing = result.rows.filter(\.hasTrouble), others = result.rows.count - failing.count
+        let failing = result.rows.filter(\.hasTrouble)
+        let others = result.rows.count - failing.count
         guard !failing.isEmpty else { return ["\(others) jobs ran without a failure."] }
         var lines = failing.count > Self.mostFailures ? Self.tableByReason(failing) : Self.table(failing)
         if others > 0 { lines.append("\(PlainText.count(others, "other job", "other jobs")) ran without a failure.") }
@@ -80,7 +85,8 @@ struct RunTable {
 
     /// Summarises the outcome of rows that all have the same failure reason.
     private static func outcome(of rows: [AdvanceResult.Row]) -> Table.Cell {
-        let failed = rows.reduce(0) { $0 + $1.failed }, retrying = rows.count(where: \.job.isRetrying)
+        let failed = rows.reduce(0) { $0 + $1.failed }
+        let retrying = rows.count(where: \.job.isRetrying)
         var parts: [String] = []
         if failed > 0 { parts.append("\(failed) failed") }
         if retrying > 0 { parts.append("\(retrying) retrying") }

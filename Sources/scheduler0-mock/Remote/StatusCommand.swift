@@ -10,7 +10,8 @@ struct StatusCommand: ParsableCommand {
     @OptionGroup var remote: RemoteFlags
 
     func run() throws {
-        let client = try remote.connect(), url = SecretMask.shown(url: client.url)
+        let client = try remote.connect()
+        let url = SecretMask.shown(url: client.url)
         var status: JSONObject = ["url": .string(url)]
         for part in ["login", "settings", "clock", "quota"] { status[part] = try client.call("GET", part) }
         status["faults"] = try client.call("GET", "faults")["faults"]
@@ -22,7 +23,8 @@ struct StatusCommand: ParsableCommand {
     }
 
     private static func rows(_ status: JSON, url: String) -> [[String]] {
-        let settings = status["settings"] ?? .null, faults = FaultsOff.descriptions(status)
+        let settings = status["settings"] ?? .null
+        let faults = FaultsOff.descriptions(status)
         return [["Web UI", url]] + connection(url: url, login: status["login"] ?? .null, settings: settings)
             + [["Clock", ClockCommand.description(status["clock"] ?? .null)], ["Profile", settings.shown("profile")]]
             + Table.rows("Note", status.rows("notices").compactMap(\.stringValue))

@@ -50,7 +50,8 @@ struct Table {
             cell.isCut ? [Terminal.cut(cell.text, to: width)] : Terminal.wrapped(cell.text, to: width)
         }
         return (0..<(texts.map(\.count).max() ?? 0)).map { number in
-            var line = "", padding = ""
+            var line = ""
+            var padding = ""
             for (column, cell) in row.enumerated() {
                 let text = number < texts[column].count ? texts[column][number] : ""
                 if !text.isEmpty { (line, padding) = (line + padding + (cell.colour?(text) ?? text), "") }

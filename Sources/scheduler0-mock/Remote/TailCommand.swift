@@ -22,7 +22,8 @@ struct TailCommand: ParsableCommand {
 
     func run() throws {
         let reconnects = try Environment.ofProcess.isSet(reconnect, "reconnect")
-        var reader = EventReader(), isWaiting = false
+        var reader = EventReader()
+        var isWaiting = false
         while true {
             do {
                 let client = try remote.connect()
@@ -52,7 +53,8 @@ extension EventReader.Kind {
         var cells = [time ?? row.shown("at"), rawValue]
         switch self {
         case .request:
-            let status = row.number("status"), query = row.shown("query")
+            let status = row.number("status")
+            let query = row.shown("query")
             cells += [
                 "\(row.shown("method")) \(row.shown("path"))\(query.isEmpty ? "" : "?")\(query)",
                 Colour(failed: status == 0 || status >= 400)(status == 0 ? "no response" : "\(status)"), fault,

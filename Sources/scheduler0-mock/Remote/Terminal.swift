@@ -18,7 +18,8 @@ struct Terminal {
     /// Breaks a line between words, or inside a word that is too long by itself.
     static func wrapped(_ text: String, to width: Int) -> [String] {
         guard text.columns > width else { return [text] }
-        var lines: [String] = [], line = ""
+        var lines: [String] = []
+        var line = ""
         for word in text.split(separator: " ") {
             let fits = line.columns + 1 + word.columns <= width
             if !line.isEmpty, fits { line += " " }

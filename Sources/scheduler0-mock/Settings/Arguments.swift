@@ -13,6 +13,9 @@ extension Profile: ExpressibleByArgument {}
 extension WorldOptions.Deliveries: ExpressibleByArgument {}
 extension LineLogHandler.Format: ExpressibleByArgument {}
 extension SuiteOptions.Profile: ExpressibleByArgument {}
+
+// No other module imports this executable, so the conformance cannot clash with a user's.
+// swift-format-ignore: AvoidRetroactiveConformances
 extension Logger.Level: @retroactive ExpressibleByArgument {}
 
 /// `--clock`.

@@ -27,8 +27,10 @@ final class RecordingFolder {
     func save(_ recording: Recording, as name: String) throws(CommandFailure) -> String {
         let words = name.split { !($0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_")) }
         let stem = words.isEmpty ? "world" : String(words.joined(separator: "-").prefix(150))
-        var unique = stem, number = 1
-        let json = recording.json, isWhole = json["incomplete"]?.stringValue == nil
+        var unique = stem
+        var number = 1
+        let json = recording.json
+        let isWhole = json["incomplete"]?.stringValue == nil
         while !used.insert(unique.lowercased()).inserted || !isWhole && file(unique).hasContents {
             number += 1
             unique = "\(stem)-\(number)"

@@ -148,7 +148,10 @@ struct WorldFlags: ParsableArguments {
             if empty { throw .cannotStart("--seed-file and --empty cannot be combined") }
             return try options.readSeed(at: seedFile)
         }
-        if empty { return options.seed = .empty }
+        if empty {
+            options.seed = .empty
+            return
+        }
         let file: String? = try environment.value(nil, "seed-file")
         let isEmpty = try environment.isSet(false, "empty")
         switch (file, isEmpty) {

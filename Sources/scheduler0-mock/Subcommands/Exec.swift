@@ -114,7 +114,8 @@ struct Exec: ParsableCommand {
     ) throws(CommandFailure) -> JSON {
         var seed: JSON = [:]
         if case .document(let document, _) = options.seed { seed = document }
-        let mode = try environment.value(world.clock, "clock"), now = try environment.value(world.now, "now")
+        let mode = try environment.value(world.clock, "clock")
+        let now = try environment.value(world.now, "now")
         let command = CommandLine.ownArguments(without: ["--report", "--save", "--min-coverage", "--min-operations"])
         let read = environment.variables.filter { $0.key.hasPrefix(Environment.prefix) }.sorted { $0.key < $1.key }
         let variables = JSONObject(read.map { (key: $0.key, value: JSON.string($0.value)) })

@@ -39,7 +39,8 @@ struct ReportCommand: ParsableCommand {
         var report = try LiveReport.emptyReport(of: api)
         report.severities = [:]
         try verdict.apply(to: &report, environment)
-        let givenMinimum = report.minimumCoverage, givenOperations = report.operationGate.minimum
+        let givenMinimum = report.minimumCoverage
+        let givenOperations = report.operationGate.minimum
         var reasons: [String] = []
         for (path, parts) in inputs {
             let earlierChecks = report.checks.count

@@ -115,10 +115,12 @@ struct Sweep: ParsableCommand {
         func causes(_ given: [String], _ option: String) throws -> [String] {
             try environment.list(given, option).flatMap(Environment.items)
         }
-        let accepted = try causes(accept, "accept"), skipped = try causes(skip, "skip")
+        let accepted = try causes(accept, "accept")
+        let skipped = try causes(skip, "skip")
         try FaultCatalogue.builtIn.validate(accepted: accepted, skipped: skipped)
         let destinations = try reports.destinations(environment)
-        let api = runner.api ?? .standard, document = try api.contract
+        let api = runner.api ?? .standard
+        let document = try api.contract
         var report = Report(
             kind: .tests, target: "sweep of \(command[0])", document: document, coverage: Coverage(of: document))
         report.checkedAPI = api

@@ -44,7 +44,8 @@ struct CommandTrust {
     /// variables. Python's requests falls back on curl's and then on certifi, for which the system's roots stand in.
     private func roots() -> [String: [UInt8]] {
         let system = Self.systemFiles.lazy.map(TrustRoots.bundle).first { !$0.isEmpty }
-        let file = given("SSL_CERT_FILE"), curl = given("CURL_CA_BUNDLE")
+        let file = given("SSL_CERT_FILE")
+        let curl = given("CURL_CA_BUNDLE")
         if system == nil, file == nil {
             logger.warning("found no system roots, so the command may trust only the mock; set SSL_CERT_FILE to some")
         }

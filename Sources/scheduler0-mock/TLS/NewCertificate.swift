@@ -18,7 +18,8 @@ enum NewCertificate {
     private static let day: TimeInterval = 24 * 60 * 60
 
     static func make(for names: [CertificateName], at now: Instant) throws -> ServerCertificate {
-        let authorityKey = Certificate.PrivateKey(P256.Signing.PrivateKey()), key = P256.Signing.PrivateKey()
+        let authorityKey = Certificate.PrivateKey(P256.Signing.PrivateKey())
+        let key = P256.Signing.PrivateKey()
         let authorityID = SubjectKeyIdentifier(hash: authorityKey.publicKey)
         // Clients look an issuer up by name, and may trust the authorities of several servers.
         let suffix = authorityID.keyIdentifier.prefix(6).map { String($0, radix: 16) }.joined()

@@ -30,7 +30,7 @@ enum TestDocument {
 /// Runs `body` against a proxy in front of a server that answers by `script`.
 func withProxy<Value>(
     _ script: [[ScriptedServer.Step]], _ configure: (inout ProxyOptions) -> Void = { _ in },
-    _ body: (RunningProxy, ScriptedServer) async throws -> Value
+    body: (RunningProxy, ScriptedServer) async throws -> Value
 ) async throws -> Value {
     let upstream = try await ScriptedServer.start(script)
     let value = try await withProxy(to: upstream.url, configure) { try await body($0, upstream) }
@@ -40,7 +40,7 @@ func withProxy<Value>(
 
 func withProxy<Value>(
     to url: String, _ configure: (inout ProxyOptions) -> Void = { _ in },
-    _ body: (RunningProxy) async throws -> Value
+    body: (RunningProxy) async throws -> Value
 ) async throws -> Value {
     let source = try JSON.parse(TestDocument.text)
     var options = ProxyOptions(

@@ -5,8 +5,8 @@ import Sockets
 
 /// Runs `body` against a real listener whose responses come from `respond`.
 func withResponder(
-    _ respond: @escaping @Sendable (HTTPRequest) async -> HTTPResponse, limits: WireLimits = WireLimits(),
-    _ body: (_ port: Int) async throws -> Void
+    limits: WireLimits = WireLimits(), _ respond: @escaping @Sendable (HTTPRequest) async -> HTTPResponse,
+    body: (_ port: Int) async throws -> Void
 ) async throws {
     let listener = try await Listener.bind(.tcp(host: "127.0.0.1", port: 0), connectionLimit: 100)
     try await listener.accept { try ConnectionHandler.install(in: $0, $1, limits, respond) }

@@ -7,7 +7,7 @@ import Testing
 /// Runs `body` against a server of its own on a free port.
 func withServer<Value>(
     _ configure: (inout ServerOptions) -> Void = { _ in },
-    _ body: (RunningServer) async throws -> Value
+    body: (RunningServer) async throws -> Value
 ) async throws -> Value {
     var options = ServerOptions(world: WorldOptions(), logger: Logger(label: "test") { _ in SwiftLogNoOpLogHandler() })
     options.port = 0

@@ -43,7 +43,8 @@ struct Backup {
         do {
             let copy = try DatabaseUpgrade(path: path, schema: api.engine.store.schema).readBackup()
             guard try isWorld(copy) else { throw RestoreFailure.noBackup }
-            let names = BackupNames(api: api, db: db), usedNames = try names.used()
+            let names = BackupNames(api: api, db: db)
+            let usedNames = try names.used()
             let unfinished = try unfinishedBackups(in: copy)
             try api.restoreWorld(copy, db)
             try names.remember(usedNames)
@@ -96,7 +97,8 @@ struct Backup {
     /// Completes the task that wrote the restored file. Any other backup stays in the queue, unless it has run since
     /// and would now overwrite its own file.
     private func settle(_ unfinished: [UnfinishedBackup], restoredBy restore: StoredTask) throws {
-        let tasks = unfinished.map(\.restored), writerID = try api.engine.number(Self.writerKey, db)
+        let tasks = unfinished.map(\.restored)
+        let writerID = try api.engine.number(Self.writerKey, db)
         try api.engine.forget(Self.writerKey, db)
         // A backup of version 0.2.0 or earlier does not record its task, so the file name is tried next. The file may
         // have been renamed, so the last resort is the first task.

@@ -15,7 +15,8 @@ struct BackupNames {
     func take(at now: Instant) throws -> String {
         let digits = now.rfc3339().prefix(19).filter(\.isNumber)
         let stem = "db-\(digits.prefix(8))-\(digits.dropFirst(8))"
-        let files = try filesOfTasks(), used = try used(with: files)
+        let files = try filesOfTasks()
+        let used = try used(with: files)
         var number = 1 + files.count { $0.contains(stem) }
         var name: String { number == 1 ? "\(stem).db" : "\(stem)-\(number).db" }
         while used.contains(name) { number += 1 }

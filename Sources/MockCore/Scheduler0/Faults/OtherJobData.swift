@@ -109,7 +109,8 @@ struct OtherJobData {
 
     /// Splits the text wherever the kind of character changes.
     private static func runs(in text: Substring, kind: (Character) -> some Equatable) -> [Substring] {
-        var rest = text, runs: [Substring] = []
+        var rest = text
+        var runs: [Substring] = []
         while let first = rest.first {
             let run = rest.prefix { kind($0) == kind(first) }
             runs.append(run)

@@ -81,7 +81,8 @@ struct OtherJobs {
     /// because a value may be recognisable as a secret only from how they use it.
     private func model(from row: JSON) throws -> JSON {
         guard var row = row.objectValue, let data = row["data"]?.stringValue else { return row }
-        let account = try request.accountID, db = request.db
+        let account = try request.accountID
+        let db = request.db
         let jobs = try db.all(
             "SELECT data FROM jobs WHERE account_id = ? ORDER BY id DESC LIMIT ?", [account, Self.jobsSearched]
         ) { $0[0] as String }

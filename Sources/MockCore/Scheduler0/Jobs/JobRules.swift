@@ -185,7 +185,8 @@ struct JobRules {
 
     /// A date that is past only because the world's clock is ahead was probably computed from the wall clock.
     private func refusePast(_ date: Instant, _ problem: Problem, at pointer: String) throws {
-        let clock = api.engine.clock, quirk = Quirk.pastDatesRefused
+        let clock = api.engine.clock
+        let quirk = Quirk.pastDatesRefused
         guard date >= clock.wall else { return try api.refuse(quirk, problem, at: pointer) }
         let cause = "the two clocks differ: the date is past for the world but not for the wall clock"
         let advice =

@@ -16,7 +16,8 @@ extension Scheduler0 {
     }
 
     private func route(_ request: APIRequest) -> HandlerResult {
-        let call = request.call, method = call.method == "HEAD" ? "GET" : call.method
+        let call = request.call
+        let method = call.method == "HEAD" ? "GET" : call.method
         var match = request.match
         var handlers: [String: Handler]?
         if case .unknownPath = match {
@@ -102,7 +103,8 @@ extension Scheduler0 {
     private func admit(
         _ sent: APIRequest, route: Route, parameters: [String: String], db: Database
     ) throws -> Admission {
-        let call = sent.call, now = engine.clock.now
+        let call = sent.call
+        let now = engine.clock.now
         var caller = Caller.anonymous
         if !route.isOpen {
             caller = try Authentication(api: self, db: db, call: call, operation: route.operation, now: now).caller()

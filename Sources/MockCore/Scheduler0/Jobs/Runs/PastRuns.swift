@@ -26,7 +26,8 @@ struct PastRuns {
             // A result that has no run time is placed at the time when it was reported.
             let time: Instant? = row[.lastExecution]
             if time == nil, options.usesOldRule(.reportsAreOnlyAdded) { return }
-            let job: Int64 = row[.jobID], logged: Instant = row[.dateCreated]
+            let job: Int64 = row[.jobID]
+            let logged: Instant = row[.dateCreated]
             let succeeded = row[.state] as Int64 == Outcome.success.rawValue
             let entry = PastRun(at: time ?? logged, succeeded: succeeded, attempts: 1)
             let isReported = (row[.uniqueID] as String?) != nil

@@ -15,7 +15,8 @@ struct QuotaStops {
 
     /// Deactivates the jobs of an account whose quota is used up, and records them as stopped.
     func stop(account: Int64) throws {
-        let now = api.engine.clock.now, planner = Planner(api: api, db: db)
+        let now = api.engine.clock.now
+        let planner = Planner(api: api, db: db)
         let waiting = Set(try Schedules(engine: api.engine, db: db, source: JobRuns.number).waiting())
         let active = try db.all(
             "SELECT id, spec <> '' FROM jobs WHERE account_id = ? AND date_deleted IS NULL AND status = 'active'",
@@ -65,7 +66,8 @@ struct QuotaStops {
         let accounts = try db.all(
             "SELECT id, execution_count, next_reset_date FROM accounts WHERE id <> ? ORDER BY id", [Accounts.systemID]
         ) { row -> JSON in
-            let id = row[0] as Int64, stop = stops[id]
+            let id = row[0] as Int64
+            let stop = stops[id]
             return [
                 "accountId": .int(id), "remaining": quota == .unlimited ? .null : .int(row[1]),
                 "renewsAt": renews ? .string((row[2] as Instant).rfc3339()) : .null,

@@ -12,7 +12,8 @@ struct WebhookCall {
     ///
     /// - Parameter isAwaited: Whether the response to a request waits for this webhook.
     func delivery(id: Int64, body: JSON, isAwaited: Bool = false) -> Delivery {
-        let forwarding = api.shared.forwarding, (url, isForwarded) = api.webhookDestination(of: executor)
+        let forwarding = api.shared.forwarding
+        let (url, isForwarded) = api.webhookDestination(of: executor)
         let chosenSecret = executor.id == Forwarding.executorID ? forwarding?.secret : nil
         var headers: Headers = [("Content-Type", "application/json")]
         headers.append((Delivery.timeHeader, api.engine.clock.now.rfc3339()))

@@ -7,7 +7,8 @@ extension Scheduler0 {
         if let forwarding, let path = forwarding.path, executor.id == Forwarding.executorID {
             return (forwarding.base + path, true)
         }
-        let url = engine.absolute(executor.webhookURL), sinks = engine.absolute("/__sink/")
+        let url = engine.absolute(executor.webhookURL)
+        let sinks = engine.absolute("/__sink/")
         guard let base = forwarding?.base ?? options.forwardTo else { return (url, false) }
         if forwarding == nil, let path = options.forwardPath, executor.id == Forwarding.executorID {
             return (base + path, false)
@@ -41,7 +42,8 @@ extension Scheduler0 {
 
     /// The scheme and host under which an executor's webhooks reach their handler in production. A sink has none.
     func origin(of executor: StoredExecutor) -> String? {
-        let url = engine.absolute(executor.webhookURL), parts = URLParts(url)
+        let url = engine.absolute(executor.webhookURL)
+        let parts = URLParts(url)
         guard !isSink(url), let scheme = parts.scheme?.lowercased(), ["http", "https"].contains(scheme) else {
             return nil
         }
