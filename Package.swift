@@ -82,10 +82,15 @@ let package = Package(
         .systemLibrary(name: "CScheduler0Zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(
             name: "CScheduler0YAML", pkgConfig: yamlConfig, providers: [.apt(["libyaml-dev"]), .brew(["libyaml"])]),
-        module("UserInput", ["CivilTime", "CScheduler0YAML", "HTTPSyntax", "WireJSON"]),
-        module("Secrets"),
+        module("Scheduler0MockUserInput", ["CivilTime", "CScheduler0YAML", "HTTPSyntax", "WireJSON"]),
+        module("Scheduler0MockSecrets"),
         module("OpenAPIContract", ["HTTPSyntax", "WireJSON"]),
-        module("ContractReport", ["CivilTime", "HTTPSyntax", "OpenAPIContract", "Secrets", "UserInput", "WireJSON"]),
+        module(
+            "ContractReport",
+            [
+                "CivilTime", "HTTPSyntax", "OpenAPIContract", "Scheduler0MockSecrets", "Scheduler0MockUserInput",
+                "WireJSON",
+            ]),
         module(
             "ContractProxy",
             [
@@ -95,10 +100,10 @@ let package = Package(
         module("BodyCoding", ["CScheduler0Zlib", nioHTTP1]),
         module("Sockets", ["HTTPSyntax", nioCore, nioHTTP1, nioPosix, nioSSL]),
         module("Cron", ["CivilTime"]),
-        module("SweepPlanner", ["CivilTime", "Secrets"]),
+        module("SweepPlanner", ["CivilTime", "Scheduler0MockSecrets"]),
         module("APSchedulerTriggers", ["CivilTime"]),
         module("ScheduleLanguage", ["CivilTime", "Cron", "WireJSON"]),
-        module("Suggestions", ["CivilTime", "WireJSON"]),
+        module("Scheduler0MockSuggestions", ["CivilTime", "WireJSON"]),
         module("Scheduler0API", ["CivilTime", "WireJSON"]),
         module(
             "Scheduler0Client",
@@ -108,7 +113,8 @@ let package = Package(
             "MockCore",
             [
                 "APSchedulerTriggers", "CivilTime", "Cron", "CScheduler0Document", "HTTPSyntax", "MockEngine",
-                "OpenAPIContract", "ScheduleLanguage", "Scheduler0API", "Secrets", "Suggestions", "UserInput",
+                "OpenAPIContract", "ScheduleLanguage", "Scheduler0API", "Scheduler0MockSecrets",
+                "Scheduler0MockSuggestions", "Scheduler0MockUserInput",
                 "WireJSON", crypto,
             ],
             exclude: ["Control/control.json", "FlaskAPScheduler/flask-apscheduler.json"]),
@@ -116,7 +122,8 @@ let package = Package(
             "MockServer",
             [
                 "BodyCoding", "CivilTime", "ContractReport", "CScheduler0Document", "CScheduler0Library", "HTTPSyntax",
-                "MockCore", "OpenAPIContract", "Secrets", "Sockets", "SweepPlanner", "UserInput", "WireJSON", logging,
+                "MockCore", "OpenAPIContract", "Scheduler0MockSecrets", "Sockets", "SweepPlanner",
+                "Scheduler0MockUserInput", "WireJSON", logging,
                 nioCore, nioHTTP1, nioPosix,
             ],
             exclude: ["Page"]),
@@ -124,7 +131,7 @@ let package = Package(
             "Scheduler0Testing",
             [
                 "CivilTime", "ContractReport", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0API",
-                "Scheduler0Client", "Sockets", "UserInput", "WireJSON",
+                "Scheduler0Client", "Sockets", "Scheduler0MockUserInput", "WireJSON",
             ]),
         module(
             "ContractSuite",
@@ -136,8 +143,9 @@ let package = Package(
             name: "scheduler0-mock",
             dependencies: [
                 "CivilTime", "ContractProxy", "ContractReport", "ContractSuite", "Cron", "CScheduler0Library",
-                "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0Client", "Secrets", "Sockets",
-                "SweepPlanner", "UserInput", "WireJSON", argumentParser, asn1, crypto, logging, x509,
+                "HTTPSyntax", "MockCore", "MockServer", "OpenAPIContract", "Scheduler0Client", "Scheduler0MockSecrets",
+                "Sockets",
+                "SweepPlanner", "Scheduler0MockUserInput", "WireJSON", argumentParser, asn1, crypto, logging, x509,
             ],
             swiftSettings: strict),
 
@@ -146,7 +154,7 @@ let package = Package(
         testSupport("TestTraits"),
         tests("TidyTests", []),
         tests("WireJSONTests", ["WireJSON"]),
-        tests("UserInputTests", ["CivilTime", "UserInput", "WireJSON"]),
+        tests("UserInputTests", ["CivilTime", "Scheduler0MockUserInput", "WireJSON"]),
         tests("CivilTimeTests", ["CivilTime"]),
         tests(
             "CommandTests",
@@ -194,7 +202,7 @@ let package = Package(
             ["CivilTime", "MockServer", "Scheduler0API", "Scheduler0Client", "Scheduler0Testing", "WireJSON"]),
         tests("ScheduleLanguageTests", ["CivilTime", "ScheduleLanguage", "WireJSON"]),
         tests("PromptTests", ["CivilTime", "Cron", "ScheduleLanguage"]),
-        tests("SuggestionsTests", ["CivilTime", "Suggestions", "WireJSON"]),
+        tests("SuggestionsTests", ["CivilTime", "Scheduler0MockSuggestions", "WireJSON"]),
         tests("OpenAPIContractTests", ["OpenAPIContract", "WireJSON"]),
     ]
 )

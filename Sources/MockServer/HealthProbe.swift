@@ -1,5 +1,5 @@
+import Scheduler0MockUserInput
 import Sockets
-import UserInput
 
 /// Checks the health of a Scheduler0 server, whether it is a mock or a real one.
 ///

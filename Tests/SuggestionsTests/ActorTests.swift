@@ -1,4 +1,4 @@
-import Suggestions
+import Scheduler0MockSuggestions
 import Testing
 import WireJSON
 

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Suggestions
+@testable import Scheduler0MockSuggestions
 
 @Suite("Words and sentences of a message")
 struct MessageReaderTests {

@@ -1,5 +1,5 @@
 import CivilTime
-import Suggestions
+import Scheduler0MockSuggestions
 import Testing
 import WireJSON
 

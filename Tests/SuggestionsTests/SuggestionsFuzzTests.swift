@@ -1,6 +1,6 @@
 import CivilTime
+import Scheduler0MockSuggestions
 import SeededTesting
-import Suggestions
 import TestTraits
 import Testing
 import WireJSON

@@ -146,8 +146,9 @@ import Testing
     /// The pure modules stay pure.
     @Test func theCoreKnowsNoSocketsAndNoConcurrency() throws {
         let folders = [
-            "MockCore", "MockEngine", "APSchedulerTriggers", "Cron", "CivilTime", "ScheduleLanguage", "Suggestions",
-            "SweepPlanner", "HTTPSyntax", "OpenAPIContract", "Secrets", "WireJSON",
+            "MockCore", "MockEngine", "APSchedulerTriggers", "Cron", "CivilTime", "ScheduleLanguage",
+            "Scheduler0MockSuggestions",
+            "SweepPlanner", "HTTPSyntax", "OpenAPIContract", "Scheduler0MockSecrets", "WireJSON",
         ]
         for source in try folders.flatMap({ try Self.sources(under: "Sources/\($0)") }) {
             for (index, line) in source.lines.enumerated() {

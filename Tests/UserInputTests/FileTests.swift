@@ -1,5 +1,5 @@
+import Scheduler0MockUserInput
 import Testing
-import UserInput
 import WireJSON
 
 struct FileTests {

@@ -1,6 +1,6 @@
 import CivilTime
+import Scheduler0MockUserInput
 import Testing
-import UserInput
 
 struct ValueTests {
     @Test(arguments: [

@@ -1,4 +1,4 @@
-package import UserInput
+package import Scheduler0MockUserInput
 import WireJSON
 
 /// The contract violations that a user has accepted, identified by cause, so that only new ones fail a run.

@@ -1,6 +1,6 @@
 import HTTPSyntax
 package import OpenAPIContract
-package import UserInput
+package import Scheduler0MockUserInput
 package import WireJSON
 
 /// Checks recorded traffic: HAR 1.2, as browsers, proxies and HTTP tools write it.

@@ -1,6 +1,6 @@
 import CivilTime
 import HTTPSyntax
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// Reads the entries of a HAR file.

@@ -1,4 +1,4 @@
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// Lists the response fields that an OpenAPI document's schemas declare.

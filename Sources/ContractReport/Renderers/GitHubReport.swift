@@ -1,4 +1,4 @@
-import UserInput
+import Scheduler0MockUserInput
 
 /// The report for GitHub Actions: annotations for standard output, and Markdown for the step's summary.
 package struct GitHubReport: Sendable {

@@ -1,4 +1,4 @@
-import UserInput
+import Scheduler0MockUserInput
 
 /// Text made safe for XML 1.0 and HTML, as content and as an attribute's value.
 enum MarkupText {

@@ -1,4 +1,4 @@
-import UserInput
+import Scheduler0MockUserInput
 
 /// A string as one word of a POSIX shell, with no control characters in the written form.
 struct ShellWord {

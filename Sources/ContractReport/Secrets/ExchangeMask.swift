@@ -1,5 +1,5 @@
 import OpenAPIContract
-import Secrets
+import Scheduler0MockSecrets
 
 /// Masks the secrets in one request and its response. A secret found in any URL, header or body is hidden in all of
 /// them, because a server may quote the key that it rejects.

@@ -1,4 +1,4 @@
-import Secrets
+import Scheduler0MockSecrets
 
 /// Hides the secrets in what a log or a report shows. `SecretName` defines them, and `SecretWalk` finds them.
 package enum SecretMask {

@@ -1,4 +1,4 @@
-import Secrets
+import Scheduler0MockSecrets
 import WireJSON
 
 /// Builds short names for jobs. If a job's `data` is a JSON object, its label shows the fields that distinguish it from

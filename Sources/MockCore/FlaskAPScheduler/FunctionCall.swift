@@ -1,5 +1,5 @@
 import CivilTime
-import Secrets
+import Scheduler0MockSecrets
 import WireJSON
 
 /// The behaviour of a stubbed function. The mock never runs a job's Python code.

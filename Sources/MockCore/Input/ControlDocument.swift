@@ -1,5 +1,5 @@
 public import OpenAPIContract
-import UserInput
+import Scheduler0MockUserInput
 package import WireJSON
 
 /// The control API's OpenAPI document, `Control/control.json`, which defines its routes, parameters and bodies.

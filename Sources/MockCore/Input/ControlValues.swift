@@ -1,5 +1,5 @@
 public import CivilTime
-import UserInput
+import Scheduler0MockUserInput
 public import WireJSON
 
 /// Typed access to the values of a control request. They have been validated already, so no accessor throws.

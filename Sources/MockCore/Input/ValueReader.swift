@@ -1,6 +1,6 @@
 import CivilTime
 import OpenAPIContract
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// Validates a request's values against the schemas of an OpenAPI document. An error says where the value is, what was

@@ -1,4 +1,4 @@
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// The target to which `PUT /__admin/forwarding` redirects a world's webhooks. It is not part of the world's state.

@@ -1,5 +1,5 @@
 package import CivilTime
-import UserInput
+import Scheduler0MockUserInput
 
 /// The setting for how long a receiver may take to respond. Faults and sinks keep the real server's limit, so that a
 /// test which injects a timeout has the same result under a debugger.

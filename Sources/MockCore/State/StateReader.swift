@@ -1,6 +1,6 @@
 import CivilTime
 import Scheduler0API
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// Converts a value of a seed or state document to its stored form. An error names the value's JSON pointer.

@@ -1,4 +1,4 @@
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// The contents of a seed or state document. JSON text is parsed row by row, so that a large one needs little memory.

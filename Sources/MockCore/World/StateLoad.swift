@@ -1,5 +1,5 @@
 public import CivilTime
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// Loads the body of `PUT /__admin/state` into a temporary world. The target world keeps serving requests meanwhile,

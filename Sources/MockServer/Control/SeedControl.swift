@@ -1,5 +1,5 @@
 import MockCore
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// `POST /__admin/seed/reload`: a reset that first reads the seed file again.

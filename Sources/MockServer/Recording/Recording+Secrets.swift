@@ -1,6 +1,6 @@
 import MockCore
-import Secrets
-import UserInput
+import Scheduler0MockSecrets
+import Scheduler0MockUserInput
 import WireJSON
 
 extension Recording {

@@ -1,5 +1,5 @@
 import MockCore
-import Secrets
+import Scheduler0MockSecrets
 
 /// Assigns a distinct placeholder, or stand-in, to each secret that a user supplied. Asterisks would not do: in a
 /// replay the right password must still differ from a wrong one.

@@ -1,5 +1,5 @@
 import MockCore
-import Secrets
+import Scheduler0MockSecrets
 import WireJSON
 
 /// One place where a replayed body differs from the recorded one.

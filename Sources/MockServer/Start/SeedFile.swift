@@ -1,5 +1,5 @@
 package import MockCore
-package import UserInput
+package import Scheduler0MockUserInput
 
 /// The file behind `--seed-file`.
 package struct SeedFile {

@@ -1,6 +1,6 @@
 import MockCore
 import OpenAPIContract
-import Secrets
+import Scheduler0MockSecrets
 import SweepPlanner
 import Synchronization
 import WireJSON

@@ -1,5 +1,5 @@
 import MockCore
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 #if canImport(FoundationEssentials)

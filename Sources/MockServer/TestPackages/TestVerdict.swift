@@ -1,6 +1,6 @@
 import CivilTime
 import MockCore
-import Secrets
+import Scheduler0MockSecrets
 import SweepPlanner
 import WireJSON
 

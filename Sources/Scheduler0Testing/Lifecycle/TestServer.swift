@@ -1,8 +1,8 @@
 import Foundation
 import MockServer
+import Scheduler0MockUserInput
 import Sockets
 import Synchronization
-import UserInput
 
 /// The server that all tests of this process share.
 final class TestServer: Sendable {

@@ -1,4 +1,4 @@
-import Secrets
+import Scheduler0MockSecrets
 
 /// Why a test or a webhook handler failed.
 package struct TestFailure: Codable, Sendable {

@@ -1,4 +1,4 @@
-import Secrets
+import Scheduler0MockSecrets
 import WireJSON
 
 /// Removes the secrets from the rows of an export, and remembers where.

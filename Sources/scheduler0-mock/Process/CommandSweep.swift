@@ -1,7 +1,7 @@
 import ContractReport
 import MockServer
+import Scheduler0MockUserInput
 import SweepPlanner
-import UserInput
 
 /// The sweep of a command: carries out the runs that the planner asks for.
 struct CommandSweep {

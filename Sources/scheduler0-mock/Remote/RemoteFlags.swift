@@ -1,8 +1,8 @@
 import ArgumentParser
 import MockServer
 import OpenAPIContract
+import Scheduler0MockUserInput
 import Sockets
-import UserInput
 import WireJSON
 
 /// The options of the commands that control a running server.

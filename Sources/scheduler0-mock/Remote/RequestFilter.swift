@@ -1,5 +1,5 @@
 import ArgumentParser
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// The options of `tail` that select requests. Each is repeatable; a request must match one value of each.

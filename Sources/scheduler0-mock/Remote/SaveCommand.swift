@@ -3,7 +3,7 @@ import ContractReport
 import Logging
 import MockCore
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// `save`: writes the recording of a world of a running server.

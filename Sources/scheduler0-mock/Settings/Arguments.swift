@@ -4,7 +4,7 @@ package import ContractSuite
 public import Logging
 public import MockCore
 public import MockServer
-import UserInput
+import Scheduler0MockUserInput
 
 // How the values of the options are written on the command line and in the environment.
 

@@ -1,6 +1,6 @@
 import ArgumentParser
 import ContractReport
-import UserInput
+import Scheduler0MockUserInput
 
 #if canImport(FoundationEssentials)
     import FoundationEssentials

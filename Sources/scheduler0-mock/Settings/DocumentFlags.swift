@@ -3,7 +3,7 @@ import ContractReport
 import MockCore
 import MockServer
 import OpenAPIContract
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// The options of `contract` and `proxy` that choose the OpenAPI document, and the API's path prefix in the traffic.

@@ -1,7 +1,7 @@
 import ArgumentParser
 import MockCore
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 
 /// How the server and the application reach each other; `serve`, `exec` and `sweep` share these options.
 struct NetworkFlags: ParsableArguments {

@@ -1,6 +1,6 @@
 import ArgumentParser
 import MockCore
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// The option that names a profile file.

@@ -1,6 +1,6 @@
 import ArgumentParser
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 
 /// The options of `healthcheck` and `wait`.
 struct TargetFlags: ParsableArguments {

@@ -1,6 +1,6 @@
 import CivilTime
 import MockCore
-import UserInput
+import Scheduler0MockUserInput
 
 /// Examples for the error message about an invalid option value.
 enum ValueExamples {

@@ -2,7 +2,7 @@ import ArgumentParser
 import CivilTime
 import MockCore
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 
 /// The options that configure a world; `serve` and `exec` share them.
 struct WorldFlags: ParsableArguments {

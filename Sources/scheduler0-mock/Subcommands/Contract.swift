@@ -4,7 +4,7 @@ import ContractSuite
 import HTTPSyntax
 import MockCore
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 
 /// `contract`: checks a server, or recorded traffic, against the contract.
 struct Contract: ParsableCommand {

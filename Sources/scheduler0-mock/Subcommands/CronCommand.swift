@@ -2,7 +2,7 @@ import ArgumentParser
 import CivilTime
 import Cron
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 
 /// `cron next SPEC --timezone Z --from T --count N`: when a cron spec runs.
 ///

@@ -2,7 +2,7 @@ import ArgumentParser
 import CivilTime
 import MockCore
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// `prompt TEXT`: runs the schedule generator without a server, and prints its result as JSON.

@@ -3,8 +3,8 @@ import ContractReport
 import Logging
 import MockCore
 import MockServer
+import Scheduler0MockUserInput
 import SweepPlanner
-import UserInput
 import WireJSON
 
 /// `replay`: rebuilds a world from its recording.

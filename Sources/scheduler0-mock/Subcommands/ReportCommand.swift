@@ -2,7 +2,7 @@ import ArgumentParser
 import ContractReport
 import MockCore
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 import WireJSON
 
 /// `report`: merges the JSON reports of the parts of a test run. The pytest plugin ends a run with it.

@@ -2,7 +2,7 @@ import ArgumentParser
 import ContractReport
 import MockCore
 import MockServer
-import UserInput
+import Scheduler0MockUserInput
 
 /// A command with `--report`. It writes its reports even if it ends without a result, or CI would show those of an
 /// earlier run.

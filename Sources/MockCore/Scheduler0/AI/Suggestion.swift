@@ -1,5 +1,5 @@
 import CivilTime
-import Suggestions
+import Scheduler0MockSuggestions
 import WireJSON
 
 /// `/suggestions/analyze`, `/ai/suggestions/analyze` and `/ai/suggestions/time`. Read in source: server-behaviour 10.4, 10.5.

@@ -1,7 +1,7 @@
 import CivilTime
 import OpenAPIContract
-import Secrets
-import UserInput
+import Scheduler0MockSecrets
+import Scheduler0MockUserInput
 import WireJSON
 
 /// Makes the data of another person's job: the same shape and forms, with values that identify someone else.

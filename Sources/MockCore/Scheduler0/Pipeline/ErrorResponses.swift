@@ -1,5 +1,5 @@
 import Scheduler0API
-import Suggestions
+import Scheduler0MockSuggestions
 import WireJSON
 
 /// The status and message of each error response. The messages are the real server's where those are known.
