@@ -99,6 +99,25 @@ def record_data(program, target):
             (target / "next-two-days.json").write_text(json.dumps(next_two_days(url), indent=1) + "\n")
 
 
+def record_configured(program, target):
+    """Writes a database with settings from a seed, an option and a request. Records a restart without the option."""
+    job = {"id": "poll", "func": "tasks:poll", "trigger": "cron", "hour": 9, "executor": "slow", "jobstore": "durable"}
+    with tempfile.TemporaryDirectory() as folder:
+        seed, database = Path(folder, "seed.yaml"), Path(folder, "configured.db")
+        seed.write_text("extends: quickstart\nsettings: {profile: documented, flaskJobStores: [durable]}")
+        options = {"binary": str(program), "api_level": None, "database": database}
+        with Server(seed_file=seed, flask_executors="slow", now="2026-01-01", **options) as server:
+            server.world().settings(flask_timezone="Asia/Shanghai")
+            call(server.url, "POST", "/scheduler/jobs", job)
+        (target / "configured.db.gz").write_bytes(gzip.compress(database.read_bytes(), mtime=0))
+        with Server(profile="server", **options) as server:
+            server.world().settings()
+            server.world().advance(days=1)
+            call(server.url, "GET", "/scheduler/jobs")
+            recording = requests.get(f"{server.url}/__admin/recording", timeout=60)
+            (target / "recordings/restart.json").write_bytes(recording.content)
+
+
 def main(name, checkout):
     target = RELEASES / name
     target.mkdir(parents=True, exist_ok=True)
@@ -107,6 +126,7 @@ def main(name, checkout):
     record_data(program, target)
     (target / "seed.json").write_bytes((checkout / "Fixtures/seeds/quickstart.json").read_bytes())
     record_runs(checkout, target)
+    record_configured(program, target)
     for kind, lister in LISTERS.items():
         listed = {line for file in RELEASES.glob(f"*/{kind}.txt") for line in file.read_text().splitlines()}
         with (target / f"{kind}.txt").open("a") as file:

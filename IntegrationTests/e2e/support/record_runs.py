@@ -137,7 +137,8 @@ def record_tests(checkout, program, target):
         Path(folder, "application.py").write_text(APPLICATION)
         Path(folder, "test_release.py").write_text(TESTS)
         Path(folder, "test_events.py").write_text(EVENTS)
-        Path(folder, "test_scenarios.py").write_text(Path(__file__).with_name("recorded_scenarios.py").read_text())
+        for file in Path(__file__).parent.glob("recorded_*.py"):
+            Path(folder, file.name.replace("recorded", "test")).write_text(file.read_text())
         Path(folder, "seed.yaml").write_text(SEED)
         assert subprocess.run([*pytest, *options], cwd=folder, env=environment).returncode == 1
         (target / "recordings").mkdir(exist_ok=True)
