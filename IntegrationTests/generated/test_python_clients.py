@@ -10,6 +10,7 @@ import re
 import sys
 import typing
 
+import msgspec
 import pytest
 from documents import CALLS, DOCUMENTS, ROOT
 
@@ -139,3 +140,13 @@ def test_the_models_of_datamodel_code_generator_import(name, succeed, tmp_path):
     options += ["--formatters", "builtin", "--output", "models.py"]
     succeed(tmp_path, sys.executable, "-m", "datamodel_code_generator", *options)
     succeed(tmp_path, sys.executable, "-c", "import models")
+
+
+def test_the_msgspec_models_decode_the_ai_settings(succeed, tmp_path, monkeypatch):
+    options = ["--input", DOCUMENTS["scheduler0"], "--input-file-type", "openapi", "--formatters", "builtin"]
+    options += ["--output-model-type", "msgspec.Struct", "--output", "structs.py"]
+    succeed(tmp_path, sys.executable, "-m", "datamodel_code_generator", *options)
+    monkeypatch.syspath_prepend(tmp_path)
+    sent = {"account_id": 123, "openai_api_key": "•", "anthropic_api_key": "", "bedrock_secret_key": None}
+    settings = msgspec.json.decode(json.dumps(sent), type=importlib.import_module("structs").AISettings)
+    assert msgspec.to_builtins(settings) == sent
