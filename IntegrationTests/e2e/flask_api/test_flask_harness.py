@@ -42,8 +42,8 @@ for method, path, body in json.loads(sys.argv[1]):
 """
 
 
-def under(prefix):
-    return [(method, prefix + path, body) for method, path, body in CORRECT]
+def under(prefix, calls=CORRECT):
+    return [(method, prefix + path, body) for method, path, body in calls]
 
 
 def failure_report(world):
@@ -56,7 +56,7 @@ def execute(cli):
 
 
 def test_correct_requests_pass_every_gate_under_another_prefix(execute):
-    gates = ["--strict-requests", "--strict-contract", "--fail-on-ignored", "--min-operations=100"]
+    gates = ["--strict-requests", "--strict-contract", "--fail-on-ignored", "--fail-on-hazards", "--min-operations=100"]
     done = execute(under("/cron"), FLASK, "--flask-prefix=/cron", *gates)
     assert done.returncode == 0, done.stderr
     assert "13 of 13 operations" in done.stderr
@@ -81,6 +81,32 @@ def test_without_the_option_a_wrong_request_is_only_a_warning(execute, cli, tmp_
         assert "0 of 79 operations" in done.stderr
 
 
+def test_a_job_that_the_library_rejects_is_a_hazard(execute, tmp_path):
+    mistakes = [{"misfireGraceTime": 5}, {"hours": 2}, {"hour": 25}, {"timezone": "Mars"}, {"jobstore": "other"}]
+    calls = [("POST", "/jobs", {**JOB, **fields}) for fields in [*mistakes, {}]]
+    calls = under("/scheduler", [*calls, ("PATCH", "/jobs/tea", {"trigger": "cron", "hour": 25})])
+    assert execute(calls, FLASK, "--fail-on-hazards", "--report=json=r.json").returncode == 1
+    findings = json.loads((tmp_path / "r.json").read_text())["findings"]
+    assert [each["cause"].split()[0] for each in findings] == ["rejected-job"] * 6
+    accepted = [FLASK, "--fail-on-hazards", "--accept-difference=rejected-job"]
+    for options in [[FLASK, "--strict-requests", "--fail-on-ignored"], ["--fail-on-hazards"], accepted]:
+        done = execute(calls, *options)
+        assert done.returncode == 0 and "misfireGraceTime is neither" in done.stderr
+        assert ("pass --api flask-apscheduler" in done.stderr) == (FLASK not in options)
+
+
+def test_another_500_is_no_hazard(execute):
+    calls = [
+        ("PUT", "/__admin/functions/tasks:tea", {"result": "raises"}),
+        ("PUT", "/__admin/functions/tasks:gone", {"result": "missing"}),
+        ("PUT", "/__admin/faults/status", {"status": 500, "times": 1}),
+        *[("POST", "/scheduler/jobs", job) for job in [JOB, JOB, JOB, {**JOB, "func": "tasks:gone"}]],
+        *[("POST", f"/scheduler/{path}", None) for path in ["jobs/tea/run", "shutdown", "pause"]],
+    ]
+    done = execute(calls, FLASK, "--fail-on-hazards")
+    assert done.returncode == 0, done.stderr
+
+
 def test_report_merges_runs_of_one_api_only(execute, cli):
     execute(under("/scheduler")[:10], FLASK, "--report=json=a.json")
     execute(under("/scheduler")[10:], FLASK, "--report=json=b.json")
@@ -94,10 +120,14 @@ def test_report_merges_runs_of_one_api_only(execute, cli):
 
 def test_pytest_checks_the_chosen_api(pytester):
     pytester.makepyfile(f"""
-        import requests
+        import pytest, requests
 
         def test_invalid(scheduler0_mock):
             requests.post(scheduler0_mock.url + "/scheduler/jobs", json={INVALID[2]!r})
+
+        @pytest.mark.scheduler0_mock(strict=False)
+        def test_rejected_on_purpose(scheduler0_mock):
+            assert requests.post(scheduler0_mock.url + "/scheduler/jobs", json={JOB | {"hour": 25}}).status_code == 500
 
         def test_decoded_prefers_the_chosen_api(scheduler0_mock):
             job = requests.post(scheduler0_mock.url + "/scheduler/jobs", json={{"id": "a", "func": "t:a"}}).json()
@@ -106,8 +136,8 @@ def test_pytest_checks_the_chosen_api(pytester):
     """)
     pytester.makeini("[pytest]\nscheduler0_mock_api = flask-apscheduler")
     options = ["--scheduler0-mock-min-operations=8", "--scheduler0-mock-skip-operation=pauseJob"]
-    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", *options)
-    result.assert_outcomes(passed=1, failed=1)
+    result = pytester.runpytest_subprocess("--scheduler0-mock-strict", "--scheduler0-mock-fail-on-hazards", *options)
+    result.assert_outcomes(passed=2, failed=1)
     result.stdout.fnmatch_lines(["FAILED *test_invalid*"])
     assert "1 of 13 operations" in result.stdout.str() and "is below" not in result.stdout.str()
 

@@ -3,6 +3,7 @@ package enum Hazard: String, CaseIterable, Sendable {
     case oldPath = "old-path"
     case lostWrite = "lost-write"
     case missingHandler = "missing-handler"
+    case rejectedJob = "rejected-job"
     /// Its findings have the kind `route`, because it is also a violation of the OpenAPI document.
     case unknownRoute = "unknown-route"
 

@@ -37,11 +37,11 @@ struct FindingText {
 
     /// What to do about it, where that is known.
     var advice: String? {
-        if let summary = finding.summary { return summary.advice.map(PlainText.oneLine) }
         if let api = finding.uncheckedAPI {
             return "This run checks another API. To check this one, pass --api \(api) to exec, or set "
                 + "SCHEDULER0_MOCK_API=\(api) for the tests."
         }
+        if let summary = finding.summary { return summary.advice.map(PlainText.oneLine) }
         if let fault = finding.fault { return GatewayText(fault, finding, coverage).advice }
         guard finding.violations.first?.keyword == "once" else { return nil }
         return "send it from either the server or the gateway, not both"

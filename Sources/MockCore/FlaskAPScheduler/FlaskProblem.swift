@@ -8,7 +8,14 @@ struct FlaskProblem: Error {
     let words: String
     let response: HTTPResponse
 
-    private init(_ words: String, status: Int = 500, plainly: String? = nil) {
+    /// The 500 for a job that is invalid.
+    private init(_ words: String, plainly: String? = nil) {
+        var response = FlaskProblem(words, status: 500).response
+        response.notes.rejectsJob = true
+        self.init(words, plainly: plainly, response)
+    }
+
+    private init(_ words: String, status: Int, plainly: String? = nil) {
         self.init(words, plainly: plainly, .flask(["error_message": .string(words)], status: status))
     }
 
@@ -59,7 +66,8 @@ extension FlaskProblem {
     static func notRunning(status: Int) -> FlaskProblem { FlaskProblem("Scheduler is not running", status: status) }
     static func shutdownBody(type: String) -> FlaskProblem {
         FlaskProblem(
-            "'\(type)' object has no attribute 'get'", plainly: "the body must be an object, such as {\"wait\": false}")
+            "'\(type)' object has no attribute 'get'", status: 500,
+            plainly: "the body must be an object, such as {\"wait\": false}")
     }
     static func unknownJob(_ id: String) -> FlaskProblem { FlaskProblem("Job \(id) not found", status: 404) }
     static func jobExists(_ id: String) -> FlaskProblem { FlaskProblem("Job \(id) already exists.", status: 409) }
@@ -74,7 +82,7 @@ extension FlaskProblem {
             "'No such job store: \(name)'", plainly: "the job store \"\(name)\" is not in the setting flaskJobStores")
     }
     static func functionRaised(_ message: String) -> FlaskProblem {
-        FlaskProblem(message, plainly: "the function is stubbed to raise an exception")
+        FlaskProblem(message, status: 500, plainly: "the function is stubbed to raise an exception")
     }
 }
 
@@ -128,7 +136,7 @@ extension FlaskProblem {
     static let invalidReference = FlaskProblem("Invalid reference", plainly: wantedFunction)
     static let emptyModuleName = FlaskProblem("Empty module name", plainly: wantedFunction)
     static func unknownFunction(_ name: String) -> FlaskProblem {
-        FlaskProblem("Error resolving reference \(name): could not import module")
+        FlaskProblem("Error resolving reference \(name): could not import module", status: 500)
     }
     static func notIterable(type: String) -> FlaskProblem {
         FlaskProblem("'\(type)' object is not iterable", plainly: "args must be a list, kwargs an object")

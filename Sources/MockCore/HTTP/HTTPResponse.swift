@@ -70,6 +70,8 @@ public struct Notes: Sendable {
     package var isBeyondTheDocument = false
     /// One line of advice on what a rejected request probably meant.
     public internal(set) var hint: String?
+    /// Whether the response looks like a server error, although the client has sent an invalid job. `hint` says why.
+    package internal(set) var rejectsJob = false
     /// The IDs of the jobs that have already been created when `POST /jobs` responds.
     var createdJobs: [Int64] = []
 

@@ -16,15 +16,24 @@ extension RequestRow {
         // it.
         if api == reported || !isInAPI && api == .standard {
             let checked = addingResponse(to: checkedRequest(request, of: reported))
-            return (checked, findings(checked))
+            return (checked, findings(checked, of: request))
         }
         let reason = "requests to the \(api.title) API (its responses are validated)"
         let counted = addingResponse(to: CheckedExchange(unchecked: reason))
-        var warnings = findings(checkedRequest(request, of: api)).filter { $0.kind != .ignored }
+        var warnings = findings(checkedRequest(request, of: api), of: request).filter { $0.kind != .ignored }
         for index in warnings.indices {
             (warnings[index].uncheckedAPI, warnings[index].severity) = (api.rawValue, .warning)
         }
         return (counted, findings(counted) + warnings)
+    }
+
+    /// A rejected job is a hazard only if the OpenAPI document does not already say what is wrong with it.
+    private func findings(_ checked: CheckedExchange, of request: APIRequest) -> [Finding] {
+        let found = findings(checked)
+        guard let hazard = rejectedJobFinding(request), !found.contains(where: { $0.kind == .request }) else {
+            return found
+        }
+        return found + [hazard]
     }
 
     private func findings(_ checked: CheckedExchange) -> [Finding] {

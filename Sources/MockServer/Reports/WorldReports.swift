@@ -82,7 +82,8 @@ final class WorldReports: WorldObserver {
     private func add(_ found: Finding, to reports: [LiveReport], of test: Test) -> ReportedFinding {
         var finding = found
         finding.source = test.name
-        let isAllowed = test.allowsInvalidRequests && [.request, .route].contains(finding.kind)
+        let isInvalidRequest = [.request, .route].contains(finding.kind) || finding.name == Hazard.rejectedJob.rawValue
+        let isAllowed = test.allowsInvalidRequests && isInvalidRequest
         if isAllowed || finding.name.map(test.acceptedDifferences.contains) == true { finding.severity = .accepted }
         for report in reports { report.add(finding) }
         return ReportedFinding(finding: finding, reports: reports)

@@ -16,7 +16,7 @@ struct VerdictFlags: ParsableArguments {
     @Flag(help: "Exit 1 if a request violated the OpenAPI document.")
     var strictRequests = false
 
-    @Flag(help: "Exit 1 for an old path, an unknown route, a write lost at a follower, or a missing webhook handler.")
+    @Flag(help: "Exit 1 for an old path, an unknown route, a lost write, a rejected job or a missing webhook handler.")
     var failOnHazards = false
 
     @OptionGroup var ignored: IgnoredInputFlags
