@@ -27,6 +27,8 @@ enum OldRule {
     case noLenientGoTimes
     /// A manual run counted as a retry of a run that had failed at the same instant.
     case runsOfOneInstantMerge
+    /// A world whose seed had no System account never got one.
+    case systemAccountStaysMissing
 
     /// The last revision of recordings that were made under this rule.
     fileprivate var lastRevision: Int {
@@ -36,6 +38,7 @@ enum OldRule {
         case .reportsAreOnlyAdded, .reportsChangeAnyJob, .ownNodeStays: 2
         case .restoresForgetBackups, .noReportOrBackupQuirks: 2
         case .sinksHaveOneAddress, .noLenientGoTimes, .runsOfOneInstantMerge: 3
+        case .systemAccountStaysMissing: 4
         }
     }
 }

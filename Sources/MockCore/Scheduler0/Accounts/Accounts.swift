@@ -14,13 +14,14 @@ enum Accounts {
     /// The account every cluster has. Read in source: server-behaviour 9.1.
     static let systemID: Int64 = 1
     static let systemExecutionCount: Int64 = 9_999_999_999
+    private static let systemFeatures = Feature.allCases.filter { $0 != .teamMembers }
 
-    /// The seed of an empty world. It has only the System account, with every feature except team_members.
+    /// The seed of an empty world. It has only the System account.
     static var systemSeed: JSON {
         [
             "accounts": [["id": .int(systemID), "name": "System", "executionCount": .int(systemExecutionCount)]],
             "accountFeatures": .array(
-                Feature.allCases.filter { $0 != .teamMembers }.map {
+                systemFeatures.map {
                     ["accountId": .int(systemID), "featureId": .int($0.rawValue)]
                 }),
         ]
@@ -42,15 +43,40 @@ enum Accounts {
 
     private static func create(_ request: Request) throws -> HTTPResponse {
         let name = try name(request)
-        let now = request.now
-        let reset = now.addingMonth()
-        let id = try request.db.insert(
-            """
-            INSERT INTO accounts (name, date_created, execution_count, tokens, count_modified, next_reset_date,
-                ai_period_start) VALUES (?, ?, ?, 0, ?, ?, ?)
-            """, [name, now, Quota(api: request.api, db: request.db).ordinary, now, reset, now])
-        try Housekeeping.setReset(ofAccount: id, at: reset, api: request.api, db: request.db)
+        let (api, db) = (request.api, request.db)
+        // The first account would otherwise get the System account's ID, and with it that account's rules.
+        if try db.count("SELECT EXISTS (SELECT 1 FROM accounts)") == 0 { try provideSystemAccount(api: api, db: db) }
+        let id = try insert(name: name, executions: Quota(api: api, db: db).ordinary, at: request.now, api: api, db: db)
         return .success(try json(id, request), status: 201)
+    }
+
+    /// Creates the System account if the seed had none. This happens only when it is needed, so that a world otherwise
+    /// has exactly the accounts of its seed.
+    static func provideSystemAccount(api: Scheduler0, db: Database) throws {
+        guard case .none = try level(of: systemID, db), !api.options.usesOldRule(.systemAccountStaysMissing) else {
+            return
+        }
+        try api.engine.transaction(db) {
+            let now = api.engine.clock.now
+            _ = try insert(id: systemID, name: "System", executions: systemExecutionCount, at: now, api: api, db: db)
+            for feature in systemFeatures {
+                try db.run(
+                    "INSERT INTO account_features (account_id, feature_id) VALUES (?, ?)", [systemID, feature.rawValue])
+            }
+        }
+    }
+
+    private static func insert(
+        id: Int64? = nil, name: String, executions: Int64, at now: Instant, api: Scheduler0, db: Database
+    ) throws -> Int64 {
+        let reset = now.addingMonth()
+        let id = try db.insert(
+            """
+            INSERT INTO accounts (id, name, date_created, execution_count, tokens, count_modified, next_reset_date,
+                ai_period_start) VALUES (?, ?, ?, ?, 0, ?, ?, ?)
+            """, [id, name, now, executions, now, reset, now])
+        try Housekeeping.setReset(ofAccount: id, at: reset, api: api, db: db)
+        return id
     }
 
     private static func get(_ request: Request) throws -> HTTPResponse {
@@ -179,6 +205,7 @@ enum Accounts {
     }
 
     static func mustExist(_ id: Int64, _ request: Request) throws {
+        if id == systemID { try provideSystemAccount(api: request.api, db: request.db) }
         guard try level(of: id, request.db) != nil else { throw Problem.accountUnknown }
     }
 

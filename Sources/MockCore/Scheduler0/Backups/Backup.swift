@@ -120,6 +120,7 @@ struct Backup {
         if let known = try StoredTask.find(task.requestID, db) {
             return try queue.end(known, .success, output: "Restore completed")
         }
+        if task.accountID == Accounts.systemID { try Accounts.provideSystemAccount(api: api, db: db) }
         try db.run(
             """
             INSERT INTO tasks (id, request_id, account_id, service, input, output, state, date_created, date_modified)

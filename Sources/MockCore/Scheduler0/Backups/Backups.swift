@@ -51,7 +51,10 @@ enum Backups {
 
     /// The account that the task belongs to.
     private static func owner(_ request: Request) throws -> Int64 {
-        guard let named = request.account?.id, named != Accounts.systemID else { return Accounts.systemID }
+        guard let named = request.account?.id, named != Accounts.systemID else {
+            try Accounts.provideSystemAccount(api: request.api, db: request.db)
+            return Accounts.systemID
+        }
         // A seed may lack the System account.
         guard case .some = try Accounts.level(of: Accounts.systemID, request.db) else { return named }
         return request.api.markTriggered(.backupsBelongToSystem) ? Accounts.systemID : named

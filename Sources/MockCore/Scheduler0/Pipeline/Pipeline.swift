@@ -111,6 +111,9 @@ extension Scheduler0 {
             if let scope = route.scope, !caller.may(scope) { throw Problem.missingScope(scope) }
         }
         if let response = gate(route, call) { return .refused(response) }
+        if caller.mayNameAnyAccount, call.header("X-Account-ID").flatMap(Int64.init(goUnsigned:)) == Accounts.systemID {
+            try Accounts.provideSystemAccount(api: self, db: db)
+        }
         let account = try account(of: call, for: route, db: db)
         return .admitted(
             Request(
