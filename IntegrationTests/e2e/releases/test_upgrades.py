@@ -110,6 +110,17 @@ def test_a_released_backup_is_restored(release, tmp_path, in_file):
         assert {task["state"] for task in server.world().state()["asyncTasks"]} == {2}
 
 
+def test_a_database_without_the_sources_of_its_settings_keeps_them_and_its_jobs(tmp_path):
+    unpack(RELEASES / "48bf352", tmp_path)
+    stored = {"profile": "documented", "flaskJobStores": ["durable"], "flaskTimezone": "Asia/Shanghai"}
+    with serve(database=tmp_path / "configured.db", profile="server") as server:
+        assert known_fields(server.world().settings(), stored) == stored
+        assert server.world().advance(days=1).fired == 0
+    assert "--profile has no effect" in server.log
+    with serve(database=tmp_path / "configured.db", flask_executors="slow") as server:
+        assert server.world().advance(days=1).succeeded == 1
+
+
 def test_the_original_is_kept_and_no_other_file_is_replaced(tmp_path):
     original = sql(unpack(FORMAT_1, tmp_path / "original"))
     (tmp_path / "world.db.format1").write_text("an earlier copy")

@@ -37,6 +37,11 @@ protocol MockedAPI: AnyObject {
     func reload(_ db: Database) throws
     /// Replans jobs after the clock was set. An advance does not call this.
     func clockChanged(from before: Instant, _ db: Database) throws
+    /// After a restart, takes the stored jobs that cannot run under the new options out of the agenda. They would
+    /// otherwise end when they are due, only because an option was forgotten.
+    func holdUnrunnableJobs(_ db: Database) throws
+    /// Plans the held jobs that can run under the current settings.
+    func releaseHeldJobs(_ db: Database) throws
 
     // MARK: State document
 
@@ -79,7 +84,6 @@ protocol MockedAPI: AnyObject {
 
 extension MockedAPI {
     func controlID(ofJobNamed name: String, _ db: Database) throws -> String? { nil }
-    func stateNotices(_ db: Database) throws -> [String] { [] }
     func unsentWebhookNotices(_ db: Database) throws -> [String] { [] }
 }
 

@@ -43,6 +43,7 @@ package struct SettingsControl {
                     try api.checkSpecs(db)
                     if api.quirks != before.chosenQuirks { try Planner(api: api, db: db).planAgain() }
                     if change.has("executionQuota") { try Quota(api: api, db: db).applySetting() }
+                    try world.releaseHeldJobs(db)
                     try WorldSettings.keep(change, of: world, db)
                 }
             }

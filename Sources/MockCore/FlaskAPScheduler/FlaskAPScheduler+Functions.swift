@@ -48,6 +48,14 @@ extension FlaskAPScheduler {
         }
     }
 
+    /// The newest logged call for each job ID. Unlike a job's schedule, the log also has its manual runs.
+    func lastCalls(_ db: Database) throws -> [String: PastRun] {
+        let calls = try db.all(
+            "SELECT job_id, at, failed FROM flask_calls WHERE id IN (SELECT MAX(id) FROM flask_calls GROUP BY job_id)"
+        ) { ($0[0] as String, PastRun(at: $0[1], succeeded: !($0[2] as Bool), attempts: 1)) }
+        return Dictionary(calls) { first, _ in first }
+    }
+
     private enum CallColumn: Int, SelectedColumn {
         case id, at, `func`, jobID, args, kwargs
     }

@@ -39,19 +39,28 @@ extension FlaskAPScheduler: MockedAPI {
 
     func listJobs(limit: Int64, _ db: Database) throws -> (total: Int64, jobs: [JobSummary]) {
         let jobs = try FlaskPlanner(api: self, db: db).jobs()
-        return (Int64(jobs.count), try jobs.prefix(Int(limit)).map { try summary($0, db) })
+        let calls = try lastCalls(db)
+        return (Int64(jobs.count), try jobs.prefix(Int(limit)).map { try summary($0, lastCall: calls[$0.id], db) })
     }
 
-    private func summary(_ job: FlaskJob, _ db: Database) throws -> JobSummary {
+    private func summary(_ job: FlaskJob, lastCall: PastRun?, _ db: Database) throws -> JobSummary {
         let trigger = (try? JSON.parse(job.trigger)) ?? .null
         let reason = try FlaskRuns(api: self, db: db).reason(job.number)
         let schedule = try Schedules(engine: engine, db: db, source: jobSource).find(job: job.number)
-        let isWaiting = state != .running && (job.nextRun != nil || job.state == .pending)
         return JobSummary(
             id: .string(FlaskRuns.prefix + job.id), data: job.name, spec: job.function,
             words: SpecWords.words(trigger: trigger), timezone: trigger["timezone"]?.stringValue ?? "UTC",
-            isActive: reason != "inactive", next: schedule?.dueAt, reason: reason, last: schedule?.last,
-            details: job.details, blockedBy: isWaiting ? "the scheduler is \(state.rawValue)" : nil)
+            isActive: reason != "inactive", next: schedule?.dueAt, reason: reason, last: lastCall ?? schedule?.last,
+            details: job.details, blockedBy: try obstacle(to: job, db))
+    }
+
+    /// Why a job that is not paused itself does not run.
+    private func obstacle(to job: FlaskJob, _ db: Database) throws -> String? {
+        if state != .running, job.nextRun != nil || job.state == .pending {
+            return "the scheduler is \(state.rawValue)"
+        }
+        let isHeld = try !settings.hasExecutor(job.executor) && isMissingFromAgenda(job, db)
+        return isHeld ? "its executor is not configured" : nil
     }
 
     /// Pauses or resumes the job. Resuming a job that has no further run removes it.
@@ -64,7 +73,7 @@ extension FlaskAPScheduler: MockedAPI {
         }
         let request = FlaskRequest(api: self, db: db, id: id, body: .none)
         _ = try status == "active" ? FlaskJobs.resume(request) : FlaskJobs.pause(request)
-        return try FlaskJob.find(number: job, db).map { try summary($0, db) }
+        return try FlaskJob.find(number: job, db).map { try summary($0, lastCall: lastCalls(db)[id], db) }
     }
 
     func nextRuns(of job: Int64, count: Int, _ db: Database) throws -> (reason: String?, runs: [Instant]) {
@@ -81,15 +90,7 @@ extension FlaskAPScheduler: MockedAPI {
     }
 
     func stateNotices(_ db: Database) throws -> [String] {
-        [schedulerNotice, try missingExecutorNotice(db)].compactMap(\.self)
-    }
-
-    private func missingExecutorNotice(_ db: Database) throws -> String? {
-        let used = try db.all("SELECT DISTINCT executor FROM flask_jobs ORDER BY executor") { $0[0] as String }
-        let missing = used.filter { !settings.hasExecutor($0) }.map { "\"\($0)\"" }
-        guard !missing.isEmpty else { return nil }
-        return "Flask-APScheduler jobs whose executor is not configured are removed when they are due: "
-            + "add \(missing.joined(separator: ", ")) to --flask-executors or the setting flaskExecutors"
+        try [schedulerNotice].compactMap(\.self) + missingExecutorNotices(db)
     }
 
     private var schedulerNotice: String? {

@@ -113,6 +113,7 @@ struct FlaskJobChanges {
         let nextRun = try next.map { try FlaskJobOptions.nextRun($0, in: request.api.zone) }
         guard rest.isEmpty else { throw FlaskProblem.notModifiable(rest.keys) }
         if let nextRun { try request.set(nextRun: nextRun, of: &changed) } else { try changed.save(request.db) }
+        if changed.executor != job.executor { try request.api.release(changed, request.db) }
         job = changed
     }
 }

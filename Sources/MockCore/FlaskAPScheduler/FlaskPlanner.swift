@@ -52,7 +52,7 @@ struct FlaskPlanner {
 
     /// Puts the job's next run into the agenda. Nothing falls due while the scheduler is paused or stopped.
     func plan(_ job: FlaskJob) throws {
-        let isAwake = api.state == .running && job.state == .taken
+        let isAwake = try api.state == .running && job.state == .taken && !api.mustHold(job, db)
         let next = isAwake ? job.nextRun.flatMap(FlaskJob.moment).map(\.due) : nil
         try schedules.change(job: job.number, next: next, version: 1)
     }

@@ -86,6 +86,7 @@ final class FlaskRuns: JobSource {
     /// A missing job counts as completed, because a job is deleted after its last run.
     func reason(_ job: Int64) throws -> String? {
         guard let stored = try FlaskJob.find(number: job, db) else { return "completed" }
+        if !api.settings.hasExecutor(stored.executor), try api.isMissingFromAgenda(stored, db) { return "inactive" }
         if api.state == .running, stored.state == .taken, stored.nextRun != nil { return nil }
         return FlaskPlanner(api: api, db: db).firstRun(of: stored) == nil ? "ended" : "inactive"
     }

@@ -7,8 +7,9 @@ package import WireJSON
 package struct SettingsLayers: Sendable {
     /// The settings from the profile file and the command line. The initial seed cannot change them.
     var commandLine: JSON = [:]
-    /// The settings that the world had stored before a state document was loaded into it.
-    var inherited: JSON = [:]
+    /// The settings that the world had stored before a state document was loaded into it. This is nil for the
+    /// initial seed.
+    var inherited: StoredSettings?
     /// The settings that take precedence over those of a state document that is being loaded.
     var overrides: JSON = [:]
 
@@ -27,14 +28,21 @@ package struct SettingsLayers: Sendable {
     ///
     /// - Parameter changed: The changes made at run time, which are kept when the initial seed is loaded again at
     ///   another date.
-    func resolve(seed: JSON, changed: JSON) -> JSON {
+    func resolve(seed: JSON, changed: JSON) -> StoredSettings {
+        guard let inherited else {
+            var stored = StoredSettings(seed: seed, changes: changed)
+            stored.resolve(commandLine: commandLine)
+            return stored
+        }
         // A saved state has complete settings, so it inherits none. Quirks that were switched since it was saved are
         // thereby reset.
         let isComplete = ["apiLevel", "profile", "quirks", "deliveries"].allSatisfy { seed[$0] != nil }
-        return Self.resolve([isComplete ? [:] : inherited, Self.removing(commandLine, from: seed), overrides, changed])
+        var stored = isComplete ? StoredSettings() : inherited
+        stored.change(Self.resolve([seed, overrides]))
+        return stored
     }
 
-    private static func removing(_ stronger: JSON, from layer: JSON) -> JSON {
+    static func removing(_ stronger: JSON, from layer: JSON) -> JSON {
         var rest = layer.objectValue ?? [:]
         for (name, value) in stronger.objectValue ?? [:] {
             guard let own = rest[name] else { continue }

@@ -27,6 +27,10 @@ public struct WorldOptions: Sendable {
         case frozen(Instant)
     }
 
+    package enum ClockOption: Sendable {
+        case clock, now
+    }
+
     public enum Deliveries: String, CaseIterable, Sendable {
         /// Webhooks are really sent.
         case live
@@ -50,6 +54,8 @@ public struct WorldOptions: Sendable {
     /// The seed from which the world's keys, secrets, request IDs and random faults are derived.
     public var randomSeed: UInt64 = 0
     public var leaseTTL = Span.minutes(5)
+    /// Whether the command line has set `leaseTTL`.
+    package var isLeaseTTLChosen = false
     /// The setting `leaseTtl`, which overrides the server's `leaseTTL` in one world.
     var leaseTTLSetting: Span?
     /// The origin that receives all webhooks in place of their own, without a trailing slash.
@@ -61,6 +67,8 @@ public struct WorldOptions: Sendable {
     /// Whether a response with a contract violation is replaced by a 500.
     public var strictContract = false
     public var clock = ClockSetting.real
+    /// The command-line option that has set `clock`, if any.
+    package var clockOption: ClockOption?
     public var deliveries = Deliveries.live
     /// The time zone of the Flask-APScheduler scheduler.
     public var flaskTimezone = Zone.utc

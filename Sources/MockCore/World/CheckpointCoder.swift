@@ -14,7 +14,7 @@ package final class CheckpointCoder {
     package init(options: WorldOptions, wall: Instant) {
         var options = options
         // The settings of a saved state are final.
-        options.layers = SettingsLayers()
+        options.layers = SettingsLayers(inherited: StoredSettings())
         self.options = options
         self.wall = wall
     }

@@ -36,12 +36,8 @@ extension World {
             } else {
                 try reload(db)
                 try resume(db)
-                // A new world is not checked, because a test may give it other settings.
-                for api in apis { shared.hints += try api.stateNotices(db) }
-                if case .document(_, let name) = options.seed {
-                    shared.hints.append("the seed \(name) has no effect: the database already has data")
-                }
             }
+            shared.hints += IgnoredOptions(world: self, isResumed: !isNew).warnings
             try checkForwardPath(db)
             return isNew
         }
@@ -54,7 +50,7 @@ extension World {
     /// seed, and the world keeps its faults, its term and its settings.
     func resetToSeed(clock: WorldClock.Mode? = nil) throws {
         let faults = engine.faults
-        let settings = try clock.map { _ in try engine.store.access { db in try WorldSettings.stored(db, engine) } }
+        let settings = try clock.map { _ in try engine.store.access { try WorldSettings.stored($0, engine).changes } }
         let elections = try clock.map { _ in
             try engine.store.access { try Raft(engine: engine, db: $0).pastElections() }
         }
@@ -151,6 +147,8 @@ extension World {
         try Muting(api: scheduler0, db: db).reload()
     }
 
+    func releaseHeldJobs(_ db: Database) throws { for api in apis { try api.releaseHeldJobs(db) } }
+
     private func storedFaults(_ db: Database) throws -> [ActiveFault] {
         let rows = try engine.value("faults", db).map { try JSON.parse($0) }?.arrayValue ?? []
         return try rows.map(FaultReader(world: self).read(row:))
@@ -162,11 +160,13 @@ extension World {
     private func resume(_ db: Database) throws {
         if case .frozen(let instant) = options.clock, !engine.clock.isFrozen { engine.clock.set(.frozen(instant)) }
         try engine.transaction(db) {
-            // A command-line option overrides the limit that is stored in the database.
-            if options.executionQuota != nil { try WorldSettings.forget("executionQuota", of: self, db) }
-            if options.webhookTimeout != nil { try WorldSettings.forget("webhookTimeout", of: self, db) }
+            try WorldSettings.applyCommandLine(of: self, db)
             try Quota(api: scheduler0, db: db).applySettingIfChanged()
+            for api in apis { try api.holdUnrunnableJobs(db) }
+            try releaseHeldJobs(db)
         }
+        // A new world is not checked, because a test may give it other settings.
+        for api in apis { shared.hints += try api.stateNotices(db) }
         let faults = engine.faults.active.filter { $0.left(at: engine.clock.latest) != 0 }.map(\.name)
         if !faults.isEmpty {
             shared.hints.append(

@@ -5,7 +5,8 @@ extension World {
     func restore(_ backup: Database, into db: Database) throws {
         guard scheduler0.markTriggered(.restoreKeepsClock) else {
             try backup.copy(to: db)
-            return try reload(db)
+            try reload(db)
+            return try engine.transaction(db) { try releaseHeldJobs(db) }
         }
         // The changes are made in a temporary copy, so that a failure leaves the world as it was.
         let merged = try Database(path: "")
@@ -23,6 +24,7 @@ extension World {
         try engine.transaction(db) {
             // The real server does not keep the Raft term in its database, so a restore must not lower it.
             if try term > raft.term() { try raft.setPastElections(raft.pastElections() + term - raft.term()) }
+            try releaseHeldJobs(db)
             // As after a restart, recurring jobs skip the runs that they have missed.
             try Housekeeping.clockWasSet(api: scheduler0, db: db)
             try Planner(api: scheduler0, db: db).skipMissedTicks()

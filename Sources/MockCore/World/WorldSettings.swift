@@ -3,29 +3,50 @@ import WireJSON
 /// The settings that override the options a world was created with. They are kept in the store, so that the database
 /// file and snapshots include them.
 enum WorldSettings {
-    private static let name = "settings"
+    private enum Key: String {
+        case applied = "settings"
+        case seed = "seed_settings"
+        case changes = "changed_settings"
+    }
 
-    static func stored(_ db: Database, _ engine: Engine) throws -> JSON {
-        try engine.value(name, db).map { try JSON.parse($0) } ?? [:]
+    static func stored(_ db: Database, _ engine: Engine) throws -> StoredSettings {
+        func read(_ key: Key, otherwise: JSON = [:]) throws -> JSON {
+            try engine.value(key.rawValue, db).map { try JSON.parse($0) } ?? otherwise
+        }
+        let applied = try read(.applied)
+        // A database from before 0.5.0 has no sources. All its settings count as changes, so that none is lost.
+        return try StoredSettings(applied: applied, seed: read(.seed), changes: read(.changes, otherwise: applied))
     }
 
     /// Merges a change into the stored settings.
     static func keep(_ change: ControlValues, of world: World, _ db: Database) throws {
-        try world.engine.keep(name, SettingsLayers.resolve([try stored(db, world.engine), change.json]).text, db)
-    }
-
-    /// Lets the world's options decide one setting again.
-    static func forget(_ setting: String, of world: World, _ db: Database) throws {
-        var settings = try stored(db, world.engine).objectValue ?? [:]
-        settings[setting] = .none
-        try world.engine.keep(name, JSON.object(settings).text, db)
-        try world.useSettings(db)
+        try update(world, db) { $0.change(change.json) }
     }
 
     /// Stores the settings of a seed that is being loaded, in their order of precedence.
     static func keep(ofSeed seed: JSON, of world: World, _ db: Database) throws {
-        let all = world.options.layers.resolve(seed: seed, changed: try stored(db, world.engine))
-        if all != [:] { try world.engine.keep(name, all.text, db) }
+        try update(world, db) { $0 = world.options.layers.resolve(seed: seed, changed: $0.changes) }
+    }
+
+    /// Applies the command line of a restart. Only its quota and its webhook timeout replace a change.
+    static func applyCommandLine(of world: World, _ db: Database) throws {
+        let all = world.options.settingsJSON.objectValue ?? [:]
+        let limits = JSON.object(JSONObject(all.filter { ["executionQuota", "webhookTimeout"].contains($0.key) }))
+        try update(world, db) { settings in
+            settings.changes = SettingsLayers.removing(limits, from: settings.changes)
+            settings.resolve(commandLine: SettingsLayers.resolve([world.options.chosenSettings, limits]))
+        }
+        try world.useSettings(db)
+    }
+
+    private static func update(_ world: World, _ db: Database, _ change: (inout StoredSettings) -> Void) throws {
+        let old = try stored(db, world.engine)
+        var new = old
+        change(&new)
+        guard new != old else { return }
+        for (key, value) in [(Key.applied, new.applied), (.seed, new.seed), (.changes, new.changes)] {
+            try world.engine.keep(key.rawValue, value.text, db)
+        }
     }
 }
 
@@ -65,7 +86,7 @@ extension World {
 
     /// Applies the world's options, overridden by the stored settings.
     func useSettings(_ db: Database) throws {
-        let settings = try WorldSettings.stored(db, engine)
+        let settings = try WorldSettings.stored(db, engine).applied
         use(try options.changed(by: ControlValues(settings)))
     }
 }

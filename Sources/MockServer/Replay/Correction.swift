@@ -23,6 +23,7 @@ struct Correction {
     private static let usedUp = "the usage shows the fault ai-quota-used"
     private static let statusWord = "the status has the Go client's word"
     private static let backupCause = "the error gives its cause in words"
+    private static let lastCall = "the last run of a Flask-APScheduler job is its last call, also a manual one"
 
     /// Added fields, and the control API's wording and advice, need no entry: see `ReplayVerdict`.
     static let all = [
@@ -56,6 +57,8 @@ struct Correction {
         Correction(revision: 3, "GET /api/v1/cluster/backup-restore-progress", .body("/data/status"), statusWord),
         Correction(revision: 3, "GET /api/v1/async-tasks/*", .text("unable to open"), backupCause),
         Correction(revision: 3, "GET /api/v1/cluster/backup-restore-progress", .text("unable to open"), backupCause),
+        Correction(revision: 5, "GET /__admin/jobs", .body("/jobs/*/last"), lastCall),
+        Correction(revision: 5, "PUT /__admin/jobs/*", .body("/last"), lastCall),
     ]
 
     /// The first `Recording.revision` with the corrected result.

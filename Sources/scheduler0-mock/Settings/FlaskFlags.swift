@@ -35,7 +35,8 @@ struct FlaskFlags: ParsableArguments {
         for (flag, setting, given) in flags {
             guard let value: String = try environment.value(given, flag) else { continue }
             do throws(ControlError) { try options.choose(SettingText.settings(setting, value)) } catch {
-                throw .cannotStart("--\(flag): \(error.error); \(error.hint)")
+                let source = given == nil ? Environment.variable(for: flag) : "--\(flag)"
+                throw .cannotStart("\(source): \(error.error); \(error.hint)")
             }
         }
     }

@@ -86,12 +86,17 @@ struct WorldFlags: ParsableArguments {
         var options = try profileFile.read(environment)?.options ?? WorldOptions()
         try chooseSeed(&options, environment)
         options.clock = try clockSetting(environment)
+        if try environment.value(clock, "clock") != nil { options.clockOption = .clock }
+        if try environment.value(now, "now") != nil { options.clockOption = .now }
         try chooseSettings(&options, environment)
         if let value = try environment.value(username, "username") { options.operatorUsername = value }
         if let value = try environment.value(password, "password") { options.operatorPassword = value }
         if let value = try environment.value(backupDir, "backup-dir") { options.backupDirectory = value }
         if let value = try environment.value(randomSeed, "random-seed") { options.randomSeed = value }
-        if let value = try environment.value(leaseTTL, "lease-ttl") { options.leaseTTL = value.span }
+        if let value = try environment.value(leaseTTL, "lease-ttl") {
+            options.leaseTTL = value.span
+            options.isLeaseTTLChosen = true
+        }
         if let value = try environment.value(maxEvents, "max-events") { options.maxEvents = value.number }
         options.strictContract = try environment.isSet(strictContract, "strict-contract")
         try flask.apply(to: &options, environment)

@@ -1,0 +1,61 @@
+import CivilTime
+import WireJSON
+
+/// Finds the options that have no effect on a world that has just opened, because its seed or its database wins.
+struct IgnoredOptions {
+    let world: World
+    let isResumed: Bool
+
+    private var given: WorldOptions { world.options }
+    private var inEffect: WorldOptions { world.scheduler0.options }
+    private var source: String { isResumed ? "the database" : "the seed" }
+
+    var warnings: [String] { [seed, clock, lease].compactMap(\.self) + (isResumed ? settings + quirks : []) }
+
+    private var seed: String? {
+        guard isResumed else { return nil }
+        switch given.seed {
+        case .quickstart: return nil
+        case .empty: return "--empty has no effect: the database already has data"
+        case .document(_, let name): return "the seed \(name) has no effect: the database already has data"
+        }
+    }
+
+    private var clock: String? {
+        guard let option = given.clockOption else { return nil }
+        switch (given.clock, world.engine.clock.mode) {
+        case (.real, .real): return nil
+        case (.frozen(let wanted), .frozen(let actual)) where option == .clock || wanted == actual: return nil
+        default: return "--\(option) has no effect: \(source) has its own clock; 'scheduler0-mock clock' changes it"
+        }
+    }
+
+    private var lease: String? {
+        guard given.isLeaseTTLChosen, let setting = inEffect.leaseTTLSetting, setting != given.leaseTTL else {
+            return nil
+        }
+        let owner = setting == given.leaseTTLSetting ? "the profile file" : source
+        return "--lease-ttl has no effect: \(owner) has the setting leaseTtl"
+    }
+
+    private var settings: [String] {
+        let names = (given.chosenSettings.objectValue ?? [:]).keys.filter { $0 != "quirks" }
+        return names.filter { given.settingsJSON[$0] != inEffect.settingsJSON[$0] }.map { name in
+            let option = name.map { $0.isUppercase ? "-\($0.lowercased())" : "\($0)" }.joined()
+            return overridden(option, setting: name)
+        }
+    }
+
+    private var quirks: [String] {
+        let switches = given.chosenSettings["quirks"]?.objectValue ?? [:]
+        return switches.filter { inEffect.quirks[$0.key] != $0.value.boolValue }.map { name, value in
+            overridden(value == true ? "quirk \(name)" : "no-quirk \(name)", setting: "quirks.\(name)")
+        }
+    }
+
+    /// The warning has no values, because one of them may be a password.
+    private func overridden(_ option: String, setting: String) -> String {
+        "--\(option) has no effect: the database has another value for \(setting), which was set while the server ran "
+            + "or by a seed before version 0.5.0; PUT /__admin/settings changes it"
+    }
+}
