@@ -213,7 +213,8 @@ test-flask:
 	@python=$$(bash .ci/venv tools) && \
 		$(call script_test,triggers) $$python IntegrationTests/flask/triggers.py --command .build/debug/trigger-runs && \
 		$(call script_test,real) $$python IntegrationTests/flask/cases.py --real 2>/dev/null && \
-		$(call script_test,mock) $$python IntegrationTests/flask/cases.py
+		$(call script_test,mock) $$python IntegrationTests/flask/cases.py && \
+		$$python -m pytest $(PYTEST_FLAGS) IntegrationTests/flask
 
 # The samples of Flask-APScheduler's documentation.
 test-flask-samples:

@@ -82,23 +82,40 @@ import WireJSON
         #expect(copy.flask("GET", "/jobs") == world.flask("GET", "/jobs"))
     }
 
-    @Test func onlyARowInTheFormOfTheAPIGetsTheJobDefaults() throws {
+    @Test(
+        arguments: [
+            ([:], ["misfireGraceTime": 9], 9, 0), ([:], ["misfireGraceTime": 1], 1, 0), ([:], [:], .null, 1),
+            (["max_instances": 2], [:], 1, 0), (["timezone": "UTC"], [:], 1, 0), (["func": .null], [:], 1, 0),
+            (["misfireGraceTime": .null], ["misfireGraceTime": 9], .null, 0),
+            (["state": "taken"], ["misfireGraceTime": 9], .null, 0),
+            (["maxInstances": 2], ["misfireGraceTime": 9], .null, 1),
+        ] as [(JSON, JSON, JSON, Int)])
+    func aRowWithANestedTriggerGetsTheJobDefaultsOrAWarning(
+        _ fields: JSON, _ defaults: JSON, _ graceTime: JSON, _ warnings: Int
+    ) throws {
         let world = try TestWorld()
-        let trigger: JSON = ["type": "interval", "minutes": 2]
-        let rows: JSON = [
-            Self.job([:]), ["id": "x", "func": "a:b", "trigger": trigger],
-            ["id": "y", "func": "a:b", "trigger": trigger, "max_instances": 2],
-        ]
-        _ = world.control(
-            "PUT", "state", ["settings": ["flaskJobDefaults": ["misfireGraceTime": 9]], "flaskJobs": rows])
-        let graceTimes: [JSON?]? = world.flask("GET", "/jobs").arrayValue?.map { $0["misfire_grace_time"] }
-        #expect(graceTimes == [.int(9), JSON.null, .int(9)])
+        var row: JSONObject = ["id": "x", "func": "a:b", "trigger": ["type": "interval", "minutes": 2]]
+        for (name, value) in fields.objectValue ?? [:] { row[name] = value }
+        _ = world.control("PUT", "state", ["settings": ["flaskJobDefaults": defaults], "flaskJobs": [.object(row)]])
+        let job = world.flask("GET", "/jobs/x")
+        #expect(job["misfire_grace_time"] == graceTime)
+        #expect(world.world.seededJobWarnings.count == warnings)
+        _ = world.control("PUT", "state", world.control("GET", "state").json)
+        #expect(world.flask("GET", "/jobs/x") == job)
+        #expect(world.world.seededJobWarnings.isEmpty)
+    }
+
+    @Test(arguments: [("coalesce", "no"), ("replace_existing", "off"), ("args", "green"), ("func", "a:b\n")])
+    func aMisleadingStringGetsAWarning(_ name: String, _ text: String) throws {
+        let world = try TestWorld()
+        _ = world.control("PUT", "state", ["flaskJobs": [Self.job([name: .string(text)])]])
+        #expect(world.world.seededJobWarnings.map { $0.contains("at /flaskJobs/0/\(name): ") } == [true])
     }
 
     @Test(
         arguments: [
             (["id": "other", "minuets": 1], "minuets"), (["id": "other", "jobstore": "a"], "flaskJobStores"),
-            ([:], "already exists"),
+            ([:], "already exists"), (["id": "other", "trigger": "crno"], "trigger must be"),
         ] as [(JSON, String)])
     func aRowThatTheAPIWouldRefuseIsNamed(_ fields: JSON, _ message: String) throws {
         let response = try TestWorld().control("PUT", "state", ["flaskJobs": [Self.job([:]), Self.job(fields)]])

@@ -8,6 +8,7 @@ final class SharedState {
     let identifiers: Identifiers
     /// Hints for the server's log, which prints each of them once.
     var hints: [String] = []
+    var seededJobWarnings: [String] = []
     var failedRuns = FailedRuns()
     var forwarding: Forwarding?
     var muted = MutedJobs()

@@ -15,8 +15,15 @@ extension FlaskAPScheduler {
 
     func loadRows(_ input: StateInput) throws -> Planning {
         let reader = input.reader
+        let seedJobs = FlaskSeedJobs(api: self, input: input)
+        let rowsWithDefaults = try seedJobs.rowsThatGetDefaults(of: .flaskJobs)
         try input.rows(of: .flaskJobs, except: FlaskSeedJobs.isInAPIForm) { row, pointer in
             row["name"] = row["name"] ?? row["id"]
+            if rowsWithDefaults.contains(pointer) {
+                for (name, value) in settings.jobDefaults.json.objectValue ?? [:] where row[name] == nil {
+                    row[name] = value
+                }
+            }
             try reader.check(row["state"], at: "\(pointer)/state", among: FlaskJob.State.allCases.map(\.rawValue))
             if let trigger = row["trigger"]?.objectValue {
                 // The API rejects null for an interval's units, but a seed treats a null unit as omitted.
@@ -37,7 +44,8 @@ extension FlaskAPScheduler {
         try input.rows(of: .flaskCalls) { try input.insert($0, into: .flaskCalls, pointer: $1) }
         return {
             try FlaskPlanner(api: self, db: input.db).planMissing()
-            try FlaskSeedJobs(api: self, input: input).add(rowsOf: .flaskJobs)
+            try self.releaseHeldJobs(input.db)
+            try seedJobs.add(rowsOf: .flaskJobs)
         }
     }
 }

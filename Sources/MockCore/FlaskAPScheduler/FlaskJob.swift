@@ -15,6 +15,7 @@ struct FlaskJob {
     var number: Int64 = 0
     var id: String
     var name: String
+    /// A reference such as `tasks:tea`. A function that has none is named after its job, as in `:tea`.
     var function: String
     var args: JSON
     var kwargs: JSON
@@ -60,6 +61,9 @@ extension FlaskJob {
         replaces = row[.replaces]
         state = State(rawValue: row[.state]) ?? .taken
     }
+
+    /// The library lists null for a lambda, a partial or a nested function, which cannot be imported.
+    var listedFunction: JSON { function == ":\(id)" ? .null : .string(function) }
 
     static func find(number: Int64, _ db: Database) throws -> FlaskJob? {
         try db.first("SELECT \(columns) FROM flask_jobs WHERE number = ?", [number], FlaskJob.init)

@@ -80,12 +80,14 @@ struct NewFlaskJob {
         FlaskJobOptions.flattenTrigger(&body)
     }
 
-    func job() throws(FlaskProblem) -> FlaskJob {
+    func job(allowsNullFunction: Bool) throws(FlaskProblem) -> FlaskJob {
         let trigger = try trigger()
         let args = try positional(body["args"] ?? .null)
         let kwargs = try keywords(body["kwargs"] ?? .null)
         let id = try id()
-        let function = try FlaskJobOptions.function(body["func"] ?? .null, request.api)
+        let reference = body["func"] ?? .null
+        let function =
+            allowsNullFunction && reference.isNull ? ":\(id)" : try FlaskJobOptions.function(reference, request.api)
         let defaults = request.api.settings.jobDefaults
         let defaultAlias = JSON.string(FlaskSettings.defaultAlias)
         var job = FlaskJob(

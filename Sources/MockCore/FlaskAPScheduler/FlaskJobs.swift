@@ -26,8 +26,8 @@ enum FlaskJobs {
     }
 
     /// Adds the job that the request's body describes.
-    static func add(_ request: FlaskRequest) throws -> FlaskJob {
-        var job = try NewFlaskJob(request).job()
+    static func add(_ request: FlaskRequest, allowsNullFunction: Bool = false) throws -> FlaskJob {
+        var job = try NewFlaskJob(request).job(allowsNullFunction: allowsNullFunction)
         if request.api.state == .stopped {
             // The library checks for a duplicate ID or an unknown job store only when the scheduler starts.
             try job.save(request.db)
@@ -90,7 +90,7 @@ extension FlaskRequest {
         var object = api.trigger(job.trigger)?.shown ?? [:]
         object["id"] = .string(job.id)
         object["name"] = .string(job.name)
-        object["func"] = .string(job.function)
+        object["func"] = job.listedFunction
         object["args"] = job.args
         object["kwargs"] = job.kwargs
         if job.state == .taken {

@@ -9,6 +9,8 @@ package struct FlaskSettings: Sendable {
     /// `SCHEDULER_API_PREFIX`.
     package var prefix = defaultPrefix
     private(set) var jobDefaults = FlaskJobDefaults()
+    /// Whether the job defaults were set, even if to the library's own values.
+    private(set) var hasJobDefaults = false
     /// The keys of `SCHEDULER_JOBSTORES`, in their order.
     private var namedJobStores: [String] = []
     /// The keys of `SCHEDULER_EXECUTORS`.
@@ -21,11 +23,11 @@ package struct FlaskSettings: Sendable {
 
     func hasExecutor(_ name: String) -> Bool { name == Self.defaultAlias || namedExecutors.contains(name) }
 
-    /// The settings that differ from their defaults.
+    /// The settings that are set.
     var json: JSONObject {
         var settings = JSONObject()
         if prefix != Self.defaultPrefix { settings["flaskPrefix"] = .string(prefix) }
-        if jobDefaults != FlaskJobDefaults() { settings["flaskJobDefaults"] = jobDefaults.json }
+        if hasJobDefaults { settings["flaskJobDefaults"] = jobDefaults.json }
         if !namedJobStores.isEmpty { settings["flaskJobStores"] = .array(namedJobStores.map(JSON.string)) }
         if !namedExecutors.isEmpty { settings["flaskExecutors"] = .array(namedExecutors.map(JSON.string)) }
         return settings
@@ -40,7 +42,10 @@ package struct FlaskSettings: Sendable {
             }
             prefix = text
         }
-        if let given = settings.json["flaskJobDefaults"]?.objectValue { jobDefaults = try FlaskJobDefaults(given) }
+        if let given = settings.json["flaskJobDefaults"]?.objectValue {
+            jobDefaults = try FlaskJobDefaults(given)
+            hasJobDefaults = !given.isEmpty
+        }
         func names(_ setting: String) -> [String]? { settings.json[setting]?.arrayValue?.compactMap(\.stringValue) }
         namedJobStores = names("flaskJobStores") ?? namedJobStores
         namedExecutors = names("flaskExecutors") ?? namedExecutors

@@ -27,6 +27,8 @@ enum OldRule {
     case noLenientGoTimes
     /// A manual run counted as a retry of a run that had failed at the same instant.
     case runsOfOneInstantMerge
+    /// A seed's Flask-APScheduler job got no job defaults if its trigger was an object.
+    case nestedTriggersIgnoreJobDefaults
     /// A world whose seed had no System account never got one.
     case systemAccountStaysMissing
 
@@ -38,7 +40,7 @@ enum OldRule {
         case .reportsAreOnlyAdded, .reportsChangeAnyJob, .ownNodeStays: 2
         case .restoresForgetBackups, .noReportOrBackupQuirks: 2
         case .sinksHaveOneAddress, .noLenientGoTimes, .runsOfOneInstantMerge: 3
-        case .systemAccountStaysMissing: 4
+        case .nestedTriggersIgnoreJobDefaults, .systemAccountStaysMissing: 4
         }
     }
 }

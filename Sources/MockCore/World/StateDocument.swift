@@ -27,6 +27,7 @@ struct StateDocument {
         }
         try readWorld(source.members(fields), &reader)
         let input = StateInput(source: source, written: given, reader: reader, db: db)
+        world.shared.seededJobWarnings = []
         let plannings = try world.apis.map { try $0.loadRows(input) }
         try readOwnRows(input)
         try engine.agenda.reload(db)

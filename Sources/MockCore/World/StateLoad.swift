@@ -83,6 +83,7 @@ extension World {
         } catch { throw .ours(error) }
         shared.differences.add(state.world.shared.differences.entries)
         shared.hints += state.world.shared.hints
+        shared.seededJobWarnings = state.world.seededJobWarnings
         engine.catchUp()
         return ControlResponse.done
     }

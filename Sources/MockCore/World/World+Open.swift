@@ -89,7 +89,7 @@ extension World {
         let trial = try World(unopened: changed, databasePath: nil, document: document, wall: engine.clock.wall)
         try trial.engine.store.access { db in try trial.loadSeed(db, clock: nil) }
         options = changed
-        return trial.scheduler0.seedWarnings
+        return trial.scheduler0.seedWarnings + trial.seededJobWarnings
     }
 
     /// Fills an empty store from the seed the world was made with.

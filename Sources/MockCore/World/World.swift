@@ -118,6 +118,9 @@ public final class World {
         return shared.hints
     }
 
+    /// The warnings about jobs of the last seed that may not run as their author expects.
+    package var seededJobWarnings: [String] { shared.seededJobWarnings }
+
     /// Internal errors, such as a failed SQL statement. The server logs and removes them.
     public var failures: [String] {
         get { engine.failures }

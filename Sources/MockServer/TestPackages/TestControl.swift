@@ -50,7 +50,7 @@ enum TestControl {
         case .file(let file): request.file = file
         }
         let load = try ControlDocument.builtIn.read(request)
-        return await LongWork.run { await finish(setUp, with: [load] + setUp.lastCalls, in: world) }
+        return await LongWork.run { await finish(setUp, with: [load] + setUp.lastCalls, hasOwnSeed: true, in: world) }
     }
 
     static func settings(_ context: ServerCall) throws -> HTTPResponse {
@@ -68,13 +68,15 @@ enum TestControl {
 
     /// Makes the remaining calls of a set-up, and responds with what a package needs.
     private static func finish(
-        _ setUp: TestSetUp, with calls: [ControlCall], in world: ServedWorld
+        _ setUp: TestSetUp, with calls: [ControlCall], hasOwnSeed: Bool = false, in world: ServedWorld
     ) async -> HTTPResponse {
         do {
             let readLogin = try ControlDocument.builtIn.call("GET", "/login", validBody: nil)
             let response = await run(calls + [readLogin], in: world)
             guard response.status < 400, case .json(let login) = response.body else { return response }
-            let warnings = TestSummary.printableList(setUp.warnings)
+            // Nobody reads the log of a server that a package has started.
+            let ofSeed: [String] = hasOwnSeed ? await world.withTurn { $0.world.seededJobWarnings } : []
+            let warnings = TestSummary.printableList(setUp.warnings + ofSeed)
             return ControlResponse.json([
                 "login": login, "settings": setUp.settings, "warnings": warnings,
                 "rules": .array(setUp.strictMode.rules.map { .string($0.rawValue) }),
