@@ -112,3 +112,23 @@ def test_a_sweep_injects_its_faults_over_tls(cli):
     result = cli("sweep", "--tls", "--", "sh", "-c", f"{create} || {create}")
     assert result.returncode == 1, result.stdout + result.stderr
     assert re.search("Reproduce: .*--tls", result.stdout)
+
+
+def test_the_failure_report_names_a_rejected_certificate(pytester):
+    pytester.makepyfile("""
+        import contextlib, requests
+
+        def test_raised(scheduler0_mock):
+            requests.get(scheduler0_mock.url)
+
+        def test_swallowed(scheduler0_mock):
+            with contextlib.suppress(requests.RequestException):
+                requests.get(scheduler0_mock.url)
+            assert scheduler0_mock.jobs()
+
+        def test_another_cause(scheduler0_mock):
+            assert not scheduler0_mock.client().list_jobs()
+    """)
+    output = pytester.runpytest_subprocess("--scheduler0-mock-tls", "--tb=short").stdout.str()
+    phrases = ["has rejected a certificate", "may have rejected", "exec --tls", "the clocks differ"]
+    assert [output.count(each) for each in phrases] == [1, 1, 2, 1], output

@@ -21,6 +21,10 @@ _ADVICE = (
     "If the application calls datetime.now(), set scheduler0_mock_sync_time = true in the ini file, "
     "or sync_time=True in the marker."
 )
+_TRUST_ADVICE = (
+    "  A client must trust the mock's authority, which is in scheduler0_mock.ca_file. If it reads its roots before the "
+    "plugin starts, as aiohttp does under pytest-aiohttp, run `scheduler0-mock exec --tls -- pytest`."
+)
 
 
 @pytest.hookimpl(trylast=True)
@@ -51,7 +55,7 @@ def pytest_runtest_makereport(item: pytest.Item, call: "pytest.CallInfo[None]") 
         own.verdict.has_failed = True
     # The sweep prints its own findings, not this report.
     if report.failed and IS_RERUN not in item.stash:
-        texts = {world.url: _describe(world) for world in (own.worlds.values() if own else ())}
+        texts = {world.url: _describe(world, report) for world in (own.worlds.values() if own else ())}
         for url in [url for url, receiver in RECEIVERS.items() if receiver.errors and url not in texts]:
             texts[url] = "\n".join(_handler_errors(url))  # This world outlives the test.
         _add_sections(item, report, texts)
@@ -96,16 +100,29 @@ def _add_sections(item: pytest.Item, report: Any, texts: dict[str, str]) -> None
             report.sections.append(section)
 
 
-def _describe(world: World) -> str:
+def _describe(world: World, report: pytest.TestReport) -> str:
     try:
         parameters = query(application_time=time.strftime("%FT%TZ", time.gmtime(time.time())), clock_advice=_ADVICE)
         try:
-            text = world.call("GET", "test/summary" + parameters)["text"]
+            # The application's clock does not matter if it cannot connect.
+            trust = _certificate_advice(world, report)
+            text = "\n".join([*trust, world.call("GET", "test/summary" + ("" if trust else parameters))["text"]])
         except MockError as error:
             text = str(error)
         return "\n".join([text.rstrip("\n"), *_handler_errors(world.url), *missing_path.advice(world.url)])
     except (Exception, pytest.fail.Exception) as error:  # The test's patches are active; raising would end the run.
         return f"the world cannot be described: {error!r}"
+
+
+def _certificate_advice(world: World, report: pytest.TestReport) -> list[str]:
+    """A failed handshake reaches no world, so its signs are the test's output and the lack of requests."""
+    if not world.url.startswith("https:"):
+        return []
+    if any("CERTIFICATE_VERIFY_FAILED" in text for text in [report.longreprtext, *dict(report.sections).values()]):
+        return ["https: a client has rejected a certificate, probably the mock's", _TRUST_ADVICE]
+    if not world.call("GET", "requests?limit=1")["requests"]:
+        return ["https: no request has arrived, so a client may have rejected the mock's certificate", _TRUST_ADVICE]
+    return []
 
 
 def _handler_errors(url: str) -> list[str]:
