@@ -16,9 +16,11 @@ import pytest
 
 from ..errors import MockError
 from ..printing import warn
+from ..server import default_api_level
 from ..world import World
+from . import run_report
 from .job_scopes import JobScopes
-from .options import ENVIRONMENT, EXEC, START, fail, has_scoped_jobs, is_on
+from .options import ENVIRONMENT, EXEC, START, fail, has_scoped_jobs, is_on, read_run_settings, with_source
 from .run_servers import servers_of
 from .run_world import CopiedState, RunWorld, Writes
 from .set_up import settings_of_run
@@ -38,10 +40,13 @@ class Environment:
             self._world = self._server.world(self._name)
             if not config.stash[EXEC].get("clock"):
                 self._world.freeze(START)
+            read_run_settings(config, needs_profile_file=False)  # conftest.py may be about to write it.
+            self._settings = settings_of_run(config, self._server)
+            self._apply_settings()
             variables = self._world.environment
             self._run_world = RunWorld(self._world)
         except MockError as error:
-            raise pytest.UsageError(f"{ENVIRONMENT}: {error}") from None
+            raise pytest.UsageError(f"{ENVIRONMENT}: {with_source(config, error)}") from None
         config.pluginmanager.register(JobScopes(self._run_world, has_scoped_jobs(config)))
         additions = _additions_of_exec(urlsplit(self._server.url).hostname or "")
         self._variables = {**variables, **_expanded(templates, {**variables, **additions})}
@@ -55,10 +60,23 @@ class Environment:
             self._server.drop(self._name)
         self._server.stop()
 
+    def _apply_settings(self) -> None:
+        """Gives the run's world the settings of a test without a marker."""
+        with suppress(MockError):  # Each test reports settings that do not fit its seed.
+            self._world.call("PUT", "settings", {"apiLevel": default_api_level(self._server), **self._settings})
+            # Setting the clock of an unused world loads its seed again, now with these settings.
+            if self._settings and self._world.call("GET", "clock")["mode"] == "frozen":
+                self._world.freeze(self._world.now)
+
     def pytest_sessionstart(self, session: pytest.Session) -> None:
+        """Applies the settings that conftest.py or another plugin has chosen since."""
         with suppress(MockError):  # Each test reports wrong settings.
-            if settings := settings_of_run(session.config, self._server):
-                self._world.call("PUT", "settings", settings)
+            early, self._settings = self._settings, settings_of_run(session.config, self._server)
+            if late := ", ".join(name for name, value in self._settings.items() if value != early.get(name)):
+                self._apply_settings()
+                if self._world.call("GET", "requests?limit=1")["requests"]:
+                    warning = f"{late} came too late for the application's first requests; use pytest's ini file"
+                    run_report.note_warnings(session.config, [warning])
 
     def pytest_collection_finish(self) -> None:
         for name, value in self._variables.items():

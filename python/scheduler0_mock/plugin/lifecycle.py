@@ -13,7 +13,7 @@ from ..world import World, start_call
 from . import run_report
 from .late_markers import LateMarkers
 from .next_test import NextTest
-from .options import EXEC, fail, marked
+from .options import EXEC, fail, marked, with_source
 from .own_world import OwnWorld
 from .run_servers import servers_of
 from .verdict import Verdict
@@ -55,7 +55,7 @@ class WorldsOfTest:
                 own = OwnWorld(self._set_up.new_world(name), options)
                 self._begin(own)
             except (MockError, OSError, ValueError) as error:
-                fail(error)
+                fail(with_source(item.config, error))
             self._worlds[name] = own
             self._hooks.pytest_scheduler0_mock_world_ready(item=item, name=name, world=own.world)
             if not name:

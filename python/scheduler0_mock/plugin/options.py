@@ -44,7 +44,7 @@ OPTIONS = {
     "webhook_timeout": "how long a webhook handler may take: a duration such as 2m, or none (default: 30s)",
     **_FLASK_OPTIONS,
     "fail_on_ignored": "fail a test that sends a body field or query parameter that the server ignores",
-    "fail_on_hazards": "fail a test for an old path, an unknown route, a lost write or a missing webhook handler",
+    "fail_on_hazards": "fail a test for an old or unknown path, a lost write, a rejected job or a missing handler",
     "sync_time": "make datetime.now() and time.time() return the time of the test's world; needs time-machine",
     "report": "write findings and coverage: html=FILE, json=FILE, junit=FILE, text=FILE or github; repeatable",
     "min_coverage": "fail the run if the tests saw a smaller percentage of the documented response statuses",
@@ -102,7 +102,7 @@ def detect_exec(config: pytest.Config) -> None:
             f"--scheduler0-mock-url={given} would bypass the server that scheduler0-mock exec checks; use one of them")
 
 
-def read_run_settings(config: pytest.Config) -> None:
+def read_run_settings(config: pytest.Config, needs_profile_file: bool = True) -> None:
     """Reads the environment and the profile file before any test can change them."""
     names = ["profile_file", "profile", "execution_quota", "webhook_timeout", *_FLASK_OPTIONS]
     fields: Dict[str, Any] = run_variables(config, names)
@@ -112,12 +112,15 @@ def read_run_settings(config: pytest.Config) -> None:
     if config.stash[EXEC]:
         fields["environment"]["SCHEDULER0_EXEC"] = json.dumps(config.stash[EXEC])
     if path := option(config, "profile_file"):
-        is_given = config.getoption("scheduler0_mock_profile_file")
+        is_given = command_line(config, "scheduler0_mock_profile_file")
         ini = config.inipath if ini_text(config, "scheduler0_mock_profile_file") and not is_given else None
         if is_given or ini or not was_read_by_exec(config, "profile_file"):
             path = os.path.join(ini.parent if ini else config.invocation_params.dir, path)
-            fields["commandLine" if is_given else "environment"][_PREFIX + "PROFILE_FILE"] = path
-            fields["profileFile"] = base64.b64encode(_read_profile_file(path)).decode()
+            source = fields["commandLine" if is_given else "environment"]
+            source[_PREFIX + "PROFILE_FILE"] = ""
+            if needs_profile_file or os.path.isfile(path):
+                source[_PREFIX + "PROFILE_FILE"] = path
+                fields["profileFile"] = base64.b64encode(_read_profile_file(path)).decode()
     config.stash[RUN_SETTINGS] = fields
 
 
@@ -134,6 +137,17 @@ def run_variables(config: pytest.Config, names: List[str]) -> Dict[str, Dict[str
         value: Any = given or _ini_or_variable(config, key) or ""
         fields[source][_PREFIX + name.upper()] = ",".join(value) if isinstance(value, list) else str(value)
     return fields
+
+
+def with_source(config: pytest.Config, error: Exception) -> str:
+    """Returns the server's message with the option or ini key that the user wrote. The server knows only variables."""
+    variable, colon, rest = str(error).partition(":")
+    key = variable.lower()
+    if key not in [f"scheduler0_mock_{name}" for name in OPTIONS]:
+        return str(error)
+    if command_line(config, key):
+        return f"--{key.replace('_', '-')}{colon}{rest}"
+    return f"{key} in the ini file{colon}{rest}" if ini_text(config, key) else str(error)
 
 
 def was_read_by_exec(config: pytest.Config, name: str) -> bool:
