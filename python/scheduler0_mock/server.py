@@ -15,6 +15,7 @@ from .binary import find_program
 from .control import as_json
 from .errors import ServerError
 from .files import real_files
+from .flask_settings import normalized
 from .forwarding import close_receiver, close_receivers_of_server
 from .sdk import sdk_level
 from .world import World
@@ -234,6 +235,9 @@ def _arguments(options: Dict[str, Any]) -> List[str]:
     arguments = []
     for name, value in options.items():
         flag = "--" + name.replace("_", "-")
+        if name in ("flask_auth", "flask_executors", "flask_job_stores"):  # These options cannot be repeated.
+            value = normalized(options)[name]
+            value = (",".join(value) or None) if isinstance(value, list) else value
         if value is True:
             arguments.append(flag)
         elif value is not None and value is not False:

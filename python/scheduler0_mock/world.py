@@ -13,6 +13,7 @@ from .control import Duration, Instant, iso8601, members, query, rfc3339
 from .dependencies import RAISES, declare
 from .errors import MockError, ServerError
 from .files import read_bytes, real_files
+from .flask_settings import normalized
 from .forwarding import RECEIVERS, forward
 from .printing import warn
 from .rows import (
@@ -332,7 +333,7 @@ class World:
         """`api_level`, `profile`, `quirks`, `deliveries`, `execution_quota`, `lease_ttl`: changes those given, answers all."""
         if changes.get("api_level") is not None:
             self._api_level = changes["api_level"] = str(changes["api_level"])
-        body = members(changes) or None
+        body = members(normalized(changes)) or None
         settings: Dict[str, Any] = self.call("PUT" if body else "GET", "settings", body)
         return settings
 

@@ -52,6 +52,12 @@ def test_a_restart_names_the_executors_that_it_lacks(program, cli, tmp_path, cap
         assert re.findall("add (.*) to --flask-executors", text) == ([missing] if missing else [])
 
 
+def test_a_server_takes_a_list_of_executors():
+    with Server(flask_executors=["slow", "mail"], flask_auth=LOGIN) as server:
+        settings = server.world().settings()
+    assert (settings["flaskExecutors"], settings["flaskAuth"]) == (["slow", "mail"], "ada:te:a")
+
+
 def test_a_seed_may_use_an_executor_that_only_the_tests_configure(cli, tmp_path):
     seed = tmp_path / "seed.json"
     seed.write_text(json.dumps({"flaskJobs": [{**JOB, "executor": "slow"}]}))

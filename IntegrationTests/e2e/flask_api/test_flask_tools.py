@@ -1,6 +1,7 @@
 """The pytest plugin, the failure report and the terminal commands, for jobs of Flask-APScheduler."""
 
 import re
+from zoneinfo import ZoneInfo
 
 import pytest
 import requests
@@ -132,6 +133,70 @@ def test_the_commands_say_that_the_scheduler_is_paused(scheduler0_mock, command)
     assert command("resume", "flask:tea") == "Job flask:tea is active. Next run: none: the scheduler is paused\n"
     for name in ["status", "jobs"]:
         assert "scheduler is paused" in command(name)
+
+
+@pytest.mark.scheduler0_mock(
+    flask_timezone=ZoneInfo("Asia/Tokyo"),
+    flask_auth=("ada", "tea"),
+    flask_executors="slow, mail",
+    flask_job_stores={"durable": object()},
+    flask_job_defaults="misfire_grace_time=None,max_instances=3",
+)
+def test_a_marker_takes_the_forms_of_an_application_and_of_an_ini_file(scheduler0_mock):
+    job = add(scheduler0_mock, auth=("ada", "tea"), jobstore="durable", executor="mail").json()
+    assert (job["misfire_grace_time"], job["max_instances"], job["next_run_time"][-6:]) == (None, 3, "+09:00")
+    assert scheduler0_mock.advance(days=1).succeeded == 1
+    assert scheduler0_mock.settings(flask_executors="slow")["flaskExecutors"] == ["slow"]
+
+
+def test_a_manual_run_is_the_last_run(scheduler0_mock, command):
+    add(scheduler0_mock)
+    assert "never" in command("jobs")
+    command("run", "flask:tea")
+    assert "never" not in command("jobs")
+    scheduler0_mock.advance(days=1)
+    scheduler0_mock.function("tasks:tea", result="raises")
+    requests.post(f"{scheduler0_mock.url}/scheduler/jobs/tea/run")
+    assert "2026-01-02T00:00:00Z failed" in command("jobs")
+
+
+def test_scoped_jobs_end_with_their_fixture(pytester):
+    pytester.makeini("[pytest]\nscheduler0_mock_environment = true\nscheduler0_mock_scoped_jobs = true")
+    pytester.makepyfile("""
+        import os, pytest, requests
+
+        def add(name, **fields):
+            job = {"id": name, "func": "tasks:tea", "replace_existing": True, **fields}
+            requests.post(os.environ["SCHEDULER0_BASE_URL"] + "/scheduler/jobs", json=job).raise_for_status()
+
+        add("import", trigger="cron", hour=9)
+
+        @pytest.fixture(scope="class")
+        def jobs():
+            add("at once")
+            add("class", trigger="cron", hour=9)
+            add("import", trigger="cron", hour=9)
+
+        class TestInside:
+            def test_it(self, jobs, scheduler0_mock):
+                assert scheduler0_mock.advance(days=1).succeeded == 2
+
+        def test_afterwards(scheduler0_mock):
+            scheduler0_mock.advance(days=1)
+            assert [call.job_id for call in scheduler0_mock.function_calls()] == ["flask:import"]
+    """)
+    pytester.runpytest_subprocess().assert_outcomes(passed=2)
+
+
+def test_the_run_prints_the_warnings_of_a_markers_seed(pytester):
+    pytester.makefile(".yaml", seed="flaskJobs: [{id: tea, func: 'tasks:tea', coalesce: no}]")
+    pytester.makepyfile("""
+        import pytest
+        @pytest.mark.scheduler0_mock(seed="seed.yaml")
+        def test_it(scheduler0_mock): pass
+    """)
+    result = pytester.runpytest_subprocess("-Werror")
+    assert result.ret == 0 and '/flaskJobs/0/coalesce: "no" is a string' in result.stdout.str()
 
 
 def test_the_samples_of_the_manual(pytester):

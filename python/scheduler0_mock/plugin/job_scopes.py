@@ -15,7 +15,7 @@ import pytest
 
 from ..printing import printable
 from .options import SCOPED_JOBS
-from .run_world import RunWorld
+from .run_world import JobID, RunWorld
 
 
 def _sees_imports() -> bool:
@@ -54,7 +54,7 @@ class JobScopes:
         self._running: list[_Fixture] = []
         self._imports = 0
         #: Maps each job's ID to the fixture that created it, or to None if the job lasts for the whole run.
-        self._owners: dict[int, Optional[_Fixture]] = {}
+        self._owners: dict[JobID, Optional[_Fixture]] = {}
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_fixture_setup(self, fixturedef: Any, request: pytest.FixtureRequest) -> Iterator[None]:
@@ -107,7 +107,7 @@ class JobScopes:
     def _attribute_new_jobs(self, owner: Optional[_Fixture]) -> None:
         self._owners = {job: self._owners.get(job, owner) for job in self._run_world.created_jobs()}
 
-    def _ended_jobs(self) -> dict[int, str]:
+    def _ended_jobs(self) -> dict[JobID, str]:
         return {job: owner.name for job, owner in self._owners.items() if owner and owner.has_ended}
 
     def _remove_ended_jobs(self) -> None:

@@ -1,13 +1,16 @@
 """The world that an application reaches outside tests. Each test's world begins as a copy of it."""
 
 from contextlib import suppress
-from typing import Any, Optional
+from typing import Any, Optional, Union
 
 from ..errors import MockError
 from ..world import World, start_call
 
 #: The lists in an exported state whose rows belong to a job, each with the field that holds the job's ID.
-_OF_JOBS = {"jobs": "id", "schedules": "jobId", "executions": "jobId", "quotaStops": "jobId"}
+_OF_JOBS = {"jobs": "id", "executions": "jobId", "quotaStops": "jobId", "flaskJobs": "id", "flaskCalls": "jobId"}
+
+#: A Scheduler0 job has a number, and a Flask-APScheduler job a string.
+JobID = Union[int, str]
 
 
 class CopiedState(dict[str, Any]):
@@ -56,22 +59,27 @@ class RunWorld:
                     self._state = copy_of(self.world)
         return self._state
 
-    def created_jobs(self) -> set[int]:
+    def created_jobs(self) -> set[JobID]:
         return _job_ids(self.state() or {}) - self._seeded_jobs
 
-    def remove_jobs(self, ids: set[int]) -> None:
+    def remove_jobs(self, ids: set[JobID]) -> None:
         """Removes jobs without a trace, so that later jobs get the same IDs as if these had never existed."""
         state = self._state = dict(self.state() or {})
+        # A schedule with a source is that of a Flask-APScheduler job, and has that job's number.
+        numbers = {job["number"] for job in state.get("flaskJobs", []) if job["id"] in ids}
+        state["schedules"] = [
+            row for row in state.get("schedules", []) if row["jobId"] not in (numbers if row.get("source") else ids)
+        ]
         for name, field in _OF_JOBS.items():
-            # A schedule with a source is that of a Flask-APScheduler job.
-            state[name] = [row for row in state.get(name, []) if row.get("source") or row[field] not in ids]
+            state[name] = [row for row in state.get(name, []) if row[field] not in ids]
         with suppress(MockError):  # A test has ended the server.
             self.world.call("PUT", "state?mute=true", state)
         unmute(self.world)
 
 
-def _job_ids(state: dict[str, Any]) -> set[int]:
-    return {job["id"] for job in state.get("jobs", [])}
+def _job_ids(state: dict[str, Any]) -> set[JobID]:
+    # After its last run, a Flask-APScheduler job is known only by its calls.
+    return {row[_OF_JOBS[name]] for name in ("jobs", "flaskJobs", "flaskCalls") for row in state.get(name, [])}
 
 
 def unmute(world: World) -> None:

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from ..control import as_json, members, rfc3339
+from ..flask_settings import normalized
 from ..server import Server
 from .options import GATES, RUN_SETTINGS, SETTINGS, as_list, is_switched_on, run_variables
 
@@ -33,7 +34,7 @@ def set_up_request(config: pytest.Config, keywords: dict[str, Any]) -> dict[str,
 
     The sweep begins a variant itself, because it also has work to do in this process.
     """
-    options = members({name: keywords.get(name) for name in [*SETTINGS, "clock", "now"]})
+    options = members(normalized({name: keywords.get(name) for name in [*SETTINGS, "clock", "now"]}))
     if "apiLevel" in options:
         options["apiLevel"] = str(options["apiLevel"])
     if "now" in options:
