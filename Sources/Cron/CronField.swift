@@ -8,8 +8,6 @@ public enum CronField: String, CaseIterable, Hashable, Sendable {
     case dayOfWeek = "day of week"
 
     /// The values that the field accepts. In the day of the week, 0 is Sunday and 7 is invalid.
-    ///
-    /// Read in source: server-behaviour 6.1.
     public var range: ClosedRange<Int> {
         switch self {
         case .second, .minute: 0...59

@@ -31,8 +31,6 @@ public struct CronQuery: Hashable, Sendable {
     }
 
     /// One line for each run, in RFC 3339 format with the zone's offset. If there is no run, the only line is `never`.
-    ///
-    /// Documented: product 6 (impossible spec).
     public var lines: [String] {
         var lines: [String] = []
         var last = from

@@ -14,15 +14,11 @@ public struct CronSpec: Hashable, Sendable {
     /// Determines what each field means in a spec of five or six fields.
     public enum Dialect: Hashable, Sendable {
         /// Five fields are the minute, hour, day of month, month and day of week. Six fields begin with the second.
-        ///
-        /// Documented: product 1 (cron spec).
         case documented
         /// Five fields are the second, minute, hour, day of month and month. Six fields end with the day of week.
         ///
         /// This is the real server's dialect. It also follows that server's cron library in the spellings it accepts,
         /// in running twice in a repeated hour, and in searching only five years ahead.
-        ///
-        /// Read in source: server-behaviour 6.1.
         case secondsFirst
 
         /// Returns the fields in their written order, or an empty list if `fieldCount` is invalid.

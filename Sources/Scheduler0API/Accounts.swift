@@ -29,9 +29,7 @@ public struct AccountName: Codable, Hashable, Sendable {
     }
 }
 
-/// An optional capability of an account, such as a higher limit.
-///
-/// Read in source: server-behaviour 9.2 (the complete list).
+/// An optional capability of an account, such as a higher limit. The real server has no others.
 public enum Feature: Int64, CaseIterable, Sendable {
     case retryMaxByFive = 1
     case payloadOneMegabyte = 2

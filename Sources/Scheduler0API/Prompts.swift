@@ -44,8 +44,7 @@ public struct PromptResult: Codable, Hashable, Sendable {
 
 /// The response of `POST /prompt`, whose shape depends on the API level.
 ///
-/// Documented: it is a list of job configurations at API level 1.0 (README, AI-Powered Job Creation), and an object at
-/// level 1.2.
+/// It is a list of job configurations at API level 1.0, and an object at level 1.2.
 public enum PromptAnswer: Codable, Hashable, Sendable {
     /// The shape at API level 1.0.
     case configurations([JobConfiguration])

@@ -1,15 +1,15 @@
-/// Whether a job is executed. Documented: README, Data Types.
+/// Whether a job is executed.
 public enum JobStatus: String, CaseIterable, Codable, Sendable {
     case active, inactive
 }
 
-/// The state of a row in the execution log. Documented: README, Managing Local Executors.
+/// The state of a row in the execution log.
 public enum ExecutionState: Int64, CaseIterable, Codable, Sendable {
     case scheduled = 0
     case success = 1
     case failed = 2
 
-    /// The value that selects this state in the query parameter `state`. Read in source: server-behaviour 7.1.
+    /// The value that selects this state in the query parameter `state`.
     public var word: String {
         switch self {
         case .scheduled: "scheduled"
@@ -24,7 +24,7 @@ public enum ExecutionState: Int64, CaseIterable, Codable, Sendable {
     }
 }
 
-/// The state of an async task. Read in source: server-behaviour 5.
+/// The state of an async task.
 public enum TaskState: Int64, CaseIterable, Codable, Sendable {
     case notStarted = 0
     case inProgress = 1
@@ -34,7 +34,7 @@ public enum TaskState: Int64, CaseIterable, Codable, Sendable {
     public var hasEnded: Bool { self == .success || self == .failed }
 }
 
-/// The kind of an executor. Documented: README, Executor Types, and Managing Local Executors for `local`.
+/// The kind of an executor.
 public enum ExecutorType: String, CaseIterable, Codable, Sendable {
     case cloudFunction = "cloud_function"
     case webhookURL = "webhook_url"
@@ -42,8 +42,6 @@ public enum ExecutorType: String, CaseIterable, Codable, Sendable {
 }
 
 /// What a credential allows. `admin` satisfies every scope; no other scope implies another.
-///
-/// Read in source: server-behaviour 2.5.
 public enum Scope: String, CaseIterable, Codable, Sendable {
     case read, write, execute, admin
 }

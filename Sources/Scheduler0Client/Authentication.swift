@@ -4,7 +4,7 @@
     import Foundation
 #endif
 
-/// How a client authenticates its requests. Read in source: server-behaviour 2.3.
+/// How a client authenticates its requests.
 public enum Authentication: Hashable, Sendable {
     /// Sends no credentials, which is enough for ``Scheduler0/getHealth()``.
     case none

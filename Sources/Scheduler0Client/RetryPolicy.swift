@@ -1,7 +1,7 @@
 /// Decides whether and when a request is retried after a transient failure.
 ///
 /// A read is retried if the server was unreachable, did not respond in time, or returned 502, 503 or 504. A write is
-/// retried only after a 503, which means that a Scheduler0 server has done nothing (server-behaviour 2.6).
+/// retried only after a 503, which means that a Scheduler0 server has done nothing.
 public struct RetryPolicy: Hashable, Sendable {
     /// Never retries a request.
     public static let none = RetryPolicy(attempts: 1, firstDelay: .zero)

@@ -9,8 +9,8 @@ public import Scheduler0API
 extension Scheduler0 {
     /// Waits until an async task has ended.
     ///
-    /// A server holds the request for up to about 30 seconds, and may then return a task that has not ended
-    /// (server-behaviour 5). In that case this method polls again. A task that has just ended can be returned without
+    /// A server holds the request for up to about 30 seconds, and may then return a task that has not ended.
+    /// In that case this method polls again. A task that has just ended can be returned without
     /// its output (measured on the 2024 server), so such a task is read up to five more times.
     ///
     /// - Parameters:

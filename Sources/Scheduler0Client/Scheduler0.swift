@@ -21,9 +21,9 @@ public struct Scheduler0: Sendable {
     public var retries: RetryPolicy
     /// The maximum number of redirects that a request follows.
     ///
-    /// A follower node redirects writes to its leader with 301 or 302 (server-behaviour 2.6). Unlike most HTTP
-    /// libraries, this client keeps the method, query and body. It also sends the credentials to the new location, so
-    /// set this to 0 if you do not trust the cluster's redirects.
+    /// A follower node redirects writes to its leader with 301 or 302. Unlike most HTTP libraries, this client keeps
+    /// the method, query and body. It also sends the credentials to the new location, so set this to 0 if you do not
+    /// trust the cluster's redirects.
     public var redirectLimit = 2
     let transport: any Transport
 

@@ -5,7 +5,7 @@ public import WireJSON
 public struct WorldOptions: Sendable {
     /// What a world holds before the first request.
     public enum Seed: Sendable {
-        /// The world of the README's samples. Documented: product decisions, section 3.
+        /// The world that the Python SDK's samples assume, with project 123 and executor 456.
         case quickstart
         /// The System account and the operator's login only.
         case empty

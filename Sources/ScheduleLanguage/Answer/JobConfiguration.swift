@@ -1,7 +1,6 @@
 /// One job of a response. A field that is nil or empty is left out of the JSON.
 ///
-/// Documented: schedule-language 1 (job fields). Dates are RFC 3339 with the offset of `timezone` at that date, `Z`
-/// only where that is UTC.
+/// Dates are RFC 3339 with the offset of `timezone` at that date, and end in `Z` only where that is UTC.
 public struct JobConfiguration: Hashable, Sendable {
     public enum Kind: String, Hashable, Sendable, CaseIterable {
         case followUp = "FOLLOW_UP"

@@ -5,8 +5,7 @@ public enum Decision: String, Hashable, Sendable, CaseIterable {
 
 /// Why a prompt has no schedule.
 ///
-/// Documented: schedule-language 3: impossible, vague and ambiguous prompts are to be clarified; questions, statements,
-/// code and chatter are rejected.
+/// Impossible, vague and ambiguous prompts need clarification. Questions, statements, code and chatter are rejected.
 public struct Refusal: Error, Hashable, Sendable {
     /// `clarify` or `reject`.
     public let decision: Decision

@@ -30,9 +30,7 @@ public struct ScheduleRequest: Sendable {
         self.explain = explain
     }
 
-    /// The longest prompt in UTF-8 bytes.
-    ///
-    /// Read in source: server-behaviour 10.1, check 9.
+    /// The longest prompt that the real server accepts, in UTF-8 bytes.
     public static let maximumPromptBytes = 160
 
     var today: CivilDate { zone.civil(at: now).date }

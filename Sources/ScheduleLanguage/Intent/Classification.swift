@@ -1,6 +1,4 @@
 /// The classification of a prompt, in the form that the real service's classifier returns.
-///
-/// Documented: schedule-language 2.
 public struct Classification: Hashable, Sendable {
     /// The prompt as it was given.
     public let text: String

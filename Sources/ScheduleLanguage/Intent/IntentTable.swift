@@ -1,7 +1,7 @@
 /// Why a prompt is allowed, needs clarification or is rejected. The cases are the eight rows of the decision table, in
 /// the order they are tried.
 ///
-/// Documented: schedule-language 2. The raw value is the string in the response.
+/// The raw value is the string in the response.
 public enum ClassificationReason: String, Hashable, Sendable, CaseIterable {
     /// "What is the capital of France?"
     case informationalQuestion = "informational_question_not_schedule_request"
