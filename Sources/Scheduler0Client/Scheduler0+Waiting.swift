@@ -77,7 +77,7 @@ extension AsyncTask {
     fileprivate func createdJobs() throws(Scheduler0Error) -> [Job] {
         let json = Data(output.utf8)
         do {
-            return try JSONDecoder().decode([Job].self, from: json)
+            return try JSONDecoder().decode(ShapeChecked<[Job]>.self, from: json).content
         } catch {
             let reason =
                 if let ids = try? JSONDecoder().decode(RepeatedOutput.self, from: json).data {

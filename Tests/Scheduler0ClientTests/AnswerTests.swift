@@ -14,7 +14,7 @@ import WireJSON
     @Test func whatIsMissingOrNullIsZeroOrNil() async throws {
         let job = try await answered(200, #"{"data":{"id":1,"spec":null,"timezone":null},"success":true}"#).getJob(1)
         #expect(job == Job(id: 1))
-        let executor = try await answered(200, #"{"data":{"tags":null},"success":true}"#).getExecutor(1)
+        let executor = try await answered(200, #"{"data":{"id":0,"tags":null},"success":true}"#).getExecutor(1)
         #expect(executor.tags == [] && executor.id == 0 && !executor.payloadAggregation)
         let page = try await answered(200, #"{"data":{"limit":10},"success":true}"#).listExecutors()
         #expect(page == Page(total: 0, offset: 0, limit: 10, items: []))
@@ -24,7 +24,7 @@ import WireJSON
 
     @Test func unsetDatesAreNil() async throws {
         let json = """
-            {"data":{"startDate":"0001-01-01T00:00:00Z","endDate":"","lastExecutionDate":null,
+            {"data":{"id":1,"startDate":"0001-01-01T00:00:00Z","endDate":"","lastExecutionDate":null,
             "dateCreated":"2026-01-31T09:00:00.123456789+02:00"},"success":true}
             """
         let job = try await answered(200, json).getJob(1)
@@ -34,9 +34,9 @@ import WireJSON
     }
 
     @Test func unknownEnumValuesAreNil() async throws {
-        let job = try await answered(200, #"{"data":{"status":"paused","colour":"green"},"success":true}"#).getJob(1)
+        let job = try await answered(200, #"{"data":{"id":1,"status":"paused","colour":"green"}}"#).getJob(1)
         #expect(job.status == nil)
-        let credential = try await answered(200, #"{"data":{"scopes":["read","fly"]},"success":true}"#).getCredential(1)
+        let credential = try await answered(200, #"{"data":{"id":1,"scopes":["read","fly"]}}"#).getCredential(1)
         #expect(credential.scopes == [.read])
     }
 

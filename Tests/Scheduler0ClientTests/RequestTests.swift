@@ -6,7 +6,9 @@ import WireJSON
 
 /// What goes out.
 @Suite(.alone) struct RequestTests {
-    private static let done = ScriptedTransport.Step(status: 200, json: #"{"data":{},"success":true}"#)
+    /// It passes for a row, a page, a task and the health check.
+    private static let done = ScriptedTransport.Step(
+        status: 200, json: #"{"data":{"id":1,"total":0,"state":2,"leaderId":"1"},"success":true}"#)
 
     private func request(
         _ authentication: Authentication = .key("api-key", secret: "api-secret"),

@@ -16,13 +16,14 @@ struct ServerCheck: Sendable {
             throw CouldNotRun(
                 "the base URL seems to contain a login: pass it as --username and --password, or write @ as %40")
         }
-        let client: Scheduler0
+        var client: Scheduler0
         do {
             // An operator needs no account header, and a wrong one could get requests rejected.
             client = try Scheduler0(
                 baseURL: target.baseURL, authentication: try login(),
                 account: target.operatorLogin == nil ? target.account : nil, timeout: options.timeout,
                 transport: recorder)
+            client.checksResponseShapes = false
         } catch {
             throw error as? CouldNotRun ?? CouldNotRun("\(error)")
         }

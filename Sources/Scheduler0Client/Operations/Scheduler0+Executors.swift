@@ -15,16 +15,18 @@ extension Scheduler0 {
         try await receive(.post, "/executors", body: executor, account: account)
     }
 
-    /// `GET /executors/{id}`: Read an executor.
+    /// `GET /executors/{id}`: Read an executor. For an unknown ID, the real server returns one with ID 0.
     public func getExecutor(_ id: Int64, account: Int64? = nil) async throws(Scheduler0Error) -> Executor {
-        try await receive(.get, "/executors/\(id)", account: account)
+        let found: PossiblyEmptyExecutor = try await receive(.get, "/executors/\(id)", account: account)
+        return found.executor
     }
 
-    /// `PUT /executors/{id}`: Change an executor.
+    /// `PUT /executors/{id}`: Change an executor. The real server returns executor 1 instead, or one with ID 0.
     public func updateExecutor(
         _ id: Int64, _ change: ExecutorUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Executor {
-        try await receive(.put, "/executors/\(id)", body: change, account: account)
+        let found: PossiblyEmptyExecutor = try await receive(.put, "/executors/\(id)", body: change, account: account)
+        return found.executor
     }
 
     /// `DELETE /executors/{id}`: Delete an executor.

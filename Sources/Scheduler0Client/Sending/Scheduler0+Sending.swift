@@ -20,12 +20,15 @@ extension Scheduler0 {
     /// Sends a request, and decodes the `data` field of its response.
     ///
     /// - Parameter operation: The name of the calling method, which is also the OpenAPI operation ID.
-    func receive<Content: Decodable>(
+    func receive<Content: ResponseContent>(
         _ method: Method, _ path: String, query: Query = [], body: (any Encodable)? = nil, account: Int64?,
         isOpen: Bool = false, operation: String = #function
     ) async throws(Scheduler0Error) -> Content {
         let request = try request(method, path, query, body, account, isOpen: isOpen, operation)
-        return try Self.decoded(try await exchange(request))
+        let response = try await exchange(request)
+        guard checksResponseShapes else { return try Self.decoded(response) }
+        let checked: ShapeChecked<Content> = try Self.decoded(response)
+        return checked.content
     }
 
     /// Sends a request, and checks only that its response reports success.
