@@ -32,9 +32,13 @@ extension Scheduler0: CustomReflectable {
 }
 
 extension HeaderField: CustomReflectable {
-    /// Hides the values that ``Authentication`` adds to a request.
+    private static let secretNames = [
+        "authorization", "x-api-key", "x-secret-key", "x-act-as-api-key", "x-webhook-secret", "set-cookie",
+    ]
+
+    /// Hides credentials, a webhook's secret and a response's cookies.
     public var customMirror: Mirror {
-        let isSecret = ["authorization", "x-api-key", "x-secret-key", "x-act-as-api-key"].contains(name.lowercased())
+        let isSecret = Self.secretNames.contains(name.lowercased())
         return Mirror(self, children: ["name": name, "value": isSecret ? "***" : value], displayStyle: .struct)
     }
 }

@@ -37,6 +37,33 @@ public enum Scheduler0Error: Error, Hashable, Sendable {
         /// This is set if the server accepted the jobs, and only the request that read their task failed. Do not create
         /// the jobs again, but pass this ID to ``Scheduler0/waitForJobs(ofTask:atMost:account:)``.
         public internal(set) var taskID: String?
+        /// The response's headers. Comparisons ignore them, because some differ in every response.
+        public let headers: [HeaderField]
+
+        /// Makes an error response for a fake to throw. If `detail` is nil, it is the message, as in most responses.
+        public init(
+            status: Int, message: String, detail: JSON? = .none, headers: [HeaderField] = [], taskID: String? = nil
+        ) {
+            self.status = status
+            self.message = message
+            self.detail = detail ?? .string(message)
+            self.headers = headers
+            self.taskID = taskID
+        }
+
+        /// Returns the value of the first header with this name, such as `Retry-After`, ignoring case.
+        public func header(_ name: String) -> String? { headers[name] }
+
+        public static func == (left: Self, right: Self) -> Bool {
+            (left.status, left.message, left.detail, left.taskID) == (
+                right.status, right.message, right.detail, right.taskID
+            )
+        }
+
+        public func hash(into hasher: inout Hasher) {
+            hasher.combine(status)
+            hasher.combine(message)
+        }
     }
 
     static let noLocation = "nowhere"
@@ -100,9 +127,11 @@ extension String {
 
 extension Scheduler0Error.Refusal {
     /// Parses an error response. Read in source: server-behaviour 0.2 (shapes of `data`).
-    init(status: Int, body: [UInt8]) {
-        let detail = (try? JSON.parse(body))?["data"]
-        self.init(status: status, message: Self.message(of: detail, body), detail: detail)
+    init(_ response: TransportResponse) {
+        status = response.status
+        detail = (try? JSON.parse(response.body))?["data"]
+        message = Self.message(of: detail, response.body)
+        headers = response.headers
     }
 
     private static func message(of detail: JSON?, _ body: [UInt8]) -> String {

@@ -68,6 +68,18 @@ import WireJSON
         #expect(error?.status == 404)
     }
 
+    @Test(arguments: [200, 429]) func anErrorHasItsHeadersAndEqualsAFakes(status: Int) async throws {
+        let headers = [HeaderField("Retry-After", "7"), HeaderField("Set-Cookie", "hush")]
+        let response = ScriptedTransport.Step(
+            status: status, json: #"{"data":"wait","success":false}"#, headers: headers)
+        let client = try client(ScriptedTransport([response]))
+        let error = await #expect(throws: Scheduler0Error.self) { try await client.getJob(1) }
+        guard case .refused(let refusal) = error else { return #expect(Bool(false), "\(error as Any)") }
+        #expect(refusal.header("retry-after") == "7")
+        #expect(refusal == Scheduler0Error.Refusal(status: status, message: "wait"))
+        #expect(!"\(refusal)".contains("hush"))
+    }
+
     @Test func anErrorEnvelopeWithStatus200Throws() async throws {
         let client = try answered(200, #"{"data":"api_key or api_secret cannot be empty","success":false}"#)
         let error = await #expect(throws: Scheduler0Error.self) { try await client.getCredential(1) }

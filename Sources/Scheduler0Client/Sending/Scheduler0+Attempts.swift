@@ -10,7 +10,7 @@ extension Scheduler0 {
                 let response = try await followed(request)
                 if (200..<300).contains(response.status) { return response }
                 retryAfter = RetryAfter.delay(in: response.header)
-                throw .refused(.init(status: response.status, body: response.body))
+                throw .refused(.init(response))
             } catch {
                 guard retries.allowsRetry(after: error, attempt: attempt, isWrite: request.isWrite) else { throw error }
             }

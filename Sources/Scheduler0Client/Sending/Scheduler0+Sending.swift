@@ -89,7 +89,7 @@ extension Scheduler0 {
         }
         switch envelope {
         case .content(let content): return content
-        case .refusal: throw .refused(.init(status: response.status, body: response.body))
+        case .refusal: throw .refused(.init(response))
         }
     }
 }
