@@ -10,6 +10,8 @@ public import CivilTime
 ///
 /// Keeping the string preserves its offset and any digits beyond milliseconds. Servers write an unset date as year 1 or
 /// as an empty string, and an optional field decodes both as nil.
+///
+/// `==` compares the strings, and a server may return a date with another offset. To compare times, use ``date``.
 public struct Timestamp: Codable, Hashable, Sendable {
     /// The date in RFC 3339 format, such as `2026-01-31T09:00:00Z`.
     public var text: String
@@ -25,8 +27,24 @@ public struct Timestamp: Codable, Hashable, Sendable {
     ///
     /// The real server reads a job's date that ends in `Z` as a local time in the job's zone (`zulu-dates-are-local`).
     public init(_ date: Date, in zone: Zone) {
-        let milliseconds = min(max((date.timeIntervalSince1970 * 1000).rounded(), -9e15), 9e15)
-        self.init(Instant(milliseconds: Int64(milliseconds)), in: zone)
+        self.init(date, offsetSeconds: zone.offsetSeconds)
+    }
+
+    /// Formats the date to the millisecond, with the offset that `timeZone` has at that time.
+    @_disfavoredOverload
+    public init(_ date: Date, in timeZone: TimeZone) {
+        self.init(date) { timeZone.secondsFromGMT(for: Date(timeIntervalSince1970: Double($0.secondsRoundedDown))) }
+    }
+
+    private init(_ date: Date, offsetSeconds: (Instant) -> Int) {
+        let milliseconds = (date.timeIntervalSince1970 * 1000).rounded()
+        if milliseconds.isNaN {
+            // A server rejects this string. An empty one would mean that the date is not set.
+            text = "NaN"
+        } else {
+            let instant = Instant(milliseconds: Int64(min(max(milliseconds, -9e15), 9e15)))
+            text = instant.rfc3339(offsetSeconds: offsetSeconds(instant))
+        }
     }
 
     /// Formats the instant with the offset that `zone` has at that time.
@@ -53,6 +71,6 @@ public struct Timestamp: Codable, Hashable, Sendable {
     }
 }
 
-extension Timestamp: ExpressibleByStringLiteral {
+extension Timestamp: ExpressibleByStringInterpolation {
     public init(stringLiteral value: String) { text = value }
 }

@@ -18,6 +18,7 @@ extension Scheduler0 {
     ///   - interval: The minimum time between two requests, for servers that respond at once.
     /// - Throws: ``Scheduler0Error/taskFailed(_:)`` if the task fails, ``Scheduler0Error/timedOut(after:)`` if it does
     ///   not end within `limit`, or the error of a request that fails.
+    @discardableResult
     public func waitForTask(
         _ requestID: String, atMost limit: Duration = .seconds(120), every interval: Duration = .milliseconds(100),
         account: Int64? = nil
@@ -46,6 +47,7 @@ extension Scheduler0 {
     /// - Returns: The created jobs, in the order in which they were given.
     /// - Throws: What ``createJobs(_:account:)`` or ``waitForJobs(ofTask:atMost:account:)`` throws. Call those two
     ///   yourself if you need the task's ID after every kind of error.
+    @discardableResult
     public func createJobsAndWait(
         _ jobs: [JobCreate], atMost limit: Duration = .seconds(120), account: Int64? = nil
     ) async throws(Scheduler0Error) -> [Job] {
@@ -57,6 +59,7 @@ extension Scheduler0 {
     /// - Throws: An error that names the task, unless it is a timeout, a cancellation or a redirect. If the server has
     ///   run the task twice, the error is ``Scheduler0Error/undecodable(status:reason:body:)``, because its jobs may
     ///   exist twice.
+    @discardableResult
     public func waitForJobs(
         ofTask requestID: String, atMost limit: Duration = .seconds(120), account: Int64? = nil
     ) async throws(Scheduler0Error) -> [Job] {

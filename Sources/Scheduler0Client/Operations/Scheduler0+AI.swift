@@ -7,6 +7,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /ai/settings`: Change the AI settings.
+    @discardableResult
     public func updateAISettings(
         _ change: AISettingsUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Acknowledgement {
@@ -19,6 +20,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /account/ai-settings`: Change the AI settings.
+    @discardableResult
     public func updateAccountAISettings(
         _ change: AISettingsUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Acknowledgement {
@@ -59,6 +61,7 @@ extension Scheduler0 {
     }
 
     /// `POST /ai/schedule`: Turn a sentence into jobs and create them.
+    @discardableResult
     public func scheduleFromPrompt(
         _ request: ScheduleRequest, account: Int64? = nil
     ) async throws(Scheduler0Error) -> ScheduleResult {

@@ -2,6 +2,7 @@ public import Scheduler0API
 
 extension Scheduler0 {
     /// `POST /accounts`: Create an account.
+    @discardableResult
     public func createAccount(name: String, account: Int64? = nil) async throws(Scheduler0Error) -> Account {
         try await receive(.post, "/accounts", body: AccountName(name: name), account: account)
     }
@@ -12,6 +13,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /accounts/{id}`: Rename an account.
+    @discardableResult
     public func updateAccount(
         _ id: Int64, name: String, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Account {
@@ -19,6 +21,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /accounts/{id}/feature`: Add a feature to an account.
+    @discardableResult
     public func addFeatureToAccount(
         _ id: Int64, featureID: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> FeatureChoice {
@@ -35,6 +38,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /accounts/{id}/features/all`: Add all features to an account.
+    @discardableResult
     public func addAllFeaturesToAccount(
         _ id: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Acknowledgement {
@@ -42,6 +46,7 @@ extension Scheduler0 {
     }
 
     /// `DELETE /accounts/{id}/features/all`: Remove all features from an account.
+    @discardableResult
     public func removeAllFeaturesFromAccount(
         _ id: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Acknowledgement {
@@ -54,6 +59,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /accounts/{id}/execution-count`: Add executions.
+    @discardableResult
     public func increaseExecutionCount(
         _ id: Int64, by count: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> NewExecutionCount {
@@ -67,6 +73,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /accounts/{id}/tokens/add`: Add tokens.
+    @discardableResult
     public func addAccountTokens(
         _ id: Int64, amount: Int64, account: Int64? = nil
     ) async throws(Scheduler0Error) -> NewTokenBalance {

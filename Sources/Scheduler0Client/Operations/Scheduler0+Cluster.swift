@@ -30,6 +30,7 @@ extension Scheduler0 {
     }
 
     /// `POST /cluster/add-node`: Add a non-voting node.
+    @discardableResult
     public func addNode(
         _ id: Int64, nodeAddress: String, clientAddress: String, account: Int64? = nil
     ) async throws(Scheduler0Error) -> ClusterStatus {
@@ -40,42 +41,50 @@ extension Scheduler0 {
     }
 
     /// `POST /cluster/remove-node`: Remove a node.
+    @discardableResult
     public func removeNode(_ id: Int64, account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/remove-node", query: [("nodeId", String(id))], account: account)
     }
 
     /// `POST /cluster/promote-node`: Promote a node to voter.
+    @discardableResult
     public func promoteNode(_ id: Int64, account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/promote-node", query: [("nodeId", String(id))], account: account)
     }
 
     /// `POST /cluster/demote-node`: Demote a node to non-voter.
+    @discardableResult
     public func demoteNode(_ id: Int64, account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/demote-node", query: [("nodeId", String(id))], account: account)
     }
 
     /// `POST /cluster/transfer-leadership`: Transfer the leadership to another node.
+    @discardableResult
     public func transferLeadership(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/transfer-leadership", account: account)
     }
 
     /// `POST /cluster/force-rebuild`: Rebuild the cluster from one node.
+    @discardableResult
     public func forceRebuild(seedNodeID: Int64, account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(
             .post, "/cluster/force-rebuild", query: [("seedNodeId", String(seedNodeID))], account: account)
     }
 
     /// `POST /cluster/add-self`: Add the node that receives the request to the cluster.
+    @discardableResult
     public func addSelf(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/add-self", account: account)
     }
 
     /// `POST /cluster/remove-self`: Remove the node that receives the request from the cluster.
+    @discardableResult
     public func removeSelf(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/remove-self", account: account)
     }
 
     /// `POST /cluster/reset-raft`: Reset the Raft state. A real node exits afterwards.
+    @discardableResult
     public func resetRaft(account: Int64? = nil) async throws(Scheduler0Error) -> ClusterStatus {
         try await receive(.post, "/cluster/reset-raft", account: account)
     }

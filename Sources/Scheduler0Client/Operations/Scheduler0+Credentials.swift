@@ -21,6 +21,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /credentials/{id}`: Archive or unarchive a credential.
+    @discardableResult
     public func updateCredential(
         _ id: Int64, _ change: CredentialUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Credential {
@@ -40,11 +41,13 @@ extension Scheduler0 {
     }
 
     /// `POST /credentials/rotate-secret`: Re-encrypt all credentials.
+    @discardableResult
     public func rotateCredentialSecret(account: Int64? = nil) async throws(Scheduler0Error) -> RotatedCredentials {
         try await receive(.post, "/credentials/rotate-secret", account: account)
     }
 
     /// `POST /account/rotate-secret`: Re-encrypt all stored secrets.
+    @discardableResult
     public func rotateSecret(
         oldSecretKey: String, account: Int64? = nil
     ) async throws(Scheduler0Error) -> RotationCounts {

@@ -23,6 +23,7 @@ extension Scheduler0 {
     }
 
     /// `POST /executions/cleanup-old-logs`: Delete old executions.
+    @discardableResult
     public func cleanupOldExecutionLogs(
         _ cleanup: LogCleanup, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Acknowledgement {

@@ -9,6 +9,7 @@ extension Scheduler0 {
     }
 
     /// `POST /executors`: Create an executor.
+    @discardableResult
     public func createExecutor(
         _ executor: ExecutorCreate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Executor {
@@ -22,6 +23,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /executors/{id}`: Change an executor. The real server returns executor 1 instead, or one with ID 0.
+    @discardableResult
     public func updateExecutor(
         _ id: Int64, _ change: ExecutorUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Executor {

@@ -22,6 +22,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /jobs/{id}`: Change a job.
+    @discardableResult
     public func updateJob(
         _ id: Int64, _ change: JobUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Job {

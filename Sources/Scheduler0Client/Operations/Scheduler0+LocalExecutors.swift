@@ -14,6 +14,7 @@ extension Scheduler0 {
     }
 
     /// `POST /local-executors/{id}/executions`: Report runs of a local executor.
+    @discardableResult
     public func reportLocalExecutions(
         _ id: Int64, _ rows: [LocalExecutionReport], account: Int64? = nil
     ) async throws(Scheduler0Error) -> ReportReceipt {

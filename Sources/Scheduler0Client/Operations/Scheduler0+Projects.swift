@@ -9,6 +9,7 @@ extension Scheduler0 {
     }
 
     /// `POST /projects`: Create a project.
+    @discardableResult
     public func createProject(
         _ project: ProjectCreate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Project {
@@ -21,6 +22,7 @@ extension Scheduler0 {
     }
 
     /// `PUT /projects/{id}`: Change a project's description.
+    @discardableResult
     public func updateProject(
         _ id: Int64, _ change: ProjectUpdate, account: Int64? = nil
     ) async throws(Scheduler0Error) -> Project {

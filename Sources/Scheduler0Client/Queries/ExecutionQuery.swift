@@ -1,5 +1,11 @@
 public import Scheduler0API
 
+#if canImport(FoundationEssentials)
+    public import FoundationEssentials
+#else
+    public import Foundation
+#endif
+
 /// Filters, sorts and pages the execution log. A filter that is nil matches every row.
 public struct ExecutionQuery: Hashable, Sendable {
     public enum Column: String, CaseIterable, Hashable, Sendable {
@@ -34,6 +40,18 @@ public struct ExecutionQuery: Hashable, Sendable {
         self.state = state
         self.orderBy = orderBy
         self.direction = direction
+    }
+
+    @_disfavoredOverload
+    public init(
+        limit: Int64? = nil, offset: Int64? = nil, startDate: Date? = nil, endDate: Date? = nil,
+        projectID: Int64? = nil, jobID: Int64? = nil, state: ExecutionState? = nil, orderBy: Column? = nil,
+        direction: SortDirection? = nil
+    ) {
+        self.init(
+            limit: limit, offset: offset, startDate: startDate.map { Timestamp($0) },
+            endDate: endDate.map { Timestamp($0) }, projectID: projectID, jobID: jobID, state: state, orderBy: orderBy,
+            direction: direction)
     }
 
     var items: Scheduler0.Query {
