@@ -94,7 +94,7 @@ public struct TestInvocationResult: Codable, Hashable, Sendable {
     }
 }
 
-/// The payload that a test invocation sent to the executor.
+/// The payload that a test invocation sent to the executor. A handler decodes ``WebhookPayload`` instead.
 public struct InvocationPayload: Codable, Hashable, Sendable {
     public var job: Job?
     public var lastExecutionDateTime: Timestamp?

@@ -27,7 +27,7 @@ public struct Scheduler0: Sendable {
     public var redirectLimit = 2
     /// The contract suite turns this off, because it reports a wrong response itself, under a cause that baselines name.
     package var checksResponseShapes = true
-    let transport: any Transport
+    package var transport: any Transport
 
     /// - Parameters:
     ///   - baseURL: The server's URL, such as `http://127.0.0.1:7070`. Include a path if the API is served under one.

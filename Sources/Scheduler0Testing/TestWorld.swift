@@ -49,6 +49,13 @@ public struct TestWorld: Sendable {
     /// A client for the application under test, logged in with the seed's first credential or else as the operator.
     public func client() -> Scheduler0 { applicationClient }
 
+    /// The same client with another transport, such as the one that the application uses in production.
+    public func client(transport: any Transport) -> Scheduler0 {
+        var client = applicationClient
+        client.transport = transport
+        return client
+    }
+
     /// Sends any request of the control API, and returns the body of its response; null if it has none.
     ///
     /// - Parameter path: What follows `/__admin/`, with its query, as it stands in a URL.

@@ -2,13 +2,31 @@ extension TestWorld {
     /// Sends the world's webhooks to `handler`, one at a time.
     ///
     /// The response is 200 if the handler returns, the status of a ``Rejection``, or 500 for any other error. The report
-    /// of a failed test lists those errors. An aggregated webhook calls the handler once for each job.
+    /// of a failed test lists those errors. An aggregated webhook calls the handler once for each job. To call a
+    /// router, use ``deliverRequests(path:secret:to:)`` instead.
     ///
     /// - Parameters:
     ///   - path: What the seed's executor 456 calls; by default `/`. Other executors keep their path and query.
     ///   - secret: The webhook secret of executor 456.
     public func deliver(
         path: String? = nil, secret: String? = nil, to handler: @escaping @Sendable (Webhook) async throws -> Void
+    ) async throws {
+        try await deliverRequests(path: path, secret: secret) { request in
+            for webhook in try Webhook.all(in: request) { try await handler(webhook) }
+            return 200
+        }
+    }
+
+    /// Passes the HTTP request of each webhook to `handler`, one at a time, and responds with the status that it returns.
+    ///
+    /// Use it with a framework's test client. An aggregated webhook is one request. If the handler throws, the response
+    /// is the status of a ``Rejection``, or else 500.
+    ///
+    /// - Parameters:
+    ///   - path: What the seed's executor 456 calls; by default `/`. Other executors keep their path and query.
+    ///   - secret: The webhook secret of executor 456.
+    public func deliverRequests(
+        path: String? = nil, secret: String? = nil, to handler: @escaping @Sendable (WebhookRequest) async throws -> Int
     ) async throws {
         let url = try await receiver.listen(handler)
         do {

@@ -1,5 +1,3 @@
-import MockCore
-
 extension TestWorld {
     /// One run of a job, as its executor's receiver gets it.
     public struct Webhook: Sendable {
@@ -7,7 +5,7 @@ extension TestWorld {
         /// When the job ran before; nil at its first run. With the job's ID, it identifies a repeated webhook.
         public let lastExecutionDateTime: Timestamp?
         public let lastExecutionStatus: String
-        let request: HTTPRequest
+        let request: WebhookRequest
 
         public var method: String { request.method }
         /// The path and the query.
@@ -16,17 +14,15 @@ extension TestWorld {
         public var secret: String? { header("X-Webhook-Secret") }
 
         /// The first header `name`, compared without case.
-        public func header(_ name: String) -> String? { request.header(name) }
+        public func header(_ name: String) -> String? { request.header(name).flatMap { $0.isEmpty ? nil : $0 } }
 
         /// A request has several runs if its executor aggregates payloads.
-        static func all(in request: HTTPRequest) throws -> [Webhook] {
-            let body = try JSON.parse(request.body)
-            return try (body["jobs"]?.arrayValue ?? [body]).map { run in
-                let payload: InvocationPayload = try run.decoded()
-                guard let job = payload.job else { throw Failure("the request to \(request.path) has no job") }
-                return Webhook(
-                    job: job, lastExecutionDateTime: payload.lastExecutionDateTime,
-                    lastExecutionStatus: payload.lastExecutionStatus, request: request)
+        static func all(in request: WebhookRequest) throws -> [Webhook] {
+            let payload: WebhookPayload = try JSON.parse(request.body).decoded()
+            return payload.runs.map { run in
+                Webhook(
+                    job: run.job, lastExecutionDateTime: run.lastExecutionDateTime,
+                    lastExecutionStatus: run.lastExecutionStatus, request: request)
             }
         }
     }

@@ -6,7 +6,7 @@ import Sockets
 
 /// Serves a test's webhook handlers on loopback, and remembers what they threw.
 actor WebhookReceiver {
-    typealias Handler = @Sendable (TestWorld.Webhook) async throws -> Void
+    typealias Handler = @Sendable (TestWorld.WebhookRequest) async throws -> Int
     private typealias Call = (request: HTTPRequest, response: AsyncStream<HTTPResponse>.Continuation)
 
     /// Identifies one webhook to its handler's task, and to the tasks that this starts.
@@ -64,10 +64,11 @@ actor WebhookReceiver {
         unanswered.append(marker)
         defer { unanswered.removeAll { $0 === marker } }
         do {
-            try await Self.$current.withValue(marker) {
-                for webhook in try TestWorld.Webhook.all(in: request) { try await handler(webhook) }
+            let status = try await Self.$current.withValue(marker) { try await handler(.init(request)) }
+            guard (200...599).contains(status) else {
+                throw TestWorld.Failure("the handler returned \(status); expected an HTTP status from 200 to 599")
             }
-            return HTTPResponse(status: 200, body: .empty)
+            return HTTPResponse(status: status, body: .empty)
         } catch let rejection as TestWorld.Rejection where (400...599).contains(rejection.status) {
             return HTTPResponse(status: rejection.status, body: .empty)
         } catch {
