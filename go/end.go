@@ -23,6 +23,7 @@ const (
 type verdict struct {
 	Failed, Keep            bool
 	Failure, Report, SaveTo string
+	MissingPath             string
 	Warnings                []string
 	Notices                 []struct{ Text string }
 	Now                     time.Time
@@ -64,6 +65,10 @@ func (w *World) judge(t reporter, result outcome, continues bool) (verdict verdi
 	}, &verdict)
 	if err != nil {
 		return verdict, err
+	}
+	if verdict.MissingPath != "" {
+		const advice = `; to receive them, pass a path, as in DeliverTo(handler, "/hooks/due")`
+		verdict.Warnings = append(verdict.Warnings, verdict.MissingPath+advice)
 	}
 	for _, warning := range verdict.Warnings {
 		warn(filepath.Base(w.URL) + ": " + warning)

@@ -5,6 +5,7 @@ const { basename, dirname, resolve } = require("node:path");
 const { warn } = require("./begin.js");
 
 const CLOCK_ADVICE = "Let the application read world.now() in place of new Date().";
+const PATH_ADVICE = 'to receive them, pass a path, as in deliverTo(target, "/hooks/due")';
 
 /** @typedef {(text: string) => void} Print */
 /** @typedef {{ text: string, file?: string, recording?: string | Error }} Report */
@@ -109,6 +110,7 @@ class Ending {
   /** @param {object} verdict @param {Print} print */
   async #obey(verdict, print) {
     for (const warning of verdict.warnings) warn(`${basename(this.#world.url)}: ${warning}`);
+    if (verdict.missingPath) warn(`${basename(this.#world.url)}: ${verdict.missingPath}; ${PATH_ADVICE}`);
     for (const { text, cause } of verdict.notices) warn(`${basename(this.#world.url)}: ${text}`, cause);
     if (verdict.failed) this.#show(await this.#collect(verdict), print);
     if (verdict.failure) throw new Error(verdict.failure);

@@ -23,6 +23,8 @@ public struct Delivery: Sendable, Identifiable {
     package var isInProcess = false
     /// Whether it goes to a target of `deliver_to`.
     package var isForHandler = false
+    /// Whether it would have gone to such a target if `deliver_to` had been given a path.
+    package var missesHandler = false
     /// Whether it goes to a target of `deliver_to` or `--forward-to` instead of the executor's own URL.
     package var isForwarded = false
     /// The addresses of its world, by which the server recognises its own sinks.

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, Callable, Dict, List, Mapping, Optional, Sequence, Union
 from urllib.parse import quote
 
-from . import control, missing_path, trust
+from . import control, trust
 from .cancellation import Cancellation
 from .control import Duration, Instant, iso8601, members, query, rfc3339
 from .dependencies import RAISES, declare
@@ -59,7 +59,6 @@ class World:
         """Any call of the control API by its path, such as `clock/advance`; answers its JSON."""
         if method != "GET" and path.lstrip("/").startswith(("state", "reset", "snapshots")):
             self._login = None
-        missing_path.note_call(self.url, path.lstrip("/"))
         send = partial(control.call, f"{self.url}/__admin/{path.lstrip('/')}", method, body, self._token, taken)
         receiver = RECEIVERS.get(self.url)
         try:

@@ -213,3 +213,10 @@ def test_a_reproduction_runs_one_test(project):
     assert re.findall(r"(?:Test|Also in): +(.*)", output) == ["a.test.js::projects > it's (a/b)"], output
     code, output = run(project, "sh", "-c", findings["transient-503:createJobs"])
     assert (code, "# pass 0\n# fail 1" in output) == (1, True), output
+
+
+def test_a_forgotten_path_gets_a_warning(project):
+    sample = samples("js")[0].replace(', "/hooks/report"', "").replace("reports, 7", "reports, 0")
+    (project / "path.test.js").write_text(sample)
+    output = succeed(project, "node", "path.test.js", SCHEDULER0_MOCK_STRICT="1")
+    assert len(re.findall(r"warning: .*7 of executor 456's webhooks .*deliverTo\(", output)) == 1, output

@@ -50,12 +50,12 @@ enum ControlTable {
         "getOutcomes": .init(.core(OutcomeControl.getOutcomes)),
         "setOutcomes": .init(.core(OutcomeControl.setOutcomes)),
         "forgetOutcomes": .init(.core(OutcomeControl.forgetOutcomes)),
-        "getSink": .init(.core(SinkControl.getSink)),
-        "setSinkAnswers": .init(.core(SinkControl.setSinkAnswers)),
-        "forgetSink": .init(.core(SinkControl.forgetSink)),
+        "getSink": .init(.core(SinkControl.getSink), .usesSink),
+        "setSinkAnswers": .init(.core(SinkControl.setSinkAnswers), .usesSink),
+        "forgetSink": .init(.core(SinkControl.forgetSink), .usesSink),
         "getForwarding": .init(.turn(ForwardingOverview.show), isObserved: false),
-        "setForwarding": .init(.core(ForwardingControl.setForwarding)),
-        "endForwarding": .init(.core(ForwardingControl.endForwarding)),
+        "setForwarding": .init(.core(ForwardingControl.setForwarding), .setsForwarding),
+        "endForwarding": .init(.core(ForwardingControl.endForwarding), .setsForwarding),
         "unmuteJobs": .init(.core(StateControl.unmuteJobs)),
 
         // Faults

@@ -34,13 +34,16 @@ enum TestVerdict {
             report = await TestSummary.report(of: world, body, host: context.call.host)
             report += body.list("handlerErrors").flatMap(describe)
         }
-        let now = await world.withTurn { $0.now }
+        let (now, missingPath) = await world.withTurn { turn in
+            (turn.now, isUnfinished ? nil : world.missingPath.takeWarning(in: turn.observed))
+        }
         return ControlResponse.json([
             "failed": .bool(hasFailed), "failure": .string(TestSummary.printable(failure)),
             "findings": .array(findings.map(\.json)), "report": .string(TestSummary.printable(report)),
             "warnings": TestSummary.printableList(warnings), "notices": .array(notices.map(\.notice)),
             "saveTo": .string(report.isEmpty ? "" : setUp.environment.recordingFolder ?? ""),
             "keep": .bool(hasFailed && setUp.environment.hasExternalServer), "now": .string(now.rfc3339()),
+            "missingPath": .string(missingPath ?? ""),
         ])
     }
 

@@ -6,6 +6,7 @@ struct ControlProperties: Sendable {
         /// Replaces the world's state, which may include its clock.
         case replacesState
         case resets
+        case setsForwarding, usesSink
     }
 
     var effect = Effect.other

@@ -13,6 +13,7 @@ final class ServedWorld: Sendable {
     let events: WorldEvents
     let recorder: Recorder
     let test = RunningTest()
+    let missingPath = MissingPath()
     let sweep: WorldSweep
     /// Only the default world has this, and only if the server was started with a recording.
     let replay: ReplayClient?
@@ -48,7 +49,7 @@ final class ServedWorld: Sendable {
         let log = ServerLog(of: name, logger: recipe.logger, statistics: recipe.statistics)
 
         var observers: [any WorldObserver] = [
-            sweep, recorder, requests, deliveries, pending, failures, flaskPrefix, reports, events, log,
+            sweep, recorder, requests, deliveries, pending, failures, flaskPrefix, reports, events, log, missingPath,
         ]
         var client = recipe.deliveryClient
         if instruments.replay != nil { client = replay ?? ReplayClient(isReplaying: false) }

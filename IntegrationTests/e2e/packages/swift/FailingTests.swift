@@ -71,6 +71,14 @@ struct Outcomes {
     try await withWorld { try await $0.schedule("0 9 * * *") }
 }
 
+@Test func forgottenPath() async throws {
+    try await withWorld { world in
+        try await world.deliver(to: "\(world.baseURL)/hooks/due")
+        try await world.schedule()
+        #expect(try await world.advance(by: .days(7)).succeeded == 7)
+    }
+}
+
 /// Both cases go on after an error, but one has failed by then.
 @Test(arguments: [true, false]) func swept(hidesErrors: Bool) async throws {
     try await withWorld(.init(now: "2026-01-01T00:00:00Z")) { world in

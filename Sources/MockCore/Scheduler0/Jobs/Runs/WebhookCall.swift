@@ -32,6 +32,7 @@ struct WebhookCall {
             cause: Delivery.Cause(at: api.engine.clock.now, executorID: executor.id))
         delivery.isInProcess = isInProcess
         delivery.isForHandler = isForwarded
+        delivery.missesHandler = forwarding != nil && !isForwarded && executor.id == Forwarding.executorID
         delivery.isForwarded = isForwarded || api.options.forwardTo != nil
         delivery.addresses = api.engine.addresses
         delivery.hintForUnknownPath = api.hintForUnknownPath(of: executor, forwardedTo: url)
