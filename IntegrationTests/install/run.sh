@@ -1,16 +1,23 @@
 #!/usr/bin/env bash
 # Installs the last commit as users do and uses it outside the checkout. Each way compiles from scratch.
 # Usage: run.sh [folder|git|sdist|swiftpm]…   (by default all)
+# S0MOCK_INSTALL_DIR names a new folder to work in, which is kept.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
-scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
+if [ -n "${S0MOCK_INSTALL_DIR:-}" ]; then
+    mkdir "$S0MOCK_INSTALL_DIR"
+    scratch=$(cd "$S0MOCK_INSTALL_DIR" && pwd)
+else
+    scratch=$(mktemp -d)
+    trap 'rm -rf "$scratch"' EXIT
+fi
 export PIP_DISABLE_PIP_VERSION_CHECK=1
-unset PYTHONPATH PYTEST_PLUGINS S0MOCK_WARNINGS_AS_ERRORS "${!SCHEDULER0_@}"
+unset PYTHONPATH PYTEST_PLUGINS S0MOCK_TEST_PROGRAMS S0MOCK_WARNINGS_AS_ERRORS "${!SCHEDULER0_@}"
 
 # SwiftPM takes a package's identity from the last part of its URL.
 clone=$scratch/scheduler0-mock
 git clone --quiet "$root" "$clone"
+git -C "$clone" checkout --quiet -B main
 
 run_readme_test() { # REQUIREMENT
     "${PYTHON:-python3}" -m venv venv
@@ -20,10 +27,35 @@ run_readme_test() { # REQUIREMENT
     venv/bin/python -m scheduler0_mock exec -- venv/bin/scheduler0-mock --version
 }
 
+# Two packages take turns in one folder, so that their dependencies are compiled once.
+run_swift_packages() {
+    local here=$clone/IntegrationTests/install url="s|<repository URL>|file://$clone|"
+    local names="Cron CSQLite Secrets Sockets Suggestions UserInput" manifest
+    python3 "$here/swift_samples.py" "$clone/docs/swift.md"
+    manifest=$(sed "$url" Package.swift "$here/consumer/Targets.swift")
+
+    sed -e "$url" -e '/ALIASES/r aliases' "$here/clashes/Package.swift" >Package.swift
+    cp -R "$here/clashes/Sources" .
+    for name in $names; do
+        mkdir "Sources/$name"
+        echo "public let name = \"$name\"" >"Sources/$name/Name.swift"
+    done
+    swift build
+    .build/debug/Clashes | grep -x "$names"
+
+    echo "$manifest" >Package.swift
+    cp -R "$here/consumer/Sources" "$here/consumer/Tests" .
+    swift build --build-tests
+    .build/debug/Consumer | tee output
+    grep -qx "fired 7" output
+    for profile in documented server; do SCHEDULER0_MOCK_PROFILE=$profile swift test --skip-build; done
+}
+
 [ $# -gt 0 ] || set -- folder git sdist swiftpm
 for way in "$@"; do
     echo "== install: $way"
-    cd "$(mktemp -d "$scratch/user.XXXXXX")"
+    mkdir "$scratch/$way"
+    cd "$scratch/$way"
     case "$way" in
         folder) run_readme_test "$clone" ;;
         git) run_readme_test "git+file://$clone" ;;
@@ -32,20 +64,7 @@ for way in "$@"; do
             "$root/$python" -m build --outdir dist "$clone"
             run_readme_test dist/*.whl
             ;;
-        swiftpm)
-            consumer=$clone/IntegrationTests/install/consumer
-            cp -R "$consumer/Sources" .
-            sed "s|@URL@|file://$clone|; s|@REVISION@|$(git -C "$clone" rev-parse HEAD)|" \
-                "$consumer/Package.swift" >Package.swift
-            mkdir -p Tests/ManualTests
-            # The first sample is part of a manifest.
-            awk '/^```/ { inside = /swift$/ && ++count > 1; next }
-                inside { print >("Tests/ManualTests/Sample" count ".swift") }' "$clone/docs/swift.md"
-            swift build --build-tests
-            .build/debug/Consumer | tee output
-            grep -qx "fired 7" output
-            for profile in documented server; do SCHEDULER0_MOCK_PROFILE=$profile swift test --skip-build; done
-            ;;
+        swiftpm) run_swift_packages ;;
         *) echo "unknown way to install: $way; expected folder, git, sdist or swiftpm" >&2 && exit 2 ;;
     esac
 done

@@ -7,6 +7,7 @@ import shutil
 import pytest
 from support.checkout import ROOT
 from support.client_packages import PACKAGES, run, samples, succeed, sweep
+from support.public_names import swift_import_flags
 from support.swift_programs import SWIFT_TESTING, build_tests
 
 pytestmark = pytest.mark.extra
@@ -16,8 +17,9 @@ pytestmark = pytest.mark.extra
 def tests(tmp_path_factory):
     """One program with the manual's samples and the tests that fail on purpose."""
     folder = tmp_path_factory.mktemp("swift")
-    for number, sample in enumerate(samples("swift", "docs/swift.md")[1:]):
-        (folder / f"Sample{number}.swift").write_text(sample)
+    for number, sample in enumerate(samples("swift", "docs/swift.md")):
+        if sample.startswith("import "):  # The others need SwiftPM and Hummingbird, and `make test-install` runs them.
+            (folder / f"Sample{number}.swift").write_text(sample)
     return build_tests(folder, [*folder.iterdir(), PACKAGES / "swift/FailingTests.swift"])
 
 
@@ -28,8 +30,14 @@ def reported(output):
 @pytest.mark.parametrize("profile", ["documented", "server"])
 def test_the_manuals_samples_pass(tests, tmp_path, profile):
     variables = {"SCHEDULER0_MOCK_PROFILE": profile, "SCHEDULER0_MOCK_STRICT": "1"}
-    assert "with 2 tests" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", r"Sample\d", **variables)
+    assert "with 1 test" in succeed(tmp_path, tests, *SWIFT_TESTING, "--filter", r"Sample\d", **variables)
     assert "Executed 1 test" in succeed(tmp_path, tests, "AppTests.ReportTests", **variables)
+
+
+def test_the_client_exports_no_other_module(tmp_path):
+    (tmp_path / "main.swift").write_text("import Scheduler0Client\ntypealias Names = (Scheduler0, Node, Zone, JSON)\n")
+    _, output = run(tmp_path, "swiftc", "-typecheck", *swift_import_flags(ROOT), "main.swift")
+    assert set(re.findall(r"cannot find type '(\w+)'", output)) == {"Node", "Zone", "JSON"}, output
 
 
 def test_swift_testing_reports_and_saves_exactly_the_failed_tests(tests, tmp_path):

@@ -1,4 +1,3 @@
-import CSQLite
 import CivilTime
 import MockServer
 import Scheduler0API
@@ -6,7 +5,7 @@ import Scheduler0Client
 
 func runOneWeek() async throws {
     try await MockServer.withServer { server in
-        let world = try server.world(owner)
+        let world = try server.world("consumer")
         try await world.freeze(at: Instant(rfc3339: "2026-01-01T00:00:00Z"))
         let scheduler0 = try Scheduler0(
             baseURL: world.baseURL, authentication: .key("api-key", secret: "api-secret"), account: 123)
