@@ -25,7 +25,7 @@ public struct Scheduler0: Sendable {
     /// the method, query and body. It also sends the credentials to the new location, so set this to 0 if you do not
     /// trust the cluster's redirects.
     public var redirectLimit = 2
-    /// The contract suite turns this off, because it reports a wrong response itself, under a cause that baselines name.
+    /// The contract suite turns this off. It reports a wrong response itself, under a cause that baselines name.
     package var checksResponseShapes = true
     package var transport: any Transport
 

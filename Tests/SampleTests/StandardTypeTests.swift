@@ -59,7 +59,7 @@ import Testing
     }
 
     @Test func aJobsIDSelectsIt() async throws {
-        let row: JSON = ["executorId": 456, "spec": "@daily", "data": "user \(count)"]
+        let row: JSON = ["executorId": 456, "spec": "0 0 9 * * *", "data": "user \(count)"]
         try await withWorld(.init(seed: .document(["extends": "quickstart", "jobs": [row]]))) { world in
             let job = try await world.api.getJob(1)
             #expect(job.data == "user 5")

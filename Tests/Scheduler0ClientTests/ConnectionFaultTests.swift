@@ -77,7 +77,8 @@ import WireJSON
 
     /// The server promises to keep the connection, and closes it at once.
     @Test func writesSucceedAgainstTheShortestKeepAlive() async throws {
-        let response = "HTTP/1.1 200 OK\r\nConnection: keep-alive\r\nContent-Length: 11\r\n\r\n{\"data\":{}}"
+        let body = #"{"data":{"id":1,"message":"done","status":"done"}}"#
+        let response = "HTTP/1.1 200 OK\r\nConnection: keep-alive\r\nContent-Length: \(body.count)\r\n\r\n\(body)"
         try await ScriptedServer.start([[.send(response), .close]]).use { url, _ in
             let client = try Scheduler0(baseURL: url, transport: HTTPTransport())
             await #expect(throws: Never.self) {

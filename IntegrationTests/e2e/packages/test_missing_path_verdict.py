@@ -4,7 +4,7 @@ import pytest
 
 from scheduler0_mock import Server
 
-JOB = {"projectId": 123, "executorId": 456, "spec": "0 0 9 * * *"}
+JOB = {"projectId": 123, "executorId": 456, "spec": "0 0 9 * * *", "startDate": "2026-01-01T09:00:00Z"}
 
 
 @pytest.fixture(scope="module")
@@ -55,4 +55,4 @@ def test_only_a_forgotten_path_gets_a_warning(server, steps, count):
         world.call(*calls[step])
     verdict = world.call(*calls["verdict"])
     warning = f"{count} of executor 456's webhooks went to a sink instead of the application"
-    assert (verdict["failed"], verdict["missingPath"]) == (False, warning if count else "")
+    assert (verdict["failure"], verdict["missingPath"]) == ("", warning if count else "")

@@ -17,7 +17,7 @@ extension TestWorld {
         }
     }
 
-    /// Passes the HTTP request of each webhook to `handler`, one at a time, and responds with the status that it returns.
+    /// Passes each webhook's HTTP request to `handler`, one at a time, and responds with the status that it returns.
     ///
     /// Use it with a framework's test client. An aggregated webhook is one request. If the handler throws, the response
     /// is the status of a ``Rejection``, or else 500.
