@@ -64,7 +64,7 @@ def references_resolve(document):
 
 
 def components_are_used(document):
-    used, waiting = set(), [target for _, target in references(document["paths"])]
+    used, waiting = set(), [target for _, target in references([document["paths"], document.get("webhooks")])]
     while waiting:
         target = waiting.pop()
         if target not in used:

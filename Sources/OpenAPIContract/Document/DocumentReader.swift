@@ -34,6 +34,9 @@ final class DocumentReader {
             if !fields.contains(key), let member = part[key] {
                 finding(.unknownField, member, "\(key) is not a known field here: ignored")
             } else if let reason = DocumentFields.unchecked[key], let member = part[key] {
+                // A webhook can name the tool that checks it, as those of this package's document do.
+                let entries = member.json.objectValue?.members ?? []
+                if key == "webhooks", entries.allSatisfy({ $0.value["x-checked-by"] != nil }) { continue }
                 finding(.uncheckedField, member, "\(key): \(reason)")
             }
         }
